@@ -101,5 +101,11 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- For Azure's client. The parent's test scope would keep it out of the distribution. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <scope>runtime</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -6,12 +6,19 @@ import io.binnacle.base.command.Flag;
 import io.binnacle.base.command.FlagType;
 import io.binnacle.base.command.FlagValues;
 import io.binnacle.base.command.GoQuote;
+import io.binnacle.cloud.CloudStore;
+import io.binnacle.cloud.Provider;
+import io.binnacle.cloud.bucket.CloudSettings;
+import io.binnacle.cloud.bucket.Environment;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.cli.Options;
 import io.binnacle.objects.FolderStore;
 import io.binnacle.objects.ObjectNames;
 import io.binnacle.objects.ObjectStore;
 import io.binnacle.objects.RateLimit;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -29,6 +36,7 @@ public enum StoreFlags {
     /** The store that holds a second copy. */
     SECONDARY("secondary-");
 
+    private static final int WARNINGS = 3;
     private static final long CHUNK_BYTES_MIN = 5 << 20;
     private static final Pattern RATE = Pattern.compile("(\\d{1,12})(?:([kKMG])(i?))?B?(?:/s)?");
 
@@ -89,10 +97,11 @@ public enum StoreFlags {
     /** Checks the values. Credentials are not read until the store is opened. */
     public StoreSettings read(FlagValues values, Console console) throws CommandFailure {
         if (values.number(role + "max-parallel-chunk-uploads") == 0) {
-            throw invalid("max parallel chunk uploads should be greater than zero");
+            throw Options.invalid("max parallel chunk uploads should be greater than zero");
         }
         if (values.number(role + "min-chunk-size") < CHUNK_BYTES_MIN) {
-            throw invalid("min chunk size for multi-part chunk upload should be greater than or equal to 5 MiB");
+            throw Options.invalid(
+                    "min chunk size for multi-part chunk upload should be greater than or equal to 5 MiB");
         }
         String prefix = prefix(values);
         return new StoreSettings(
@@ -110,7 +119,7 @@ public enum StoreFlags {
         String named = values.string(role + "store-container");
         if (!folder.isEmpty()) {
             if (!named.isEmpty() || !isLocal(values.string(role + "storage-provider"))) {
-                throw invalid("--" + role
+                throw Options.invalid("--" + role
                         + "store-folder takes the place of a provider and container; give one or the other");
             }
             return () -> new FolderStore(console.file(folder + "/" + prefix));
@@ -120,9 +129,36 @@ public enum StoreFlags {
                 named.isEmpty() ? environment.getOrDefault(variablePrefix() + "STORAGE_CONTAINER", "") : named;
         String provider = inherited(values, "storage-provider");
         if (isLocal(provider)) return () -> underHome(console, container, prefix);
-        return () -> {
-            throw new IOException("unsupported storage provider : " + provider);
-        };
+        CloudSettings settings = cloud(values, console, container, prefix);
+        return () -> CloudStore.open(
+                Provider.named(provider)
+                        .orElseThrow(() -> new IOException("unsupported storage provider : " + provider)),
+                settings);
+    }
+
+    private CloudSettings cloud(FlagValues values, Console console, String container, String prefix)
+            throws CommandFailure {
+        String login = values.string(role + "store-login");
+        if (!login.equals("credentials") && !login.equals("machine")) {
+            throw invalid("store-login", login, "credentials or machine");
+        }
+        Duration timeout = Duration.ofNanos(values.nanos(role + "store-timeout"));
+        if (!timeout.isPositive()) {
+            throw invalid("store-timeout", values.text(role + "store-timeout"), "greater than zero");
+        }
+        String authorities = values.string(role + "store-cacert");
+        Log log = new Log(console.err(), values.has("log-level") ? values.number("log-level") : WARNINGS)
+                .actor(role + "store");
+        return new CloudSettings(
+                container,
+                prefix,
+                values.string(role + "store-endpoint-override"),
+                authorities.isEmpty() ? null : console.file(authorities),
+                login.equals("machine"),
+                timeout,
+                values.number(role + "min-chunk-size"),
+                values.number(role + "max-parallel-chunk-uploads") != 1,
+                new Environment(console.environment(), variablePrefix(), console.directory(), log::warn));
     }
 
     private static boolean isLocal(String provider) {
@@ -164,10 +200,6 @@ public enum StoreFlags {
     }
 
     private CommandFailure invalid(String name, String value, String expected) {
-        return invalid("--" + role + name + " must be " + expected + ", not " + GoQuote.quote(value));
-    }
-
-    private static CommandFailure invalid(String reason) {
-        return CommandFailure.of(1, "failed to validate the options: " + reason);
+        return Options.invalid("--" + role + name + " must be " + expected + ", not " + GoQuote.quote(value));
     }
 }

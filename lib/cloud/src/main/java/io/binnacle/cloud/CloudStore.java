@@ -1,0 +1,104 @@
+package io.binnacle.cloud;
+
+import io.binnacle.base.Check;
+import io.binnacle.base.command.GoQuote;
+import io.binnacle.cloud.bucket.CloudSettings;
+import io.binnacle.cloud.http.Retries;
+import io.binnacle.objects.BulkOutput;
+import io.binnacle.objects.ObjectNames;
+import io.binnacle.objects.ObjectStore;
+import io.binnacle.objects.Pause;
+import io.binnacle.objects.StoredObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+
+/** The objects under one prefix of a provider's bucket. Thread-safe. */
+public final class CloudStore implements ObjectStore {
+    private final CloudSettings settings;
+    private final Connector connector;
+    private final Retries retries;
+    private final String root;
+
+    CloudStore(Provider provider, CloudSettings settings, Pause pause, InstantSource clock) throws IOException {
+        String container = settings.container();
+        if (container.isEmpty()) throw new IOException("storage container name not specified");
+        if (!ObjectNames.isValid(container) || container.contains("/")) {
+            throw new IOException(GoQuote.quote(container) + " is not a bucket's name; a path belongs in the prefix");
+        }
+        if (settings.machineLogin() && !provider.hasMachineLogin()) {
+            throw new IOException("only S3, GCS and ABS have a machine login");
+        }
+        this.settings = settings;
+        this.connector = new Connector(provider, settings, pause, clock);
+        this.retries = new Retries(pause);
+        this.root = provider.name().toLowerCase(Locale.ROOT) + "://" + container + "/" + settings.keyPrefix();
+        connector.bucket();
+    }
+
+    /** Reads and checks the credentials. Sends no request. */
+    public static ObjectStore open(Provider provider, CloudSettings settings) throws IOException {
+        return new CloudStore(provider, settings, Pause.REAL, InstantSource.system());
+    }
+
+    @Override
+    public boolean create(String name, Content content) throws IOException {
+        String key = key(name);
+        var operation = new Operation("write", root + name);
+        try (var writer = new PartWriter(operation.run(connector::bucket), key, settings)) {
+            content.writeTo(new BulkOutput() {
+                @Override
+                protected int writeSome(byte[] bytes, int offset, int length) throws IOException {
+                    return operation.run(() -> writer.append(bytes, offset, length));
+                }
+            });
+            return operation.run(writer::complete);
+        }
+    }
+
+    @Override
+    public InputStream read(String name, long offset) throws IOException {
+        Check.that(offset >= 0, "an offset is not negative");
+        String key = key(name);
+        return new ResumingInput(
+                range -> connector.bucket().get(key, range), offset, retries, new Operation("read", root + name));
+    }
+
+    @Override
+    public List<StoredObject> list(String folder, String after) throws IOException {
+        String base = settings.keyPrefix();
+        String prefix = base + ObjectNames.checkedFolder(folder);
+        String start = after.compareTo(folder) > 0 ? base + after : null;
+        return new Operation("list", root + folder)
+                .run(() -> connector.bucket().list(prefix, start)).stream()
+                        .filter(object -> object.name().startsWith(prefix))
+                        .map(object -> new StoredObject(
+                                object.name().substring(base.length()), object.bytes(), object.created()))
+                        .filter(object -> object.name().compareTo(after) > 0 && ObjectNames.isValid(object.name()))
+                        .sorted(Comparator.comparing(StoredObject::name))
+                        .toList();
+    }
+
+    @Override
+    public boolean delete(String name) throws IOException {
+        String key = key(name);
+        return new Operation("delete", root + name).run(() -> connector.bucket().delete(key));
+    }
+
+    private String key(String name) throws IOException {
+        return settings.keyPrefix() + ObjectNames.checked(name);
+    }
+
+    @Override
+    public String location() {
+        return root.substring(0, root.length() - 1);
+    }
+
+    @Override
+    public void close() {
+        connector.close();
+    }
+}

@@ -1,0 +1,218 @@
+package io.binnacle.cloud;
+
+import static java.util.Map.entry;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.FileFault;
+import io.binnacle.base.json.BadJson;
+import io.binnacle.base.json.Json;
+import io.binnacle.base.pem.PemFile;
+import io.binnacle.cloud.bucket.CloudSettings;
+import io.binnacle.cloud.bucket.Credentials;
+import io.binnacle.cloud.bucket.Environment;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds a provider's credentials: in the file or directory that a variable names, or else in the provider's usual
+ * variables. It looks nowhere else.
+ */
+final class CredentialSearch {
+    private static final int CUSTOMER_KEY_BYTES = 32;
+    private static final Pattern ALIBABA_REGION = Pattern.compile("oss-([a-z0-9-]+?)(?:-internal)?\\.");
+
+    /** Files that have no variable. */
+    private static final Set<String> OPTION_FILES = Set.of(
+            "trustedCaCert", "insecureSkipVerify", "disableSSL", "sseCustomerKey", "sseCustomerAlgorithm", "domain");
+
+    // Each table maps the name of a file, or of a JSON field, to the variable with the same meaning.
+    private static final Map<String, String> AWS = Map.of(
+            "accessKeyID", "AWS_ACCESS_KEY_ID",
+            "secretAccessKey", "AWS_SECRET_ACCESS_KEY",
+            "sessionToken", "AWS_SESSION_TOKEN",
+            "region", "AWS_REGION",
+            "roleARN", "AWS_ROLE_ARN",
+            "tokenPath", "AWS_WEB_IDENTITY_TOKEN_FILE",
+            "endpoint", "AWS_ENDPOINT_URL",
+            "s3ForcePathStyle", "AWS_S3_FORCE_PATH_STYLE");
+    private static final Map<String, String> ECS = Map.of(
+            "endpoint", "ECS_ENDPOINT",
+            "accessKeyID", "ECS_ACCESS_KEY_ID",
+            "secretAccessKey", "ECS_SECRET_ACCESS_KEY",
+            "disableSSL", "ECS_DISABLE_SSL",
+            "insecureSkipVerify", "ECS_INSECURE_SKIP_VERIFY");
+    private static final Map<String, String> ALICLOUD = Map.of(
+            "storageEndpoint", "ALICLOUD_ENDPOINT",
+            "accessKeyID", "ALICLOUD_ACCESS_KEY_ID",
+            "accessKeySecret", "ALICLOUD_ACCESS_KEY_SECRET");
+    private static final Map<String, String> AZURE = Map.of(
+            "storageAccount", "AZURE_STORAGE_ACCOUNT",
+            "storageKey", "AZURE_STORAGE_KEY",
+            "clientID", "AZURE_CLIENT_ID",
+            "tenantID", "AZURE_TENANT_ID",
+            "tokenPath", "AZURE_FEDERATED_TOKEN_FILE");
+    private static final Map<String, String> OPENSTACK = Map.ofEntries(
+            entry("authURL", "OS_AUTH_URL"),
+            entry("region", "OS_REGION_NAME"),
+            entry("domainName", "OS_DOMAIN_NAME"),
+            entry("userDomainName", "OS_USER_DOMAIN_NAME"),
+            entry("projectDomainName", "OS_PROJECT_DOMAIN_NAME"),
+            entry("tenantName", "OS_PROJECT_NAME"),
+            entry("tenantID", "OS_PROJECT_ID"),
+            entry("username", "OS_USERNAME"),
+            entry("password", "OS_PASSWORD"),
+            entry("applicationCredentialID", "OS_APPLICATION_CREDENTIAL_ID"),
+            entry("applicationCredentialName", "OS_APPLICATION_CREDENTIAL_NAME"),
+            entry("applicationCredentialSecret", "OS_APPLICATION_CREDENTIAL_SECRET"));
+
+    private final CloudSettings settings;
+    private final Environment environment;
+
+    CredentialSearch(CloudSettings settings) {
+        this.settings = settings;
+        this.environment = settings.environment();
+    }
+
+    /** The result also holds the settings' CA file, so that a change to it is noticed too. */
+    Credentials find(Provider provider) throws IOException {
+        Credentials found = switch (provider) {
+            case S3 -> amazon();
+            case ECS -> dell();
+            case OCS -> selfHosted(inFiles("OPENSHIFT", AWS.keySet()).orElseThrow(() -> none("OPENSHIFT", "")));
+            case OSS -> alibaba();
+            case GCS -> google();
+            case ABS -> anywhere("AZURE", AZURE).withDefault("authority", environment.variable("AZURE_AUTHORITY_HOST"));
+            case SWIFT ->
+                anywhere("OPENSTACK", OPENSTACK).withDefault("tenantName", environment.variable("OS_TENANT_NAME"));
+        };
+        if (found.has("trustedCaCert") && !hasCertificate(found.get("trustedCaCert"))) {
+            throw found.invalid("trustedCaCert holds no PEM certificate");
+        }
+        Path authorities = settings.authorities();
+        return authorities == null ? found : withAuthorities(found, authorities.toString(), "authorities");
+    }
+
+    private Credentials withAuthorities(Credentials found, String file, String name) throws IOException {
+        String pem = environment.text(file);
+        if (!hasCertificate(pem)) throw new IOException(file + " holds no PEM certificate");
+        return found.withDefault(name, pem);
+    }
+
+    private static boolean hasCertificate(String pem) {
+        return PemFile.labels(Bytes.utf8(pem)).contains("CERTIFICATE");
+    }
+
+    private Credentials amazon() throws IOException {
+        Credentials found = anywhere("AWS", AWS).withDefault("region", environment.variable("AWS_DEFAULT_REGION"));
+        String bundle = environment.variable("AWS_CA_BUNDLE");
+        return bundle.isEmpty() ? found : withAuthorities(found, bundle, "trustedCaCert");
+    }
+
+    private Credentials dell() throws IOException {
+        Credentials found = inVariables(ECS).withDefault("endpoint", settings.endpoint());
+        for (String name : List.of("endpoint", "accessKeyID", "secretAccessKey")) {
+            if (!found.has(name)) {
+                throw new IOException("missing environment variable " + environment.role() + ECS.get(name));
+            }
+        }
+        return selfHosted(found.withDefault("region", "US-Standard"));
+    }
+
+    /** Without an endpoint, the client would take these credentials to Amazon. */
+    private Credentials selfHosted(Credentials found) throws IOException {
+        if (!found.has("endpoint") && settings.endpoint().isEmpty()) throw found.invalid("endpoint is missing");
+        return found.withDefault("s3ForcePathStyle", "true");
+    }
+
+    private Credentials alibaba() throws IOException {
+        Credentials found = anywhere("ALICLOUD", ALICLOUD).withDefault("storageEndpoint", settings.endpoint());
+        String endpoint = found.get("storageEndpoint");
+        Matcher region = ALIBABA_REGION.matcher(endpoint);
+        return found.withDefault("endpoint", endpoint)
+                .withDefault("secretAccessKey", found.get("accessKeySecret"))
+                .withDefault("region", region.find() ? region.group(1) : "us-east-1");
+    }
+
+    private Credentials google() throws IOException {
+        String file = environment.variable("GOOGLE_APPLICATION_CREDENTIALS");
+        if (settings.machineLogin() || settings.endpoint().startsWith("http:")) return inVariables(Map.of());
+        if (file.isEmpty()) throw none("GOOGLE", "");
+        return inJson(file);
+    }
+
+    private Credentials anywhere(String family, Map<String, String> variables) throws IOException {
+        Credentials found = inFiles(family, variables.keySet()).orElseGet(() -> inVariables(variables));
+        if (found.values().isEmpty() && !settings.machineLogin()) {
+            throw none(family, ", or the provider's usual variables");
+        }
+        return found;
+    }
+
+    private IOException none(String family, String alternative) {
+        return new IOException("unable to get credentials: set " + environment.role() + family
+                + "_APPLICATION_CREDENTIALS" + alternative);
+    }
+
+    private Credentials inVariables(Map<String, String> variables) {
+        Map<String, String> values = new HashMap<>();
+        variables.forEach((name, variable) -> values.put(name, environment.variable(variable)));
+        return new Credentials("the environment", values);
+    }
+
+    private Optional<Credentials> inFiles(String family, Set<String> names) throws IOException {
+        String json = environment.variable(family + "_APPLICATION_CREDENTIALS_JSON");
+        if (!json.isEmpty()) return Optional.of(inJson(json));
+        String directory = environment.variable(family + "_APPLICATION_CREDENTIALS");
+        return directory.isEmpty() ? Optional.empty() : Optional.of(inDirectory(directory, names));
+    }
+
+    private Credentials inDirectory(String directory, Set<String> names) throws IOException {
+        List<Path> files;
+        try (Stream<Path> entries = Files.list(environment.directory().resolve(directory))) {
+            files = entries.filter(Files::isRegularFile).sorted().toList();
+        } catch (FileSystemException e) {
+            throw new IOException("cannot list the credentials in " + directory + ": " + FileFault.reason(e), e);
+        }
+        Map<String, String> values = new HashMap<>();
+        for (Path file : files) {
+            String name = file.getFileName().toString();
+            if (name.endsWith(".json")) return inJson(file.toString());
+            if (name.equals("token")) {
+                values.put("tokenPath", file.toString());
+            } else if (name.equals("sseCustomerKey") && Files.size(file) == CUSTOMER_KEY_BYTES) {
+                values.put(name, Base64.getEncoder().encodeToString(Files.readAllBytes(file))); // it may not be text
+            } else if (names.contains(name) || OPTION_FILES.contains(name)) {
+                values.put(name, environment.text(file.toString()));
+            }
+        }
+        if (values.isEmpty()) throw new IOException(directory + " holds no credential files");
+        return new Credentials(directory, values);
+    }
+
+    /** The whole text is kept as {@code document}, for a client that parses it itself. */
+    private Credentials inJson(String file) throws IOException {
+        if (file.startsWith("{")) throw new IOException("a credentials variable must name a file, not hold its JSON");
+        String document = environment.text(file);
+        Map<String, String> values = new HashMap<>();
+        try {
+            Json.parse(Bytes.utf8(document)).fields().forEach((name, value) -> {
+                if (value.kind() != Json.Kind.NULL) values.put(name, value.text());
+            });
+        } catch (BadJson e) {
+            throw new IOException(file + " is not valid JSON"); // the parser's message may quote a secret
+        }
+        values.put("document", document);
+        return new Credentials(file, values);
+    }
+}

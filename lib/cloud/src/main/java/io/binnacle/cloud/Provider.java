@@ -1,0 +1,56 @@
+package io.binnacle.cloud;
+
+import io.binnacle.cloud.azure.AzureBucket;
+import io.binnacle.cloud.bucket.Access;
+import io.binnacle.cloud.bucket.Bucket;
+import io.binnacle.cloud.gcs.GcsBucket;
+import io.binnacle.cloud.s3.S3Bucket;
+import io.binnacle.cloud.swift.SwiftBucket;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Optional;
+
+/** The kinds of cloud store. */
+public enum Provider {
+    /** Amazon S3, or any store that speaks its protocol. */
+    S3("S3"),
+    /** Dell ECS. */
+    ECS("ECS"),
+    /** OpenShift Container Storage. */
+    OCS("OCS"),
+    /** Alibaba Cloud's Object Storage Service. */
+    OSS("OSS"),
+    /** Google Cloud Storage. */
+    GCS("GCS"),
+    /** Azure Blob Storage. */
+    ABS("ABS"),
+    /** OpenStack Swift. */
+    SWIFT("Swift");
+
+    private final String spelling;
+
+    Provider(String spelling) {
+        this.spelling = spelling;
+    }
+
+    /** The provider that operators know by exactly this name. */
+    public static Optional<Provider> named(String name) {
+        return Arrays.stream(values())
+                .filter(provider -> provider.spelling.equals(name))
+                .findFirst();
+    }
+
+    boolean hasMachineLogin() {
+        return this == S3 || this == GCS || this == ABS;
+    }
+
+    Bucket connect(Access access) throws IOException {
+        return switch (this) {
+            case S3, ECS, OCS -> new S3Bucket(access, S3Bucket.Condition.IF_NONE_MATCH);
+            case OSS -> new S3Bucket(access, S3Bucket.Condition.FORBID_OVERWRITE);
+            case GCS -> new GcsBucket(access);
+            case ABS -> new AzureBucket(access);
+            case SWIFT -> new SwiftBucket(access);
+        };
+    }
+}

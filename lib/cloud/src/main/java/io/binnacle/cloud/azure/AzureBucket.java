@@ -1,0 +1,243 @@
+package io.binnacle.cloud.azure;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.azure.core.exception.AzureException;
+import com.azure.core.http.HttpHeaderName;
+import com.azure.core.http.HttpMethod;
+import com.azure.core.http.HttpPipelineBuilder;
+import com.azure.core.http.HttpRequest;
+import com.azure.core.http.HttpResponse;
+import com.azure.core.http.policy.AddDatePolicy;
+import com.azure.core.http.policy.HttpPipelinePolicy;
+import com.azure.core.http.rest.PagedResponse;
+import com.azure.core.util.BinaryData;
+import com.azure.core.util.Context;
+import com.azure.storage.blob.BlobContainerClient;
+import com.azure.storage.blob.BlobServiceClientBuilder;
+import com.azure.storage.blob.BlobServiceVersion;
+import com.azure.storage.blob.models.BlobItem;
+import com.azure.storage.blob.models.BlobItemProperties;
+import com.azure.storage.blob.models.BlobListDetails;
+import com.azure.storage.blob.models.BlobRequestConditions;
+import com.azure.storage.blob.models.ListBlobsOptions;
+import com.azure.storage.blob.options.BlockBlobCommitBlockListOptions;
+import com.azure.storage.blob.options.BlockBlobSimpleUploadOptions;
+import com.azure.storage.blob.options.BlockBlobStageBlockOptions;
+import com.azure.storage.blob.specialized.BlockBlobClient;
+import com.azure.storage.common.StorageSharedKeyCredential;
+import com.azure.storage.common.policy.StorageSharedKeyCredentialPolicy;
+import io.binnacle.base.Bytes;
+import io.binnacle.cloud.bucket.Access;
+import io.binnacle.cloud.bucket.Bucket;
+import io.binnacle.cloud.bucket.Credentials;
+import io.binnacle.cloud.bucket.Pages;
+import io.binnacle.cloud.http.Body;
+import io.binnacle.cloud.http.Refusal;
+import io.binnacle.cloud.http.Retries;
+import io.binnacle.objects.StoredObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A container of Azure Blob Storage. Thread-safe. */
+public final class AzureBucket implements Bucket {
+    /** The first version that can start a listing at a name. The SDK's default may not have reached every region. */
+    private static final BlobServiceVersion VERSION = BlobServiceVersion.V2026_02_06;
+
+    private final BlobContainerClient container;
+    private final Retries retries;
+    private final Consumer<String> warnings;
+    private final AtomicBoolean tagsReadable = new AtomicBoolean(true);
+
+    /** Checks the credentials' form. Sends no request. */
+    public AzureBucket(Access access) throws IOException {
+        Credentials credentials = access.credentials().withDefault("domain", "blob.core.windows.net");
+        String endpoint =
+                access.endpoint("https://" + credentials.word("storageAccount") + "." + credentials.word("domain"));
+        var pipeline = new HttpPipelineBuilder()
+                .httpClient(new AzureTransport(access.transport()))
+                .policies(new AddDatePolicy(), login(access, endpoint))
+                .build();
+        this.warnings = access.settings().environment().warnings();
+        this.retries = new Retries(
+                access.pause(), thrown -> thrown instanceof AzureException ? AzureTransport.foreignResponse() : null);
+        this.container = new BlobServiceClientBuilder()
+                .endpoint(endpoint)
+                .pipeline(pipeline)
+                .serviceVersion(VERSION)
+                .buildClient()
+                .getBlobContainerClient(access.settings().container());
+    }
+
+    private static HttpPipelinePolicy login(Access access, String endpoint) throws IOException {
+        Credentials credentials = access.credentials();
+        if (access.settings().machineLogin() || !credentials.has("storageKey")) {
+            var login = new AzureLogin(access);
+            if (!endpoint.startsWith("https:")) throw new IOException("a login by token needs an https endpoint");
+            return login;
+        }
+        String key = credentials.get("storageKey");
+        if (key.length() % 4 != 0 || !key.matches("[A-Za-z0-9+/]+={0,2}")) {
+            throw credentials.invalid("storageKey must be base64");
+        }
+        return new StorageSharedKeyCredentialPolicy(
+                new StorageSharedKeyCredential(credentials.get("storageAccount"), key));
+    }
+
+    private BlockBlobClient blob(String key) {
+        return container.getBlobClient(key).getBlockBlobClient();
+    }
+
+    private static BinaryData data(Bytes bytes) {
+        return BinaryData.fromStream(Body.of(bytes).source().get(), (long) bytes.length());
+    }
+
+    private static BlobRequestConditions ifAbsent() {
+        return new BlobRequestConditions().setIfNoneMatch("*");
+    }
+
+    private static boolean isTaken(Refusal refusal) {
+        return refusal.is("BlobAlreadyExists") || refusal.is("ConditionNotMet") || isRetained(refusal);
+    }
+
+    private static boolean isRetained(Refusal refusal) {
+        return refusal.is("BlobImmutableDueToPolicy") || refusal.is("BlobImmutableDueToLegalHold");
+    }
+
+    private static boolean isMissing(Refusal refusal) {
+        return refusal.is("BlobNotFound");
+    }
+
+    @Override
+    public boolean put(String key, Bytes content) throws IOException {
+        byte[] md5 = Body.md5(content);
+        return retries.unless(AzureBucket::isTaken, () -> {
+                    var upload = new BlockBlobSimpleUploadOptions(data(content))
+                            .setContentMd5(md5)
+                            .setRequestConditions(ifAbsent());
+                    return blob(key).uploadWithResponse(upload, null, Context.NONE);
+                })
+                .isPresent();
+    }
+
+    @Override
+    public Upload begin(String key) {
+        return new Blocks(blob(key));
+    }
+
+    /** All writers of a name share its uncommitted blocks, so their ids are random. */
+    private final class Blocks implements Upload {
+        private final BlockBlobClient blob;
+        private final List<String> ids = new ArrayList<>();
+
+        Blocks(BlockBlobClient blob) {
+            this.blob = blob;
+        }
+
+        @Override
+        public void add(Bytes part) throws IOException {
+            String id = Base64.getEncoder()
+                    .encodeToString(UUID.randomUUID().toString().getBytes(UTF_8));
+            byte[] md5 = Body.md5(part);
+            retries.run(() -> blob.stageBlockWithResponse(
+                    new BlockBlobStageBlockOptions(id, data(part)).setContentMd5(md5), null, Context.NONE));
+            ids.add(id);
+        }
+
+        @Override
+        public boolean complete(Bytes last) throws IOException {
+            add(last);
+            var commit = new BlockBlobCommitBlockListOptions(ids).setRequestConditions(ifAbsent());
+            try {
+                retries.run(() -> blob.commitBlockListWithResponse(commit, null, Context.NONE));
+                return true;
+            } catch (Refusal e) {
+                // Another writer's commit discards our blocks.
+                if (isTaken(e) || (e.is("InvalidBlockList") && exists())) return false;
+                throw e;
+            }
+        }
+
+        private boolean exists() throws IOException {
+            return retries.unless(AzureBucket::isMissing, blob::getProperties).isPresent();
+        }
+
+        @Override
+        public void abort() {
+            // Uncommitted blocks are invisible, and the store drops them after a week.
+        }
+    }
+
+    /** The SDK's own stream would buffer the object block by block, with a request for each. */
+    @Override
+    public Optional<Download> get(String key, @Nullable String range) throws IOException {
+        return retries.unless(AzureBucket::isMissing, () -> {
+            var request = new HttpRequest(HttpMethod.GET, blob(key).getBlobUrl())
+                    .setHeader(HttpHeaderName.fromString("x-ms-version"), VERSION.getVersion())
+                    .setHeader(HttpHeaderName.CONTENT_LENGTH, "0") // the SDK signs a missing length wrongly
+                    .setHeader(HttpHeaderName.RANGE, range);
+            HttpResponse response = container.getHttpPipeline().sendSync(request, AzureTransport.DOWNLOAD);
+            return new Download(
+                    response.getBodyAsBinaryData().toStream(),
+                    String.valueOf(response.getHeaders().getValue(HttpHeaderName.ETAG)));
+        });
+    }
+
+    /** Tags need a permission of their own, and some kinds of account have none. */
+    @Override
+    public List<StoredObject> list(String prefix, @Nullable String after) throws IOException {
+        var options =
+                new ListBlobsOptions().setPrefix(prefix).setStartFrom(after).setMaxResultsPerPage(1000);
+        if (tagsReadable.get()) {
+            try {
+                return listAll(options.setDetails(new BlobListDetails().setRetrieveTags(true)));
+            } catch (Refusal e) {
+                if (!e.is(400) && !e.is("AuthorizationPermissionMismatch")) throw e;
+            }
+        }
+        List<StoredObject> found = listAll(options.setDetails(new BlobListDetails()));
+        if (tagsReadable.getAndSet(false)) {
+            warnings.accept("the store does not show the tags of blobs, so no tag can exclude one");
+        }
+        return found;
+    }
+
+    private List<StoredObject> listAll(ListBlobsOptions options) throws IOException {
+        List<StoredObject> found = new ArrayList<>();
+        Pages.<String>readAll(token -> {
+            PagedResponse<BlobItem> page = retries.run(() -> container
+                    .listBlobs(options, token, null)
+                    .iterableByPage()
+                    .iterator()
+                    .next());
+            for (BlobItem item : page.getValue()) {
+                if (Bucket.isExcluded(item.getTags())) continue;
+                BlobItemProperties blob = item.getProperties();
+                found.add(new StoredObject(
+                        item.getName(),
+                        blob.getContentLength(),
+                        blob.getLastModified().toInstant()));
+            }
+            return page.getContinuationToken();
+        });
+        return found;
+    }
+
+    @Override
+    public boolean delete(String key) throws IOException {
+        try {
+            retries.unless(AzureBucket::isMissing, () -> blob(key).deleteWithResponse(null, null, null, Context.NONE));
+            return true;
+        } catch (Refusal e) {
+            if (isRetained(e)) return false;
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package io.binnacle.cloud.gcs;
+
+import com.google.api.services.storage.StorageScopes;
+import com.google.auth.http.HttpTransportFactory;
+import com.google.auth.oauth2.AccessToken;
+import com.google.auth.oauth2.ExternalAccountCredentials;
+import com.google.auth.oauth2.GoogleCredentials;
+import com.google.auth.oauth2.ServiceAccountCredentials;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.base.json.Json;
+import io.binnacle.cloud.bucket.Access;
+import io.binnacle.cloud.bucket.Credentials;
+import io.binnacle.cloud.bucket.Login;
+import io.binnacle.cloud.http.Body;
+import io.binnacle.cloud.http.Retries;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+import java.util.Set;
+
+/** Gets OAuth tokens for a service account, a workload identity or the machine. */
+final class GoogleLogin {
+    private GoogleLogin() {}
+
+    static Login<String> of(Access access) throws IOException {
+        if (access.settings().machineLogin()) {
+            String host = access.settings().environment().variable("GCE_METADATA_HOST");
+            String url = "http://" + (host.isEmpty() ? "metadata.google.internal" : host)
+                    + "/computeMetadata/v1/instance/service-accounts/default/token";
+            return new Login<>(access.clock(), () -> access.machineToken(url, Map.of("Metadata-Flavor", "Google")));
+        }
+        GoogleCredentials account = account(access.credentials(), () -> new GoogleTransport(access.transport()));
+        return new Login<>(access.clock(), () -> {
+            AccessToken token = new Retries(access.pause()).once(account::refreshAccessToken);
+            return new Login.Grant<>(
+                    token.getTokenValue(),
+                    Check.present(token.getExpirationTime()).toInstant());
+        });
+    }
+
+    private static GoogleCredentials account(Credentials credentials, HttpTransportFactory transport)
+            throws IOException {
+        Bytes document = Bytes.utf8(credentials.get("document"));
+        String type = credentials.get("type");
+        boolean external = type.equals("external_account");
+        if (!external && !type.equals("service_account")) {
+            throw credentials.invalid("type must be service_account or external_account");
+        }
+        // The other sources ask a metadata address or run a program.
+        Set<String> source =
+                Json.parse(document).get("credential_source").fields().keySet();
+        if (external && !Set.of("file", "format").containsAll(source)) {
+            throw credentials.invalid("credential_source must name a file");
+        }
+        try (InputStream in = Body.of(document).source().get()) {
+            if (external) return ExternalAccountCredentials.fromStream(in, transport);
+            return ServiceAccountCredentials.fromStream(in, transport)
+                    .createWithCustomRetryStrategy(false)
+                    .createScoped(StorageScopes.DEVSTORAGE_READ_WRITE);
+        } catch (IOException | RuntimeException e) {
+            // The library reports a missing field by any kind of exception, whose message may quote the key.
+            throw credentials.invalid("a field of this " + type + " is missing or damaged");
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package io.binnacle.cloud.http;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.json.Json;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.http.HttpHeaders;
+
+/**
+ * A response whose body is still to be read or closed.
+ *
+ * @param status the HTTP status
+ * @param headers its headers
+ * @param body throws {@link BrokenTransfer} if it stalls or is cut
+ */
+public record Response(int status, HttpHeaders headers, InputStream body) {
+    private static final int DOCUMENT_BYTES_MAX = 16 << 20;
+
+    /** A header's value, or an empty string. */
+    public String header(String name) {
+        return headers.firstValue(name).orElse("");
+    }
+
+    /** Returns this response, or throws a {@link Refusal} if it is not a success. */
+    public Response accepted() throws IOException {
+        return accepted("");
+    }
+
+    /** The same, for a provider that puts its error code in a header. */
+    public Response accepted(String codeHeader) throws IOException {
+        if (status >= 200 && status < 300) return this;
+        throw new Refusal(status, header(codeHeader), document().toUtf8().replaceAll("<[^<>]*>", " "));
+    }
+
+    /** Reads the body of a success to its end, which frees the connection. */
+    public Response finished() throws IOException {
+        accepted().document();
+        return this;
+    }
+
+    /** Reads the body of a success. */
+    public Json json() throws IOException {
+        return Json.parse(accepted().document());
+    }
+
+    /** Reads and closes a body that is not an object's content. */
+    public Bytes document() throws IOException {
+        try (InputStream in = body) {
+            byte[] bytes = in.readNBytes(DOCUMENT_BYTES_MAX);
+            if (in.read() >= 0) throw new IOException("the response is longer than " + DOCUMENT_BYTES_MAX + " bytes");
+            return Bytes.of(bytes);
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.binnacle.cloud.http;
+
+import io.binnacle.objects.Pause;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Repeats requests that failed for a passing reason. The clients' own retries are off. Thread-safe. */
+public final class Retries {
+    private static final int ATTEMPTS = 5;
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
+    private static final int CAUSES_MAX = 10;
+
+    /** One attempt. */
+    public interface Call<T> {
+        /** Sends the request. */
+        T run() throws IOException;
+    }
+
+    /** Recognises the exceptions of a provider's client. */
+    public interface Translation {
+        /** The failure that the exception stands for, or null if it is not the client's. */
+        @Nullable
+        IOException of(Exception thrown);
+    }
+
+    private final Pause pause;
+    private final Translation translation;
+
+    /** For requests that are sent without a provider's client. */
+    public Retries(Pause pause) {
+        this(pause, _ -> null);
+    }
+
+    /** For the requests of a client. */
+    public Retries(Pause pause, Translation translation) {
+        this.pause = pause;
+        this.translation = translation;
+    }
+
+    /** Returns the result of the first attempt that succeeds. */
+    public <T> T run(Call<T> call) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return once(call);
+            } catch (IOException e) {
+                backOff(attempt, e);
+            }
+        }
+    }
+
+    /** Like {@link #run}, but an expected refusal gives an empty result. */
+    public <T> Optional<T> unless(Predicate<Refusal> expected, Call<T> call) throws IOException {
+        try {
+            return Optional.of(run(call));
+        } catch (Refusal e) {
+            if (!expected.test(e)) throw e;
+            return Optional.empty();
+        }
+    }
+
+    /** Waits after a failed attempt, counted from 1, or throws its failure if there is to be no other. */
+    public void backOff(int attempt, IOException failure) throws IOException {
+        boolean passing =
+                failure instanceof BrokenTransfer || (failure instanceof Refusal refusal && refusal.isPassing());
+        if (!passing || attempt >= ATTEMPTS) throw failure;
+        long nanos = FIRST_PAUSE.toNanos() << (attempt - 1);
+        pause.waitNanos(nanos + ThreadLocalRandom.current().nextLong(nanos / 2));
+    }
+
+    /** Makes a single attempt, and takes our own failures out of the exceptions that the client wraps them in. */
+    public <T> T once(Call<T> call) throws IOException {
+        try {
+            return call.run();
+        } catch (IOException | RuntimeException e) {
+            if (Thread.currentThread().isInterrupted()) throw Pause.interrupted();
+            for (Throwable cause : causes(e)) {
+                if (cause instanceof BrokenTransfer
+                        || cause instanceof Refusal
+                        || cause instanceof FileSystemException) {
+                    throw (IOException) cause;
+                }
+            }
+            IOException translated = translation.of(e);
+            if (translated != null) throw translated;
+            if (e instanceof RuntimeException && e.getCause() instanceof IOException wrapped) throw wrapped;
+            throw e;
+        }
+    }
+
+    /** The failure and its causes, outermost first. */
+    static List<Throwable> causes(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(CAUSES_MAX)
+                .toList();
+    }
+}

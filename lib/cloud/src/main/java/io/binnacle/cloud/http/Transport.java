@@ -1,0 +1,146 @@
+package io.binnacle.cloud.http;
+
+import io.binnacle.base.command.GoDuration;
+import io.binnacle.objects.BulkInput;
+import io.binnacle.objects.Pause;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.channels.UnresolvedAddressException;
+import java.security.cert.CertificateException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends requests that may take any time as long as bytes keep moving. The clients' own stacks limit either the whole
+ * request, and so an object's size, or only its reads. Redirects are never followed. Thread-safe.
+ */
+public final class Transport implements Closeable {
+    private static final Set<String> SET_BY_THE_JDK = Set.of("connection", "content-length", "expect", "host");
+
+    private final Proxies proxies;
+    private final HttpClient client;
+    private final Duration timeout;
+
+    /** Takes the proxies from the environment, and the time for which a request may make no progress. */
+    public Transport(SSLContext tls, Map<String, String> environment, Duration timeout) throws IOException {
+        this.proxies = new Proxies(environment);
+        this.timeout = timeout;
+        this.client = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .sslContext(tls)
+                .proxy(proxies)
+                .build();
+    }
+
+    /** Another transport, for addresses that mean something else to a proxy. The caller closes it. */
+    public Transport withoutProxies() throws IOException {
+        return new Transport(client.sslContext(), Map.of(), timeout);
+    }
+
+    /** Makes one attempt, and returns once the response's headers have arrived. */
+    public Response send(String method, String url, Map<String, String> headers, Body body) throws IOException {
+        URI target = Urls.parse("the address of a request", url);
+        var movedNanos = new AtomicLong(System.nanoTime());
+        HttpRequest.Builder request = HttpRequest.newBuilder(target).method(method, publisher(body, movedNanos));
+        for (var header : headers.entrySet()) {
+            if (SET_BY_THE_JDK.contains(header.getKey().toLowerCase(Locale.ROOT))) continue;
+            if (!header.getValue().chars().allMatch(c -> c >= ' ' && c <= '~')) {
+                throw new IOException(
+                        "the header " + header.getKey() + " is not printable ASCII; check the credentials");
+            }
+            request.header(header.getKey(), header.getValue());
+        }
+        proxies.authorization(target).ifPresent(value -> request.header("Proxy-Authorization", value));
+        var received =
+                await(client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofPublisher()), movedNanos, target);
+        var stream = new ResponseStream(timeout);
+        received.body().subscribe(stream);
+        var response = new Response(received.statusCode(), received.headers(), stream);
+        String flaw = method.equals("GET") ? downloadFlaw(received.request(), response) : null;
+        if (flaw == null) return response;
+        stream.close();
+        throw new IOException(proxies.route(target) + " " + flaw);
+    }
+
+    private static @Nullable String downloadFlaw(HttpRequest request, Response response) {
+        if (response.status() != 200 && response.status() != 206) return null;
+        if (response.status() == 200 && request.headers().firstValue("Range").isPresent()) {
+            return "ignores the range of a request";
+        }
+        boolean framed = !response.header("Content-Length").isEmpty()
+                || !response.header("Transfer-Encoding").isEmpty();
+        return framed ? null : "responds without a length, so a cut would look like the end";
+    }
+
+    private static BodyPublisher publisher(Body body, AtomicLong movedNanos) {
+        if (body.length() == 0) return BodyPublishers.noBody();
+        Supplier<InputStream> watched = () -> new BulkInput() {
+            private final InputStream in = body.source().get();
+
+            @Override
+            protected int readSome(byte[] into, int offset, int length) throws IOException {
+                movedNanos.set(System.nanoTime());
+                return in.read(into, offset, length);
+            }
+        };
+        return BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(watched), body.length());
+    }
+
+    private <T> T await(Future<T> pending, AtomicLong movedNanos, URI target) throws IOException {
+        while (true) {
+            long moved = movedNanos.get();
+            try {
+                return pending.get(timeout.toNanos() - (System.nanoTime() - moved), TimeUnit.NANOSECONDS);
+            } catch (TimeoutException e) {
+                if (movedNanos.get() != moved) continue;
+                pending.cancel(true);
+                throw new BrokenTransfer(
+                        proxies.route(target) + ": no progress for " + GoDuration.format(timeout.toNanos()));
+            } catch (InterruptedException e) {
+                pending.cancel(true);
+                throw Pause.interrupted();
+            } catch (ExecutionException e) {
+                if (e.getCause() instanceof Error error) throw error;
+                if (Retries.causes(e).stream().anyMatch(CertificateException.class::isInstance)) {
+                    throw new IOException(
+                            "the certificate of " + proxies.route(target) + " is not trusted (" + reason(e)
+                                    + "); check the host name, or supply the certificate of its authority",
+                            e);
+                }
+                throw new BrokenTransfer(proxies.route(target) + ": " + reason(e));
+            }
+        }
+    }
+
+    static String reason(Throwable failure) {
+        List<Throwable> causes = Retries.causes(failure);
+        Throwable root = causes.getLast();
+        if (root instanceof UnresolvedAddressException) return "no such host";
+        if (root.getMessage() != null) return root.getMessage();
+        return causes.stream().anyMatch(ConnectException.class::isInstance) ? "connection refused" : root.toString();
+    }
+
+    @Override
+    public void close() {
+        client.shutdownNow();
+    }
+}

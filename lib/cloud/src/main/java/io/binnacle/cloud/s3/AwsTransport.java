@@ -1,0 +1,62 @@
+package io.binnacle.cloud.s3;
+
+import io.binnacle.cloud.http.Body;
+import io.binnacle.cloud.http.Response;
+import io.binnacle.cloud.http.Transport;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import software.amazon.awssdk.http.AbortableInputStream;
+import software.amazon.awssdk.http.ExecutableHttpRequest;
+import software.amazon.awssdk.http.HttpExecuteRequest;
+import software.amazon.awssdk.http.HttpExecuteResponse;
+import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.SdkHttpResponse;
+
+/** Sends the SDK's requests through our transport. Thread-safe. */
+final class AwsTransport implements SdkHttpClient {
+    private final Transport transport;
+
+    AwsTransport(Transport transport) {
+        this.transport = transport;
+    }
+
+    @Override
+    public ExecutableHttpRequest prepareRequest(HttpExecuteRequest prepared) {
+        return new ExecutableHttpRequest() {
+            @Override
+            public HttpExecuteResponse call() throws IOException {
+                return send(prepared);
+            }
+
+            @Override
+            public void abort() {
+                // Only the SDK's timeouts call this, and they are off.
+            }
+        };
+    }
+
+    private HttpExecuteResponse send(HttpExecuteRequest prepared) throws IOException {
+        SdkHttpRequest request = prepared.httpRequest();
+        Map<String, String> headers = new HashMap<>();
+        request.forEachHeader((name, values) -> headers.put(name, String.join(",", values)));
+        long length =
+                Long.parseLong(request.firstMatchingHeader("Content-Length").orElse("0"));
+        Body body = prepared.contentStreamProvider()
+                .map(content -> new Body(length, content::newStream))
+                .orElse(Body.NONE);
+        Response response =
+                transport.send(request.method().name(), request.getUri().toString(), headers, body);
+        return HttpExecuteResponse.builder()
+                .response(SdkHttpResponse.builder()
+                        .statusCode(response.status())
+                        .headers(response.headers().map())
+                        .build())
+                .responseBody(AbortableInputStream.create(response.body()))
+                .build();
+    }
+
+    @Override
+    public void close() {}
+}

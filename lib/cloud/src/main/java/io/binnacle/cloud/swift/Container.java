@@ -1,0 +1,160 @@
+package io.binnacle.cloud.swift;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.GoJson;
+import io.binnacle.base.json.Json;
+import io.binnacle.cloud.bucket.Access;
+import io.binnacle.cloud.bucket.Login;
+import io.binnacle.cloud.bucket.Pages;
+import io.binnacle.cloud.http.Body;
+import io.binnacle.cloud.http.BrokenTransfer;
+import io.binnacle.cloud.http.Response;
+import io.binnacle.cloud.http.Retries;
+import io.binnacle.cloud.http.Transport;
+import io.binnacle.cloud.http.Urls;
+import io.binnacle.objects.StoredObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The requests to one container of Swift. Thread-safe. */
+final class Container {
+    /** Asks all replicas, since a single one may be behind. */
+    private static final Map<String, String> NEWEST = Map.of("X-Newest", "true");
+
+    private final String name;
+    private final Transport transport;
+    private final Retries retries;
+    private final Login<Keystone.Session> login;
+
+    Container(Access access) throws IOException {
+        this.name = access.settings().container();
+        this.transport = access.transport();
+        this.retries = new Retries(access.pause());
+        this.login = new Login<>(access.clock(), new Keystone(access)::logIn);
+    }
+
+    /** False if a condition among the headers does not hold. */
+    boolean put(String key, Bytes content, Map<String, String> headers) throws IOException {
+        return store(path(key), content, with(headers, "ETag", HexFormat.of().formatHex(Body.md5(content))));
+    }
+
+    /** Stores a static large object. Swift checks that its segments exist. */
+    boolean putManifest(String key, List<String> segments, Map<String, String> headers) throws IOException {
+        String manifest = segments.stream()
+                .map(segment -> GoJson.quote(new StringBuilder("{\"path\":"), "/" + name + "/" + segment)
+                        .append('}'))
+                .collect(Collectors.joining(",", "[", "]"));
+        return store(path(key) + "?multipart-manifest=put", Bytes.utf8(manifest), headers);
+    }
+
+    /** With status 202 Swift has dropped the object, because it holds something with a later time. */
+    private boolean store(String target, Bytes content, Map<String, String> headers) throws IOException {
+        return retries.unless(refusal -> refusal.is(412), () -> {
+                    Response response =
+                            send("PUT", target, headers, Body.of(content)).finished();
+                    if (response.status() != 201) {
+                        throw new BrokenTransfer("the store did not keep the object: HTTP " + response.status());
+                    }
+                    return response;
+                })
+                .isPresent();
+    }
+
+    Optional<Response> head(String key) throws IOException {
+        return retries.unless(
+                refusal -> refusal.is(404),
+                () -> send("HEAD", path(key), NEWEST, Body.NONE).finished());
+    }
+
+    Optional<Response> get(String key, @Nullable String range) throws IOException {
+        Map<String, String> headers = range == null ? NEWEST : with(NEWEST, "Range", range);
+        return retries.unless(
+                refusal -> refusal.is(404),
+                () -> send("GET", path(key), headers, Body.NONE).accepted());
+    }
+
+    void delete(String key) throws IOException {
+        retries.unless(
+                refusal -> refusal.is(404),
+                () -> send("DELETE", path(key), Map.of(), Body.NONE).finished());
+    }
+
+    void deleteAll(String prefix) throws IOException {
+        for (StoredObject object : list(prefix, null)) delete(object.name());
+    }
+
+    List<StoredObject> list(String prefix, @Nullable String after) throws IOException {
+        List<StoredObject> found = new ArrayList<>();
+        Pages.<String>readAll(marker -> {
+            String last = null;
+            for (Json entry : page("prefix=" + Urls.encode(prefix), marker == null ? after : marker)) {
+                last = entry.get("name").text();
+                Long bytes = entry.get("bytes").whole();
+                if (bytes == null || !last.startsWith(prefix)) throw notAListing();
+                found.add(new StoredObject(last, bytes, Keystone.time(entry.get("last_modified"))));
+            }
+            return last;
+        });
+        return found;
+    }
+
+    /** The folders directly below a prefix, each with that prefix and a closing slash. */
+    List<String> folders(String prefix) throws IOException {
+        List<String> found = new ArrayList<>();
+        Pages.<String>readAll(marker -> {
+            String last = null;
+            for (Json entry : page("delimiter=/&prefix=" + Urls.encode(prefix), marker)) {
+                String folder = entry.get("subdir").text();
+                if (folder.startsWith(prefix)) found.add(folder);
+                last = folder.isEmpty() ? entry.get("name").text() : folder;
+            }
+            return last;
+        });
+        return found;
+    }
+
+    private List<Json> page(String query, @Nullable String marker) throws IOException {
+        String target = "?format=json&limit=1000&" + query + (marker == null ? "" : "&marker=" + Urls.encode(marker));
+        return retries.run(() -> {
+            Response response = send("GET", target, NEWEST, Body.NONE).accepted();
+            Bytes document = response.document();
+            if (response.status() == 204) return List.of();
+            Json page = Json.parse(document);
+            if (page.kind() != Json.Kind.ARRAY) throw notAListing();
+            return page.elements();
+        });
+    }
+
+    private static IOException notAListing() {
+        return new IOException("the response is not a Swift listing; check the endpoint");
+    }
+
+    /** A token can be revoked before it expires, so a rejected one is replaced once. */
+    private Response send(String method, String target, Map<String, String> headers, Body body) throws IOException {
+        for (boolean first = true; ; first = false) {
+            Keystone.Session session = login.token();
+            String url = session.account() + "/" + Urls.encode(name) + target;
+            Response response = transport.send(method, url, with(headers, "X-Auth-Token", session.token()), body);
+            if (response.status() != 401 || !first) return response;
+            response.body().close();
+            login.forget();
+        }
+    }
+
+    private static String path(String key) {
+        return "/" + Urls.encode(key).replace("%2F", "/");
+    }
+
+    private static Map<String, String> with(Map<String, String> headers, String header, String value) {
+        Map<String, String> more = new HashMap<>(headers);
+        more.put(header, value);
+        return more;
+    }
+}

@@ -1,0 +1,101 @@
+package io.binnacle.cloud.swift;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.GoJson;
+import io.binnacle.base.command.GoQuote;
+import io.binnacle.base.json.Json;
+import io.binnacle.cloud.bucket.Access;
+import io.binnacle.cloud.bucket.Credentials;
+import io.binnacle.cloud.bucket.Login;
+import io.binnacle.cloud.http.Body;
+import io.binnacle.cloud.http.Refusal;
+import io.binnacle.cloud.http.Response;
+import io.binnacle.cloud.http.Urls;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Map;
+
+/** Logs in to Keystone v3, by password or application credential, and finds Swift in its catalog. Immutable. */
+final class Keystone {
+    /** A token, and the URL of the account that it opens. */
+    record Session(String token, String account) {}
+
+    private final Access access;
+    private final Credentials credentials;
+    private final String url;
+    private final Body request;
+
+    Keystone(Access access) throws IOException {
+        String domain = access.credentials().get("domainName", "Default");
+        this.access = access;
+        this.credentials =
+                access.credentials().withDefault("userDomainName", domain).withDefault("projectDomainName", domain);
+        this.url = Urls.endpoint("authURL", credentials.get("authURL")).replaceFirst("/v3$", "") + "/v3/auth/tokens";
+        this.request =
+                Body.of(Bytes.utf8(credentials.has("applicationCredentialSecret") ? byApplication() : byPassword()));
+    }
+
+    private String byPassword() throws IOException {
+        String project =
+                credentials.has("tenantID") ? field("id", "tenantID") : named("tenantName", "projectDomainName");
+        return """
+            {"auth":{"identity":{"methods":["password"],"password":{"user":{%s,%s}}},"scope":{"project":{%s}}}}
+            """.formatted(named("username", "userDomainName"), field("password", "password"), project);
+    }
+
+    private String byApplication() throws IOException {
+        String which = credentials.has("applicationCredentialID")
+                ? field("id", "applicationCredentialID")
+                : field("name", "applicationCredentialName") + ",\"user\":{" + named("username", "userDomainName")
+                        + "}";
+        return """
+            {"auth":{"identity":{"methods":["application_credential"],"application_credential":{%s,%s}}}}
+            """.formatted(which, field("secret", "applicationCredentialSecret"));
+    }
+
+    private String named(String name, String domain) throws IOException {
+        return field("name", name) + ",\"domain\":{" + field("name", domain) + "}";
+    }
+
+    private String field(String field, String credential) throws IOException {
+        return GoJson.quote(new StringBuilder("\"" + field + "\":"), credentials.get(credential))
+                .toString();
+    }
+
+    Login.Grant<Session> logIn() throws IOException {
+        Response response = access.transport().send("POST", url, Map.of("Content-Type", "application/json"), request);
+        if (response.status() == 400) {
+            response.document();
+            throw new Refusal(400, null, "Keystone finds the credentials malformed"); // its own words quote them
+        }
+        Json token = response.json().get("token");
+        String account = access.endpoint(access.settings().endpoint().isEmpty() ? inCatalog(token) : "");
+        return new Login.Grant<>(
+                new Session(response.header("X-Subject-Token"), account), time(token.get("expires_at")));
+    }
+
+    private String inCatalog(Json token) throws IOException {
+        String region = credentials.get("region", "");
+        return token.get("catalog").elements().stream()
+                .filter(service -> service.get("type").text().equals("object-store"))
+                .flatMap(service -> service.get("endpoints").elements().stream())
+                .filter(endpoint -> endpoint.get("interface").text().equals("public"))
+                .filter(endpoint ->
+                        region.isEmpty() || endpoint.get("region").text().equals(region))
+                .map(endpoint -> endpoint.get("url").text())
+                .findFirst()
+                .orElseThrow(() ->
+                        new IOException("Keystone lists no public object store in region " + GoQuote.quote(region)));
+    }
+
+    /** OpenStack's times are UTC, whether or not they say so. */
+    static Instant time(Json value) throws IOException {
+        String text = value.text();
+        try {
+            return Instant.parse(text.endsWith("Z") || text.contains("+") ? text : text + "Z");
+        } catch (DateTimeParseException e) {
+            throw new IOException("the response has " + GoQuote.quote(text) + " in place of a time", e);
+        }
+    }
+}

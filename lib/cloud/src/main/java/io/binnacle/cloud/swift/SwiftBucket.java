@@ -1,0 +1,165 @@
+package io.binnacle.cloud.swift;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.cloud.bucket.Access;
+import io.binnacle.cloud.bucket.Bucket;
+import io.binnacle.cloud.http.Response;
+import io.binnacle.objects.ObjectNames;
+import io.binnacle.objects.StoredObject;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A container of OpenStack Swift. A large object is a static manifest of segments, which lie in a folder that is unique
+ * to their upload. Dynamic manifests, with their segments below their own name, are listed and deleted as one object
+ * too. Thread-safe.
+ */
+public final class SwiftBucket implements Bucket {
+    private static final String UPLOAD_HEADER = "X-Object-Meta-Upload";
+    /** An upload's folder: when it started, a random part, and the object's name in hexadecimal. */
+    private static final Pattern UPLOAD_FOLDER = Pattern.compile("(\\d{1,12})_[0-9a-f-]+_((?:[0-9a-f]{2})+)");
+
+    private static final Pattern DYNAMIC_SEGMENT = Pattern.compile("(.+)/\\d{10}");
+    private static final Duration ABANDONED_AFTER = Duration.ofDays(7);
+    /** Swift allows 1,000 by default, but checks them all before it responds. Manifests nest. */
+    private static final int MANIFEST_SEGMENTS_MAX = 100;
+
+    private final Container container;
+    private final Claims claims;
+    private final String keyPrefix;
+    private final String segmentsFolder;
+    private final InstantSource clock;
+
+    /** Checks the credentials' form. Sends no request. */
+    public SwiftBucket(Access access) throws IOException {
+        this.container = new Container(access);
+        this.keyPrefix = access.settings().keyPrefix();
+        this.claims = new Claims(container, keyPrefix + ObjectNames.UPLOADS + "/claims/");
+        this.segmentsFolder = keyPrefix + ObjectNames.UPLOADS + "/segments/";
+        this.clock = access.clock();
+    }
+
+    @Override
+    public boolean put(String key, Bytes content) throws IOException {
+        return claims.create(key, () -> container.put(key, content, Map.of("If-None-Match", "*")));
+    }
+
+    @Override
+    public Upload begin(String key) throws IOException {
+        removeAbandonedSegments();
+
+        return new Segments(key, clock.instant().getEpochSecond() + "_" + UUID.randomUUID());
+    }
+
+    /** Segments stay while their name is listed or found, so that one wrong response cannot cost an object. */
+    private void removeAbandonedSegments() throws IOException {
+        long limitSeconds = clock.instant().minus(ABANDONED_AFTER).getEpochSecond();
+        for (String folder : container.folders(segmentsFolder)) {
+            Matcher id = UPLOAD_FOLDER.matcher(
+                    folder.substring(segmentsFolder.length()).replace("/", ""));
+            if (!id.matches() || Long.parseLong(id.group(1)) > limitSeconds) continue;
+            String key = keyPrefix + new String(HexFormat.of().parseHex(id.group(2)), UTF_8);
+            if (container.head(key).isEmpty() && container.list(key, null).isEmpty()) container.deleteAll(folder);
+        }
+    }
+
+    private final class Segments implements Upload {
+        private final String key;
+        private final String id;
+        private final String folder;
+        private final List<String> manifests = new ArrayList<>();
+        private final List<String> loose = new ArrayList<>();
+        private boolean mayBeInUse;
+
+        Segments(String key, String id) {
+            this.key = key;
+            this.id = id;
+            this.folder = folder(key, id);
+        }
+
+        @Override
+        public void add(Bytes part) throws IOException {
+            String group = folder + manifests.size();
+            String segment = group + "-" + loose.size();
+            container.put(segment, part, Map.of());
+            loose.add(segment);
+            if (loose.size() < MANIFEST_SEGMENTS_MAX) return;
+            container.putManifest(group, loose, Map.of());
+            manifests.add(group);
+            loose.clear();
+        }
+
+        @Override
+        public boolean complete(Bytes last) throws IOException {
+            add(last);
+            List<String> all = Stream.concat(manifests.stream(), loose.stream()).toList();
+            return claims.create(key, () -> {
+                mayBeInUse = true; // even after a refusal, which may answer the repetition of a request that succeeded
+                return container.putManifest(key, all, Map.of("If-None-Match", "*", UPLOAD_HEADER, id));
+            });
+        }
+
+        @Override
+        public void abort() throws IOException {
+            if (!mayBeInUse) container.deleteAll(folder);
+        }
+    }
+
+    @Override
+    public Optional<Download> get(String key, @Nullable String range) throws IOException {
+        return container.get(key, range).map(response -> new Download(response.body(), response.header("ETag")));
+    }
+
+    /** Swift lists a dynamic manifest as empty, and before its segments. */
+    @Override
+    public List<StoredObject> list(String prefix, @Nullable String after) throws IOException {
+        Map<String, StoredObject> found = new HashMap<>();
+        Set<String> empty = new HashSet<>();
+        for (StoredObject object : container.list(prefix, after)) {
+            Matcher segment = DYNAMIC_SEGMENT.matcher(object.name());
+            if (segment.matches()
+                    && (empty.contains(segment.group(1)) || segment.group(1).equals(after))) {
+                found.computeIfPresent(
+                        segment.group(1),
+                        (name, whole) -> new StoredObject(name, whole.bytes() + object.bytes(), whole.created()));
+            } else {
+                if (object.bytes() == 0) empty.add(object.name());
+                found.put(object.name(), object);
+            }
+        }
+        return List.copyOf(found.values());
+    }
+
+    /** The manifest goes first, so that no object is ever listed without its content. */
+    @Override
+    public boolean delete(String key) throws IOException {
+        Optional<Response> found = container.head(key);
+        container.delete(key);
+        if (found.isEmpty()) return true;
+        String upload = found.get().header(UPLOAD_HEADER);
+        if (!upload.isEmpty()) container.deleteAll(folder(key, upload));
+        if (!found.get().header("X-Object-Manifest").isEmpty()) container.deleteAll(key + "/");
+        return true;
+    }
+
+    private String folder(String key, String upload) {
+        return segmentsFolder + upload + "_"
+                + HexFormat.of().formatHex(key.substring(keyPrefix.length()).getBytes(UTF_8)) + "/";
+    }
+}
