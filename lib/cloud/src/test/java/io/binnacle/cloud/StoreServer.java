@@ -1,0 +1,77 @@
+package io.binnacle.cloud;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** A real server on loopback, as installed by {@code proof/interop/stores}. */
+final class StoreServer implements AutoCloseable {
+    /** The system property that names the folder of the installed servers. */
+    static final String INSTALLED = "store.servers";
+
+    final int port;
+    final Path folder;
+    private final Process process;
+
+    /** Starts a program in a folder. {@code PORT} in an argument stands for the port. */
+    StoreServer(Path folder, String program, String... arguments) throws IOException, InterruptedException {
+        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = free.getLocalPort();
+        }
+        List<String> line = new ArrayList<>(List.of(System.getProperty(INSTALLED) + "/" + program));
+        for (String argument : arguments) line.add(argument.replace("PORT", Integer.toString(port)));
+        Path log = folder.resolve("log");
+        this.folder = folder;
+        process = new ProcessBuilder(line)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        for (int attempt = 0; !listens(); attempt++) {
+            if (process.waitFor(50, TimeUnit.MILLISECONDS) || attempt == 3600) {
+                close();
+                throw new AssertionError(program + " did not start: " + Files.readString(log));
+            }
+        }
+    }
+
+    /** An S3 server whose buckets are the folders in {@code buckets}. */
+    static StoreServer versity(Path folder, String region) throws IOException, InterruptedException {
+        return new StoreServer(
+                folder,
+                "versitygw/versitygw",
+                "--port=127.0.0.1:PORT",
+                "--access=s3key",
+                "--secret=s3secret",
+                "--region=" + region,
+                "--keep-alive",
+                "--quiet",
+                "posix",
+                "--versioning-dir=" + Files.createDirectories(folder.resolve("versions")),
+                Files.createDirectories(folder.resolve("buckets")).toString());
+    }
+
+    private boolean listens() throws IOException {
+        try (var _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            return true;
+        } catch (ConnectException e) {
+            return false;
+        }
+    }
+
+    String url() {
+        return "http://127.0.0.1:" + port;
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
+}

@@ -1,0 +1,164 @@
+package io.binnacle.cloud;
+
+import io.binnacle.base.Check;
+import io.binnacle.client.TrainingTls;
+import io.binnacle.cloud.bucket.Access;
+import io.binnacle.cloud.bucket.CloudSettings;
+import io.binnacle.cloud.bucket.Environment;
+import io.binnacle.cloud.http.Transport;
+import io.binnacle.objects.ObjectStore;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** Opens stores on loopback, with a clock and pauses that the test controls, and closes all that it opened. */
+final class StoreSetup implements Closeable {
+    private static @Nullable SSLContext serverTls;
+    private static String authority = "";
+
+    final Map<String, String> variables = new HashMap<>();
+    final List<String> warnings = new CopyOnWriteArrayList<>();
+    final List<Long> pausesNanos = new CopyOnWriteArrayList<>();
+    final AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
+    String container = "bucket";
+    Duration timeout = Duration.ofMinutes(2);
+    boolean machineLogin;
+
+    @Nullable
+    Path authorities;
+
+    final Path folder;
+    private final List<Closeable> opened = new ArrayList<>();
+
+    StoreSetup(Path folder) {
+        this.folder = folder;
+    }
+
+    CloudSettings settings(String endpoint, String prefix) {
+        var environment = new Environment(Map.copyOf(variables), "", folder, warnings::add);
+        return new CloudSettings(container, prefix, endpoint, authorities, machineLogin, timeout, 0, true, environment);
+    }
+
+    ObjectStore open(Provider provider, String endpoint, String prefix) throws IOException {
+        return closedLater(new CloudStore(provider, settings(endpoint, prefix), pausesNanos::add, now::get));
+    }
+
+    Access access(Provider provider, String endpoint) throws IOException, GeneralSecurityException {
+        CloudSettings settings = settings(endpoint, "p");
+        return new Access(
+                settings, new CredentialSearch(settings).find(provider), transport(), pausesNanos::add, now::get);
+    }
+
+    Transport transport() throws IOException, GeneralSecurityException {
+        return closedLater(new Transport(SSLContext.getDefault(), variables, timeout));
+    }
+
+    /** Writes files, given as {@code name=text}, into the directory that the family's variable names. */
+    void credentials(String family, String... files) throws IOException {
+        variables.put(family + "_APPLICATION_CREDENTIALS", family);
+        for (String file : files) {
+            String[] parts = file.split("=", 2);
+            write(family + "/" + parts[0], parts[1]);
+        }
+    }
+
+    Path write(String name, String text) throws IOException {
+        Files.createDirectories(folder.resolve(name).getParent());
+        return Files.writeString(folder.resolve(name), text);
+    }
+
+    Gateway gateway(Gateway.Handler handler) throws IOException {
+        return closedLater(new Gateway(handler));
+    }
+
+    /** A gateway with TLS, whose authority the stores trust from now on. */
+    Gateway secureGateway(Gateway.Handler handler) throws Exception {
+        SSLContext tls = serverTls(folder);
+        authorities = write("authority.pem", authority);
+        return closedLater(new Gateway(tls, handler));
+    }
+
+    private static synchronized SSLContext serverTls(Path folder) throws Exception {
+        if (serverTls == null) {
+            TrainingTls made = Check.present(TrainingTls.make(folder.resolve("tls")));
+            serverTls = made.context();
+            authority = Files.readString(made.authority());
+        }
+        return serverTls;
+    }
+
+    /** An OAuth endpoint that grants {@code granted1}, {@code granted2} and so on, each for an hour. */
+    static Gateway.Handler grants() {
+        var count = new AtomicInteger();
+        return (_, _) -> Gateway.reply(200, """
+            {"access_token":"granted%d","expires_in":3600,"token_type":"Bearer","issued_token_type":"access"}
+            """.formatted(count.incrementAndGet()));
+    }
+
+    /** Sets up a Google workload identity with this source of its token. */
+    void externalAccount(Gateway tokenService, String source) throws IOException {
+        variables.put(
+                "GOOGLE_APPLICATION_CREDENTIALS",
+                write("google.json", """
+                    {"type":"external_account","audience":"pool","token_url":"%s","credential_source":%s,
+                     "subject_token_type":"urn:ietf:params:oauth:token-type:jwt"}
+                    """.formatted(tokenService.url(), source)).toString());
+    }
+
+    /** Sets up a Google service account. */
+    void serviceAccount(Gateway tokenService) throws IOException, GeneralSecurityException {
+        KeyPairGenerator keys = KeyPairGenerator.getInstance("RSA");
+        keys.initialize(1024);
+        String key = Base64.getEncoder()
+                .encodeToString(keys.generateKeyPair().getPrivate().getEncoded());
+        variables.put(
+                "GOOGLE_APPLICATION_CREDENTIALS",
+                write("google.json", """
+                    {"type":"service_account","client_id":"1","client_email":"backup@example.com","private_key_id":"1",
+                     "token_uri":"%1$s","private_key":"-----BEGIN %2$s-----\\n%3$s\\n-----END %2$s-----\\n"}
+                    """.formatted(tokenService.url(), "PRIVATE KEY", key))
+                        .toString());
+    }
+
+    /** Sets up a Keystone that lists this account in region {@code two}, and numbers its tokens. */
+    Gateway keystone(String account) throws IOException {
+        var count = new AtomicInteger();
+        Gateway keystone = gateway((_, _) -> Gateway.reply(
+                201,
+                """
+                {"token":{"expires_at":"%s","catalog":[{"type":"object-store","endpoints":[
+                  {"interface":"public","region":"one","url":"wrong"},
+                  {"interface":"admin","region":"two","url":"wrong"},
+                  {"interface":"public","region":"two","url":"%s"}]}]}}
+                """.formatted(now.get().plusSeconds(3600), account),
+                "X-Subject-Token: granted" + count.incrementAndGet()));
+        credentials("OPENSTACK", "authURL=" + keystone.url() + "/v3/", "region=two", "domainName=domain");
+        credentials("OPENSTACK", "tenantName=project", "username=user", "password=pass\"word");
+        return keystone;
+    }
+
+    private <T extends Closeable> T closedLater(T resource) {
+        opened.add(resource);
+        return resource;
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (Closeable resource : opened) resource.close();
+    }
+}
