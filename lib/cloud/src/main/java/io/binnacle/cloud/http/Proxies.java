@@ -18,14 +18,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Chooses proxies by {@code HTTP_PROXY}, {@code HTTPS_PROXY} and {@code NO_PROXY}. Immutable. */
-final class Proxies extends ProxySelector {
+public final class Proxies extends ProxySelector {
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
 
     private final Map<String, URI> byScheme = new HashMap<>();
     private final List<String> exceptions;
 
-    Proxies(Map<String, String> environment) throws IOException {
+    /** Fails if a variable does not name a usable proxy. */
+    public Proxies(Map<String, String> environment) throws IOException {
         for (String scheme : List.of("http", "https")) {
             String name = scheme.toUpperCase(Locale.ROOT) + "_PROXY";
             String text = variable(environment, name);
@@ -51,7 +52,7 @@ final class Proxies extends ProxySelector {
     }
 
     /** The value of {@code Proxy-Authorization}, if the target's proxy has a user. */
-    Optional<String> authorization(URI target) {
+    public Optional<String> authorization(URI target) {
         return proxy(target)
                 .map(URI::getUserInfo)
                 .map(user -> "Basic " + Base64.getEncoder().encodeToString(user.getBytes(UTF_8)));
