@@ -124,7 +124,7 @@ public abstract class StoreContract {
             assertThat(store.list("", "")).isEmpty();
             assertThatThrownBy(() -> text(store, "a")).isInstanceOf(NoSuchFileException.class);
         }
-        assertThat(put(store, "a", "whole")).isTrue();
+        assertThat(store.create("a", out -> out.write(new byte[largeBytes()]))).isTrue();
     }
 
     @Test
