@@ -32,8 +32,6 @@ public final class ArchiveReader {
         T from(ArchiveReader reader, Item item) throws IOException;
     }
 
-    private static final LongConsumer UNCOUNTED = _ -> {};
-
     private final ObjectStore store;
     private final Keyring.Source keys;
     private final @Nullable Secondary secondary;
@@ -74,7 +72,7 @@ public final class ArchiveReader {
 
     /** Reads the file of an item that {@link #fetch} returned. */
     public DeltaReader openDelta(Item fetched, Path file) throws IOException {
-        return changes(new Unpacker(fetched.name(), null, Files.newInputStream(file), UNCOUNTED));
+        return changes(new Unpacker(fetched.name(), null, Files.newInputStream(file), _ -> {}));
     }
 
     /** Reads a delta straight from a store. */
@@ -116,7 +114,7 @@ public final class ArchiveReader {
     }
 
     Unpacker open(Item item) throws IOException {
-        return new Unpacker(item.name(), item.sha256(), stored(item), UNCOUNTED);
+        return new Unpacker(item.name(), item.sha256(), stored(item), _ -> {});
     }
 
     private InputStream stored(Item item) throws IOException {

@@ -7,6 +7,7 @@ import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.format.DamagedObject;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Observation;
+import io.binnacle.base.Check;
 import io.binnacle.objects.MemoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,7 +80,7 @@ class CopierTest extends ArchiveCase {
     @Test
     void theSecondStoreSuppliesWhatIsMissingOrDamaged() throws IOException {
         history.keys = History.keys("a");
-        Item base = archive.beginTimeline(0, 1, "", history.file(1, 1, true), Observation.NONE);
+        Item base = Check.present(archive.beginTimeline(0, 1, "", history.file(1, 1, true), Observation.NONE));
         Item lost = history.delta(archive, 2, 3);
         Item flipped = history.delta(archive, 4, 5);
         copy(history.open(second), -1);

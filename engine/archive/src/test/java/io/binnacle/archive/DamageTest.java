@@ -9,6 +9,7 @@ import io.binnacle.archive.format.ObjectName;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.objects.sim.FaultyStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -115,7 +116,9 @@ class DamageTest extends ArchiveCase {
             assertThat(Bytes.of(store.bytes(name)).toUtf8()).doesNotContain("secret", "etcdEvent");
         }
         history.keys = History.keys("b", "a");
-        assertThat(archive.matches(history.open(store).tip(), digest)).isTrue();
-        assertThat(archive.matches(archive.tip(), Bytes.utf8("other"))).isFalse();
+        assertThat(archive.matches(Check.present(history.open(store).tip()), digest))
+                .isTrue();
+        assertThat(archive.matches(Check.present(archive.tip()), Bytes.utf8("other")))
+                .isFalse();
     }
 }

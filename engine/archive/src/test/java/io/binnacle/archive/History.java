@@ -15,6 +15,7 @@ import io.binnacle.archive.journal.Journal;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.archive.journal.Tip;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.objects.ObjectStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Writes made-up backups by a clock that the test moves. Revision N puts the key {@code /secret/N}. */
 public final class History implements InstantSource {
@@ -87,20 +89,27 @@ public final class History implements InstantSource {
 
     /** Begins a timeline. */
     public Item begin(Archive archive, long revision) throws IOException {
+        return Check.present(tryBegin(archive, revision));
+    }
+
+    @Nullable
+    Item tryBegin(Archive archive, long revision) throws IOException {
         long after = timeline(archive);
         return archive.beginTimeline(after, CLUSTER, "new cluster", file(after + 1, revision, false), Observation.NONE);
     }
 
     /** Adds a base to the newest timeline. */
     public Item base(Archive archive, long revision) throws IOException {
-        return archive.putBase(timeline(archive), file(timeline(archive), revision, false), Observation.NONE);
+        return Check.present(
+                archive.putBase(timeline(archive), file(timeline(archive), revision, false), Observation.NONE));
     }
 
     /** Adds a delta to the newest timeline, with a second between changes. */
     public Item delta(Archive archive, long first, long last) throws IOException {
-        return delta(archive, timeline(archive), first, last, Observation.NONE);
+        return Check.present(delta(archive, timeline(archive), first, last, Observation.NONE));
     }
 
+    @Nullable
     Item delta(Archive archive, long timeline, long first, long last, Observation observed) throws IOException {
         try (DeltaWriter delta = archive.newDelta(temp)) {
             for (long revision = first; revision <= last; revision++) {

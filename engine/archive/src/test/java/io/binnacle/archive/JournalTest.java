@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.journal.Observation;
+import io.binnacle.base.Check;
 import io.binnacle.objects.MemoryStore;
 import io.binnacle.objects.ObjectStore;
 import io.binnacle.objects.StoredObject;
@@ -37,11 +38,12 @@ class JournalTest extends ArchiveCase {
     void theLoserOfARaceRemovesItsObject() throws IOException {
         history.begin(archive, 1);
         Archive slow = history.open(HookedStore.once(store, "create binnacle", _ -> history.delta(archive, 2, 3)));
-        assertThat(history.delta(slow, 2, 5)).isNull();
+        assertThat(history.delta(slow, 1, 2, 5, Observation.NONE)).isNull();
         assertThat(names("v2/Incr")).hasSize(1);
         assertThat(slow.idle(1, 1, Observation.NONE)).isFalse();
-        assertThat(history.delta(slow, 5, 5)).isNull();
-        assertThat(history.delta(slow, slow.tip().revision() + 1, 5)).isNotNull();
+        assertThat(history.delta(slow, 1, 5, 5, Observation.NONE)).isNull();
+        assertThat(history.delta(slow, Check.present(slow.tip()).revision() + 1, 5))
+                .isNotNull();
     }
 
     @Test
@@ -51,7 +53,7 @@ class JournalTest extends ArchiveCase {
             archive.pin(plan(5), Duration.ofHours(1));
             history.delta(archive, 2, 3);
         }));
-        assertThat(history.delta(slow, 2, 5)).isNull();
+        assertThat(history.delta(slow, 1, 2, 5, Observation.NONE)).isNull();
         assertThat(restore().revision()).isEqualTo(5);
     }
 
@@ -103,8 +105,8 @@ class JournalTest extends ArchiveCase {
         }));
         Archive bystander = history.open(store);
         bystander.tip();
-        assertThat(history.delta(stale, 2, 20)).isNull();
-        assertThat(bystander.tip().revision()).isEqualTo(12);
+        assertThat(history.delta(stale, 1, 2, 20, Observation.NONE)).isNull();
+        assertThat(Check.present(bystander.tip()).revision()).isEqualTo(12);
         assertThat(restore().revision()).isEqualTo(12);
     }
 
@@ -123,7 +125,7 @@ class JournalTest extends ArchiveCase {
         AtomicInteger reads = new AtomicInteger();
         Archive fresh =
                 history.open(new HookedStore(store, event -> reads.addAndGet(event.startsWith("read") ? 1 : 0)));
-        assertThat(fresh.catalog().current().seen()).hasSize(3);
+        assertThat(Check.present(fresh.catalog().current()).seen()).hasSize(3);
         assertThat(reads.getAndSet(0)).isEqualTo(3);
         extend(3, 3);
         assertThat(fresh.tip()).isEqualTo(archive.tip());
@@ -204,6 +206,6 @@ class JournalTest extends ArchiveCase {
         for (StoredObject object : theirs.list("v2/", "")) store.put(object.name(), theirs.bytes(object.name()));
         assertThat(restore().revision()).isEqualTo(11);
         archive.adopt();
-        assertThat(archive.tip().timeline()).isEqualTo(2);
+        assertThat(Check.present(archive.tip()).timeline()).isEqualTo(2);
     }
 }

@@ -10,6 +10,7 @@ import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.catalog.Unrestorable;
 import io.binnacle.archive.format.ObjectName;
 import io.binnacle.archive.journal.Fact;
+import io.binnacle.base.Check;
 import io.binnacle.objects.MemoryStore;
 import java.io.IOException;
 import java.time.Duration;
@@ -140,7 +141,7 @@ class PrunerTest extends ArchiveCase {
                 Retention.Period.YEARLY,
                 5L));
         new Pruner(archive, new Retention(policy, Duration.ZERO, Duration.ofHours(30), Duration.ZERO)).prune();
-        Timeline left = archive.catalog().current();
+        Timeline left = Check.present(archive.catalog().current());
         assertThat(left.bases())
                 .map(base -> base.time().toString().substring(5, 10))
                 .containsExactly("12-31", "01-31", "02-11", "02-14", "02-15", "02-16", "02-17");

@@ -13,6 +13,7 @@ import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.archive.journal.Tip;
+import io.binnacle.base.Check;
 import io.binnacle.objects.MemoryStore;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -96,11 +98,11 @@ class RandomArchiveTest {
         }
 
         private void act(Archive archive) throws IOException {
-            Tip tip = archive.tip();
+            Tip tip = Check.present(archive.tip());
             long ahead = tip.revision() + 1 + random.nextInt(3);
             // Like the real writer, go on only in a timeline that is known to be this cluster's.
             switch (tip.clusterId() == 0 || random.nextInt(60) == 0 ? -1 : random.nextInt(14)) {
-                case -1 -> acknowledge(history.begin(archive, 1 + random.nextLong(ahead)));
+                case -1 -> acknowledge(history.tryBegin(archive, 1 + random.nextLong(ahead)));
                 case 0, 1 ->
                     acknowledge(archive.putBase(
                             tip.timeline(), history.file(tip.timeline(), ahead - 1, false), Observation.NONE));
@@ -112,7 +114,7 @@ class RandomArchiveTest {
             }
         }
 
-        private void acknowledge(Item item) {
+        private void acknowledge(@Nullable Item item) {
             if (item != null) acknowledged.add(item);
         }
 

@@ -10,6 +10,7 @@ import io.binnacle.archive.format.ObjectName;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.objects.FolderStore;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -42,7 +43,7 @@ class ScaleTest extends ArchiveCase {
         for (long revision = 2; revision <= DAY_SECONDS; revision++) {
             ObjectName name = ObjectName.ofDelta(revision, revision, history.pass(1), Codec.GZIP);
             names.add(name);
-            archive.append(base.storedAs(name, 1, base.sha256(), ""));
+            archive.append(base.storedAs(name, 1, Check.present(base.sha256()), ""));
             if (revision % 3600 == 0) archive.journal().trim();
         }
         for (ObjectName name : names) store.put(name.path(), new byte[1]);
@@ -55,7 +56,7 @@ class ScaleTest extends ArchiveCase {
         long held = heapBytes() - before;
         System.out.println(
                 "a day: " + reads + " reads, " + held + " bytes held, " + (cpuMillis() - start) + " ms of CPU");
-        assertThat(fresh.tip().revision()).isEqualTo(DAY_SECONDS);
+        assertThat(Check.present(fresh.tip()).revision()).isEqualTo(DAY_SECONDS);
         assertThat(reads).hasValueLessThan(1400);
         assertThat(held).isLessThan(32 << 20);
     }
@@ -75,7 +76,7 @@ class ScaleTest extends ArchiveCase {
                     KeyValue pair = new KeyValue(Bytes.utf8("/key/" + i % 100_000), 2, i + 2, 1, Bytes.of(value), 0);
                     delta.add(new Change(false, pair, i * 400_001));
                 }
-                item = archive.putDelta(1, delta, Observation.NONE);
+                item = Check.present(archive.putDelta(1, delta, Observation.NONE));
             }
             long written = cpuMillis();
             archive.reader().check(item);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.History;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Names, deltas and encryption at their edges. */
 class FormatTest {
-    private static final ObjectName SEALED = ObjectName.parse("v2/Incr-00000001-00000002-5.enc");
+    private static final ObjectName SEALED = Check.present(ObjectName.parse("v2/Incr-00000001-00000002-5.enc"));
 
     @TempDir
     Path temp;
@@ -49,10 +50,12 @@ class FormatTest {
                         ".enc.zst.final",
                         Codec.ZSTD)
                 .forEach((suffix, codec) -> {
-                    assertThat(ObjectName.parse(stem + suffix).codec()).isEqualTo(codec);
-                    assertThat(ObjectName.parse(stem + suffix).path()).isEqualTo(stem + suffix);
+                    assertThat(Check.present(ObjectName.parse(stem + suffix)).codec())
+                            .isEqualTo(codec);
+                    assertThat(Check.present(ObjectName.parse(stem + suffix)).path())
+                            .isEqualTo(stem + suffix);
                 });
-        assertThat(ObjectName.parse(stem + ".xz").codec()).isNull();
+        assertThat(Check.present(ObjectName.parse(stem + ".xz")).codec()).isNull();
         assertThat(ObjectName.parse(stem + ".gz/0000000001")).isNull();
         assertThat(ObjectName.parse("v2/Full-00000000-9999999999999999999-7")).isNull();
     }

@@ -10,6 +10,7 @@ import io.binnacle.archive.History;
 import io.binnacle.archive.format.Keyring;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Observation;
+import io.binnacle.base.Check;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.command.Output;
 import io.binnacle.etcdbrctl.Etcdbrctl;
@@ -97,7 +98,7 @@ class InspectTest {
         assertThat(list.get("objects")).hasSize(4);
         assertThat(list.at("/timelines/0/restorable/0/lastRevision").asLong()).isEqualTo(5);
         assertThat(run(0, "show --store-folder a 4").out)
-                .contains(last.path(), last.sha256().toString());
+                .contains(last.path(), Check.present(last.sha256()).toString());
         assertThat(run(0, "show --store-folder a -o json " + last.name().file())
                         .json()
                         .get("changes")
@@ -152,7 +153,7 @@ class InspectTest {
         String copy = "copy -o json --source-store-folder a --store-folder b --wait-for-final-snapshot";
         Outcome none = run(0, copy + " --wait-for-final-snapshot-timeout 1ms --max-backup-age 1");
         assertThat(none.err).contains("No final base", "No source backups");
-        Item end = archive.putBase(1, history.file(1, 5, true), Observation.NONE);
+        Item end = Check.present(archive.putBase(1, history.file(1, 5, true), Observation.NONE));
         assertThat(run(0, copy + " --max-backups-to-copy 2")
                         .json()
                         .get("copied")
