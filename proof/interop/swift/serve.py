@@ -26,6 +26,7 @@ settings = {
     "mount_check": "false",
     "fallocate_reserve": "0",
     "account_autocreate": "true",
+    "rate_limit_segments_per_sec": "0",  # tiny segments are otherwise served one a second
     "log_requests": "false",
     "log_level": "CRITICAL",
     # A busy machine must not look like a failed node.

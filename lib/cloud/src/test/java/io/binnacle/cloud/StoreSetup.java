@@ -1,7 +1,6 @@
 package io.binnacle.cloud;
 
 import io.binnacle.base.Check;
-import io.binnacle.client.TrainingTls;
 import io.binnacle.cloud.bucket.Access;
 import io.binnacle.cloud.bucket.CloudSettings;
 import io.binnacle.cloud.bucket.Environment;
@@ -13,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
+import java.security.KeyStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,8 +21,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -94,12 +96,23 @@ final class StoreSetup implements Closeable {
     }
 
     private static synchronized SSLContext serverTls(Path folder) throws Exception {
-        if (serverTls == null) {
-            TrainingTls made = Check.present(TrainingTls.make(folder.resolve("tls")));
-            serverTls = made.context();
-            authority = Files.readString(made.authority());
-        }
-        return serverTls;
+        if (serverTls != null) return serverTls;
+        List<String> line = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/keytool", "-genkeypair"));
+        line.addAll(List.of("-keystore", "keys", "-storepass", "testing", "-alias", "store", "-keyalg", "EC"));
+        line.addAll(List.of("-groupname", "secp256r1", "-dname", "CN=store", "-ext", "san=ip:127.0.0.1"));
+        Process keytool = new ProcessBuilder(line).directory(folder.toFile()).start();
+        Check.that(keytool.waitFor(10, TimeUnit.MINUTES) && keytool.exitValue() == 0, "keytool failed");
+        char[] password = "testing".toCharArray();
+        KeyStore store = KeyStore.getInstance(folder.resolve("keys").toFile(), password);
+        byte[] certificate = store.getCertificate("store").getEncoded();
+        String text = Base64.getMimeEncoder().encodeToString(certificate);
+        authority = "-----BEGIN CERTIFICATE-----\n" + text + "\n-----END CERTIFICATE-----\n";
+        KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
+        keys.init(store, password);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), null, null);
+        serverTls = context;
+        return context;
     }
 
     /** An OAuth endpoint that grants {@code granted1}, {@code granted2} and so on, each for an hour. */
