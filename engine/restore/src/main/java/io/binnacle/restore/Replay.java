@@ -12,6 +12,7 @@ import io.binnacle.bolt.BoltSnapshot;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
 
 /**
  * Appends recorded changes to a snapshot's file, as the records that etcd wrote for them.
@@ -102,7 +103,7 @@ public final class Replay implements Closeable {
         BoltAccess.run(path, () -> {
             if (main > confirmed) {
                 batches.put(RECORDS, key, record);
-            } else if (!record.equals(batches.writer().get(RECORDS, key))) {
+            } else if (!Objects.equals(record, batches.writer().get(RECORDS, key))) {
                 throw new Mismatch("revision " + main + " belongs to another history than the one restored so far");
             }
         });

@@ -120,6 +120,7 @@ final class PutBackIT {
         Map<String, String> expected = everything();
         backUp();
         deleteAll();
+        @SuppressWarnings("InputStreamSlowMultibyteRead") // the answer is read byte by byte
         InputStream slowToAnswer = new ByteArrayInputStream("yes\n".getBytes(StandardCharsets.UTF_8)) {
             @Override
             public synchronized int read() {

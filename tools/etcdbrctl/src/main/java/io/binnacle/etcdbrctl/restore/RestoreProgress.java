@@ -66,12 +66,12 @@ public final class RestoreProgress {
     }
 
     /** The bytes that the current phase has dealt with. */
-    public synchronized long doneBytes() {
+    synchronized long doneBytes() {
         return doneBytes;
     }
 
     /** The bytes that the current phase has to deal with. */
-    public synchronized long totalBytes() {
+    synchronized long totalBytes() {
         return totalBytes;
     }
 

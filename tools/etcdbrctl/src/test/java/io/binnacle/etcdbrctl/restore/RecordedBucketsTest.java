@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.Archive;
+import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.base.Check;
 import io.binnacle.base.SharedFolder;
@@ -22,6 +23,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,15 +100,19 @@ final class RecordedBucketsTest {
                 .isEqualTo(expected.path(hashed ? "valueSha256" : "value").asText());
     }
 
-    /** Each replay goes on from the one before, as long as their base is the same. */
+    /** One replay serves all revisions back to its base. */
     private static void checkHistory(Site site) throws IOException {
         Archive archive = site.archive();
         Replayer replayer = new Replayer(archive, site.root, Replayer.Mode.LOOK, new RestoreProgress(), _ -> {});
-        for (Map.Entry<String, JsonNode> hash : site.facts.path("hashKV").properties()) {
-            long revision = Long.parseLong(hash.getKey());
-            try (Replayed past = replayer.exactly(archive.plan(new Target.Revision(revision), 0, Set.of()))) {
-                site.assertHash(past.database(), revision);
+        TreeSet<Long> revisions = new TreeSet<>();
+        site.facts.path("hashKV").fieldNames().forEachRemaining(name -> revisions.add(Long.valueOf(name)));
+        while (!revisions.isEmpty()) {
+            Plan plan = archive.plan(new Target.Revision(revisions.last()), 0, Set.of());
+            Set<Long> served = revisions.tailSet(Math.min(plan.base().last(), plan.revision()));
+            try (Replayed past = replayer.exactly(plan)) {
+                for (long revision : served) site.assertHash(past.database(), revision);
             }
+            served.clear();
         }
     }
 
