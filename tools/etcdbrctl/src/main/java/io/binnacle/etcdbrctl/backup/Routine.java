@@ -47,7 +47,8 @@ record Routine(Context context, BackupEvent.Duty duty, Bell bell, Step step) {
     }
 
     private void sleepUntil(Instant due) throws InterruptedException {
-        for (Duration left; (left = Duration.between(Instant.now(), due)).isPositive(); ) {
+        for (Instant now = Instant.now(); now.isBefore(due); now = Instant.now()) {
+            Duration left = Duration.between(now, due);
             if (bell.await((left.compareTo(NAP_MAX) < 0 ? left : NAP_MAX).toNanos())) return;
         }
     }

@@ -58,8 +58,9 @@ record Cron(CronField minutes, CronField hours, CronField days, CronField months
     private boolean selects(LocalDate day) {
         boolean byDate = days.has(day.getDayOfMonth());
         boolean byWeekday = weekdays.has(day.getDayOfWeek().getValue() % 7);
-        return months.has(day.getMonthValue())
-                && (days.wildcard() || weekdays.wildcard() ? byDate && byWeekday : byDate || byWeekday);
+        if (!months.has(day.getMonthValue())) return false;
+        if (days.wildcard() || weekdays.wildcard()) return byDate && byWeekday;
+        return byDate || byWeekday;
     }
 
     private Instant first(LocalDate day, Instant after) {

@@ -1,0 +1,44 @@
+package io.binnacle.etcdbrctl.backup;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.base.command.Command;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.base.command.Output;
+import io.binnacle.base.command.Program;
+import io.binnacle.etcdbrctl.cli.Log;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BackupFlagsTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --delta-snapshot-period=1s --keep-window=2000000h | --keep-window keeps up to 7200000000 deltas
+        --delta-snapshot-retention-period=2000000h        | BINNACLE_JAVA_OPTS=-Xmx540001m
+        --secondary-backup-sync-enabled                   | needs --secondary-storage-provider
+        --endpoints=http://127.0.0.1                      | is not a URL
+        --etcd-username=root                              | a login needs
+        --etcd-username=root --etcd-password-file=absent  | no such file
+        --cacert=absent                                   | open absent
+        --backoff-multiplier=0                            | greater than zero
+        """)
+    void settingsThatCannotWorkAreRefusedAtTheStart(String words, String why, @TempDir Path temp)
+            throws CommandFailure {
+        Output nowhere = new Output(OutputStream.nullOutputStream());
+        Invocation call = Program.parse(
+                new Command("test", "").flags(BackupFlags.flags()).flags(Log.FLAG),
+                List.of((words + " --store-folder=store").split(" ", -1)),
+                new Console(Map.of(), temp, InputStream.nullInputStream(), nowhere, nowhere, false));
+        assertThatThrownBy(() -> Backups.open(call))
+                .isInstanceOf(CommandFailure.class)
+                .hasMessageContaining(why);
+    }
+}
