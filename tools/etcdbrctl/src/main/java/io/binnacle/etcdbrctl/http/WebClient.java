@@ -2,6 +2,7 @@ package io.binnacle.etcdbrctl.http;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.command.GoDuration;
+import io.binnacle.cloud.http.Proxies;
 import io.binnacle.etcdbrctl.cli.Log;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -38,13 +39,21 @@ public final class WebClient implements AutoCloseable {
             "transfer-encoding",
             "upgrade");
 
+    private final Proxies proxies;
     private final HttpClient client;
 
-    /** A client that connects on demand. */
+    /** A client that connects directly. */
     public WebClient(Tls tls) throws IOException {
+        this(tls, Map.of());
+    }
+
+    /** A client that uses the proxies that these variables name. */
+    public WebClient(Tls tls, Map<String, String> environment) throws IOException {
+        proxies = new Proxies(environment);
         client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .sslContext(tls.context())
+                .proxy(proxies)
                 .build();
     }
 
@@ -81,6 +90,7 @@ public final class WebClient implements AutoCloseable {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(url).method(method, HttpRequest.BodyPublishers.ofByteArray(body.toByteArray()));
         headers.forEach(request::header);
+        proxies.authorization(url).ifPresent(login -> request.header("Proxy-Authorization", login));
         var pending = client.sendAsync(
                 request.build(),
                 HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), BODY_BYTES_MAX));

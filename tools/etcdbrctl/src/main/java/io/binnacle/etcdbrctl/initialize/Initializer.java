@@ -26,6 +26,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +48,7 @@ public final class Initializer {
     /** Checks the flags and touches nothing. The archive is null if no store is configured. */
     public Initializer(Invocation call, @Nullable Archive archive, Membership membership, Monitor monitor)
             throws CommandFailure {
-        nameTheMember(call);
+        completeFlags(call);
         this.console = call.console();
         this.settings = RestoreFlags.read(call.flags(), console);
         this.flagsNameOneMember = InitialCluster.of(settings.initialCluster(), settings.token())
@@ -54,7 +56,7 @@ public final class Initializer {
                         .size()
                 == 1;
         this.emptyStart = EmptyStart.read(call);
-        this.directory = new DataDirectory(settings.dataDir());
+        this.directory = new DataDirectory(settings.dataDir(), settings.walDir());
         this.archive = archive;
         this.membership = membership;
         this.metrics = monitor.metrics();
@@ -67,19 +69,21 @@ public final class Initializer {
                 .toArray(Flag[]::new);
     }
 
-    /** Unless flags say who a restored member is, the etcd configuration does. */
-    private static void nameTheMember(Invocation call) throws CommandFailure {
+    /** What the flags do not say about the member, the etcd configuration does. */
+    private static void completeFlags(Invocation call) throws CommandFailure {
         FlagValues flags = call.flags();
-        if (Stream.of("name", "initial-cluster", "initial-advertise-peer-urls").anyMatch(flags::given)) return;
+        boolean named = Stream.of("name", "initial-cluster", "initial-advertise-peer-urls")
+                .anyMatch(flags::given);
         try {
             EtcdConfig config = EtcdConfig.readIfPresent(call.console());
-            if (!config.describesThisMember()) return;
+            for (String key : List.of("wal-dir", "initial-cluster-token")) {
+                if (!flags.given(key) && !config.setting(key).isEmpty()) flags.set(key, config.setting(key));
+            }
+            if (named || !config.describesThisMember()) return;
             flags.set("name", config.name());
             flags.set(
                     "initial-cluster", config.name() + "=" + String.join("," + config.name() + "=", config.peerUrls()));
             for (String url : config.peerUrls()) flags.set("initial-advertise-peer-urls", url);
-            String token = "initial-cluster-token";
-            if (!flags.given(token) && !config.setting(token).isEmpty()) flags.set(token, config.setting(token));
         } catch (IOException | GoNumbers.Malformed e) {
             throw CommandFailure.of(1, Log.describe(e));
         }
@@ -95,9 +99,8 @@ public final class Initializer {
         EtcdConfig config = EtcdConfig.readIfPresent(console);
         checkVolume();
         boolean alone = config.size() == 1 && flagsNameOneMember;
-        String walDir = config.setting("wal-dir");
-        Path usualWal = settings.dataDir().resolve("member/wal");
-        Path wal = walDir.isEmpty() ? usualWal : console.file(walDir);
+        Path wal =
+                Objects.requireNonNullElse(settings.walDir(), settings.dataDir().resolve("member/wal"));
         long backupRevision = alone ? backupRevisionIfKnown() : 0; // a follower may trail the backup
         Finding finding = metrics.timed(
                 Metric.VALIDATION_DURATION_SECONDS,
@@ -109,12 +112,6 @@ public final class Initializer {
         }
         if (finding instanceof Finding.Unusable(String reason)) log.warn("Data directory invalid: " + reason);
         boolean hadData = finding instanceof Finding.Unusable || directory.isRestoreUnfinished();
-        if (!wal.equals(usualWal) && (hadData || (alone && backupRevision() > 0))) {
-            throw new IOException(
-                    "the data of a member with its own wal-dir is not replaced automatically: restore it, and move"
-                            + " member/wal to "
-                            + wal);
-        }
         if (alone) {
             restore(hadData);
         } else {

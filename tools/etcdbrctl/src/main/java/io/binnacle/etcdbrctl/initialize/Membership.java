@@ -86,14 +86,15 @@ public final class Membership {
         }
     }
 
-    /** A member that was added has no name until it starts. */
+    /** By name, or else by peer URL: a member may have been renamed, and a new one has no name until it starts. */
     private static Optional<Member> self(List<Member> members, EtcdConfig config) throws IOException {
         List<String> urls = config.peerUrls();
         return members.stream()
-                .filter(member -> member.getName().isEmpty()
-                        ? hasAny(member, urls)
-                        : member.getName().equals(config.name()))
-                .findFirst();
+                .filter(member ->
+                        !member.getName().isEmpty() && member.getName().equals(config.name()))
+                .findFirst()
+                .or(() ->
+                        members.stream().filter(member -> hasAny(member, urls)).findFirst());
     }
 
     private static boolean hasAny(Member member, List<String> urls) {

@@ -67,7 +67,7 @@ public final class Monitor implements AutoCloseable {
         String source = environment.containsKey("POD_NAME")
                 ? environment.getOrDefault("POD_NAMESPACE", "") + "/" + environment.get("POD_NAME")
                 : environment.getOrDefault("HOSTNAME", call.command().name());
-        return new Webhook(file, source, new WebClient(Tls.SYSTEM), InstantSource.system(), Log.of(call));
+        return new Webhook(file, source, new WebClient(Tls.SYSTEM, environment), InstantSource.system(), Log.of(call));
     }
 
     /** The command's log. */

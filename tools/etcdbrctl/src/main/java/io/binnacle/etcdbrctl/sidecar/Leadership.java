@@ -23,7 +23,6 @@ final class Leadership implements AutoCloseable {
     private final Calls member;
     private final Duration period;
     private final @Nullable Backups backups;
-    private final boolean takesDeltas;
     private final BackupListener leases;
     private final Monitor monitor;
 
@@ -32,17 +31,11 @@ final class Leadership implements AutoCloseable {
     private volatile boolean backupWorks;
     private boolean polled;
 
-    Leadership(
-            Calls member,
-            Duration period,
-            @Nullable Backups backups,
-            boolean takesDeltas,
-            BackupListener leases,
-            Monitor monitor) {
+    Leadership(Calls member, Duration period, @Nullable Backups backups, BackupListener leases, Monitor monitor) {
+
         this.member = member;
         this.period = period;
         this.backups = backups;
-        this.takesDeltas = takesDeltas;
         this.leases = leases;
         this.monitor = monitor;
     }
@@ -75,6 +68,7 @@ final class Leadership implements AutoCloseable {
     }
 
     private void judge(BackupEvent event) {
+        boolean takesDeltas = backups != null && backups.takesDeltas();
 
         switch (event) {
             case BackupEvent.Fresh _ -> backupWorks = true;

@@ -50,8 +50,7 @@ final class Sidecar {
         leases = new LeaseRenewal(call, EtcdConfig.read(call.console()), monitor);
         membership = new Membership(cluster, monitor);
         initialization = new Initialization(new Initializer(call, archive, membership, monitor), monitor);
-        boolean takesDeltas = call.flags().nanos("delta-snapshot-period") >= 1_000_000_000;
-        leadership = new Leadership(member, settings.pollPeriod(), backups, takesDeltas, leases, monitor);
+        leadership = new Leadership(member, settings.pollPeriod(), backups, leases, monitor);
         duties = new MemberDuties(call.console(), settings, cluster, membership, leadership, monitor);
         snapshots =
                 new SnapshotPaths(archive, leadership, new Forwarder(cluster, settings, monitor.log()), monitor.log());
