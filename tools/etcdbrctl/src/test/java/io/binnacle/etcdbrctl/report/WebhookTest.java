@@ -10,6 +10,7 @@ import io.binnacle.etcdbrctl.http.Tls;
 import io.binnacle.etcdbrctl.http.WebClient;
 import io.binnacle.etcdbrctl.http.WebServer;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -49,6 +50,26 @@ class WebhookTest {
             assertThat(received.poll(2, TimeUnit.MINUTES)).isEqualTo("store etcdbrctl (pod): \"first\"\n");
             assertThat(received.poll(2, TimeUnit.MINUTES)).isEqualTo("gap etcdbrctl (pod): other");
             assertThat(received.poll(2, TimeUnit.MINUTES)).isEqualTo("store etcdbrctl (pod): later");
+        }
+    }
+
+    @Test
+    void aMonitorPostsThroughTheProxyOfItsEnvironment(@TempDir Path folder) throws Exception {
+        BlockingQueue<URI> targets = new LinkedBlockingQueue<>();
+        WebServer.Handler hook = request -> {
+            targets.add(request.target());
+            return Response.empty(200);
+        };
+        try (WebServer server = WebServer.start(Invocations.LOOPBACK, Map.of("/hook", hook), Invocations.NO_LOG)) {
+            String origin = "http://127.0.0.1:" + server.port();
+            Path url = Files.writeString(folder.resolve("url"), origin + "/hook");
+            try (Monitor monitor = Monitor.open(Invocations.of(
+                    Monitor.flags(), Map.of("HTTP_PROXY", origin), "--failure-webhook-url-file=" + url))) {
+                monitor.failed(Failure.STORE, "away");
+                assertThat(targets.poll(2, TimeUnit.MINUTES))
+                        .as("only a proxy is sent the whole URL")
+                        .hasToString(origin + "/hook");
+            }
         }
     }
 

@@ -1,0 +1,256 @@
+package io.binnacle.prove.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.binnacle.base.Bytes;
+import io.binnacle.prove.Needs;
+import io.binnacle.prove.cases.RunningTool;
+import io.binnacle.prove.process.Directories;
+import io.binnacle.restore.DatabaseFacts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code initialize} on directories that real etcd wrote. The differences from the recording are in docs/compat.md. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class InitializeIT {
+    /** The exit code and what becomes of the directory, where etcd-backup-restore crashes, overlooks or deletes. */
+    private static final Map<String, String> DIFFERENCES = Map.of(
+            "db-cut", "0 restored",
+            "db-cut-full", "0 restored",
+            "wal-cut", "0 restored",
+            "bucket-empty", "1 unchanged",
+            "prefix-ending-in-v1", "0 restored");
+
+    private Path home = Path.of("");
+    private String log = "";
+
+    /** Leaves directories at revisions 11 (older), 21 (3.5 and 3.7) and 31 (newer), and a backup at 21. */
+    @BeforeAll
+    void writeHistory(@TempDir Path temp) throws IOException {
+        home = temp;
+        try (Pod pod = new Pod(home, 0, Needs.etcd35().server())) {
+            for (String state : List.of("older", "3.5", "newer")) grow(pod, 10, state);
+        }
+        try (Pod pod = new Pod(home, 1, Needs.etcd37().server())) {
+            grow(pod, 20, "3.7");
+        }
+    }
+
+    private void grow(Pod pod, int puts, String state) throws IOException {
+        pod.launch(pod.ownConfig(List.of(pod)));
+        for (int put = 0; put < puts; put++) pod.put("key-" + put, "stored-value");
+        if (state.equals("3.5")) {
+            assertThat(run(
+                            pod,
+                            "snapshot",
+                            "--once",
+                            "--endpoints=" + pod.clientUrl(),
+                            "--store-folder=" + home.resolve("bucket")))
+                    .as(log)
+                    .isZero();
+        }
+        pod.member().stop();
+        MemberDamage.cut(MemberDamage.log(pod.dataDir), 1 << 16); // the rest is preallocated
+        Directories.copy(pod.dataDir, home.resolve(state));
+    }
+
+    private @Nullable Integer run(Pod pod, String... words) {
+        RunningTool tool = pod.run(List.of(words));
+        Integer exit = tool.await(Pod.PATIENCE);
+        log = new String(tool.stderr(), UTF_8);
+        return exit;
+    }
+
+    /** A stopped member with its own copy of the bucket. */
+    private Pod stopped(String state) throws IOException {
+        Pod pod = new Pod(
+                Files.createTempDirectory(home, "case"), 0, Needs.etcd37().server());
+        Files.writeString(pod.configFile(), pod.sharedConfig(List.of(pod)));
+        if (!state.isEmpty()) Directories.copy(home.resolve(state), pod.dataDir);
+        Directories.copy(home.resolve("bucket"), Files.createDirectories(bucket(pod)));
+        return pod;
+    }
+
+    private static Path bucket(Pod pod) {
+        return pod.folder.resolve("dev1/etcd-main");
+    }
+
+    /** Returns the exit code and what became of the directory, after checking that no file was lost. */
+    private String initialize(Pod pod, String... flags) throws IOException {
+        Set<Bytes> before = contents(pod.dataDir.resolve("member"));
+        Stream<String> usual = Stream.of(
+                "initialize",
+                "--endpoints=" + pod.clientUrl(),
+                "--data-dir=" + pod.dataDir,
+                "--store-folder=" + pod.folder,
+                "--store-prefix=dev1/etcd-main");
+        Integer exit = run(pod, Stream.concat(usual, Stream.of(flags)).toArray(String[]::new));
+        assertThat(contents(pod.dataDir).containsAll(before))
+                .as("all files are kept")
+                .isTrue();
+        Set<Bytes> after = contents(pod.dataDir.resolve("member"));
+        if (after.isEmpty()) return exit + " missing";
+        if (after.equals(before)) return exit + " unchanged";
+        assertThat(DatabaseFacts.read(MemberDamage.database(pod.dataDir)).revision())
+                .isEqualTo(21);
+        return exit + " restored";
+    }
+
+    private static Set<Bytes> contents(Path directory) throws IOException {
+        Set<Bytes> contents = new HashSet<>();
+        if (!Files.exists(directory)) return contents;
+        try (Stream<Path> all = Files.walk(directory)) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                try (InputStream in = Files.newInputStream(file)) {
+                    contents.add(Bytes.of(in.readNBytes(1 << 20)));
+                }
+            }
+        }
+        return contents;
+    }
+
+    @TestFactory
+    List<DynamicTest> everyDirectoryFaresAsRecorded() throws IOException {
+        List<DynamicTest> tests = new ArrayList<>();
+        for (String line : Files.readAllLines(Needs.shared().resolve("golden/backup/initialize/cases.jsonl"))) {
+            JsonNode row = new ObjectMapper().readTree(line);
+            String name = row.get("case").asText();
+            tests.add(DynamicTest.dynamicTest(name, () -> {
+                Pod pod = stopped(
+                        name.endsWith("-than-the-backup")
+                                ? name.substring(0, 5)
+                                : row.get("etcd").asText().substring(0, 3));
+                damage(name, pod);
+                assertThat(initialize(
+                                pod, "--validation-mode=" + row.get("mode").asText()))
+                        .as(log)
+                        .isEqualTo(DIFFERENCES.getOrDefault(
+                                name, row.get("exit") + " " + row.get("dataDir").asText()));
+                Directories.delete(pod.folder);
+            }));
+        }
+        return tests;
+    }
+
+    private void damage(String name, Pod pod) throws IOException {
+        Path database = MemberDamage.database(pod.dataDir);
+        switch (name) {
+            case "killed-without-warning" ->
+                Files.copy(MemberDamage.database(home.resolve("older")), database, StandardCopyOption.REPLACE_EXISTING);
+            case "missing" -> Directories.delete(pod.dataDir);
+            case "empty-directory" -> Directories.delete(pod.dataDir.resolve("member"));
+            case "no-wal-directory", "prefix-ending-in-v1" -> Directories.delete(pod.dataDir.resolve("member/wal"));
+            case "no-snap-directory" -> Directories.delete(pod.dataDir.resolve("member/snap"));
+            case "no-db" -> Files.delete(database);
+            case "db-empty" -> MemberDamage.cut(database, 0);
+            case "db-cut", "db-cut-full" -> MemberDamage.cut(database, 12_288);
+            case "db-metas-zeroed" -> MemberDamage.write(database, 0, new byte[8192]);
+            case "value-bit-flipped" -> MemberDamage.flipBitOf(database, "stored-value");
+            case "wal-bit-flipped", "wal-bit-flipped-sanity" -> MemberDamage.flipLogBit(pod.dataDir);
+            case "wal-cut" -> MemberDamage.cut(MemberDamage.log(pod.dataDir), 1000);
+            case "wal-files-missing" -> Files.delete(MemberDamage.log(pod.dataDir));
+            case "wrong-volume" -> Files.writeString(pod.folder.resolve("safe_guard"), "shoot--other");
+            case "no-pod-namespace-valid" -> pod.environment.remove("POD_NAMESPACE");
+            case "bucket-empty" -> {
+                Directories.delete(bucket(pod));
+                damage("no-wal-directory", pod);
+            }
+            default -> assertThat(name).matches("valid.*|written-by.*|.*-than-the-backup");
+        }
+    }
+
+    @Test
+    void anUnreachableStoreStopsAnEmptyMemberButNotASoundOne() throws IOException {
+        for (String state : List.of("", "3.5")) {
+            Pod pod = stopped(state);
+            Directories.delete(bucket(pod));
+            Files.createSymbolicLink(bucket(pod), bucket(pod));
+            assertThat(initialize(pod, "--empty-start=always"))
+                    .as(log)
+                    .isEqualTo(state.isEmpty() ? "1 missing" : "0 unchanged");
+        }
+    }
+
+    @Test
+    void withoutABackupTheOperatorDecidesOnAnEmptyStart() throws IOException {
+        Pod pod = stopped("3.5");
+        damage("bucket-empty", pod);
+        pod.environment.put("ETCDBRCTL_EMPTY_START", "always");
+        assertThat(initialize(pod)).isEqualTo("0 missing");
+        assertThat(initialize(pod, "--empty-start=never")).isEqualTo("1 missing");
+    }
+
+    @Test
+    void aJournalWithoutItsObjectsShowsThatABackupWasExpected() throws IOException {
+        Pod pod = stopped("");
+        Directories.delete(bucket(pod).resolve("v2"));
+        assertThat(initialize(pod)).as(log).isEqualTo("1 missing");
+    }
+
+    @Test
+    void aLogInItsOwnDirectoryIsFoundThroughTheConfiguration() throws IOException {
+        Pod pod = stopped("3.5");
+        Path wal = Files.move(pod.dataDir.resolve("member/wal"), pod.folder.resolve("wal"));
+        Files.writeString(pod.configFile(), pod.sharedConfig(List.of(pod)) + "wal-dir: " + wal);
+        assertThat(initialize(pod)).as(log).isEqualTo("0 unchanged");
+        damage("no-db", pod);
+        assertThat(initialize(pod)).as(log).isEqualTo("0 restored");
+        assertThat(initialize(pod)).as(log).isEqualTo("0 unchanged");
+    }
+
+    @Test
+    void aDeliberateRestoreOfThePastIsNotUndone() throws IOException {
+        Pod pod = stopped("");
+        assertThat(run(pod, "restore", "--store-folder=" + bucket(pod), "--data-dir=" + pod.dataDir, "--to-revision=5"))
+                .as(log)
+                .isZero();
+        assertThat(initialize(pod)).as(log).isEqualTo("0 unchanged");
+    }
+
+    @Test
+    void oneOfSeveralWithoutAQuorumStartsEmptyOnlyIfThereIsNoBackup() throws IOException {
+        Pod pod = stopped("");
+        Files.writeString(
+                pod.configFile(),
+                pod.sharedConfig(List.of(pod, new Pod(home, 2, Needs.etcd37().server()))));
+        assertThat(initialize(pod, "--etcd-connection-timeout=50ms")).isEqualTo("1 missing");
+        assertThat(log).contains("no quorum");
+        Directories.delete(bucket(pod));
+        assertThat(initialize(pod, "--etcd-connection-timeout=50ms")).as(log).isEqualTo("0 missing");
+    }
+
+    @Test
+    void compactRenewsTheFullLease() throws IOException {
+        Pod pod = stopped("");
+        Path bucket = pod.folder.resolve("recorded");
+        Directories.copy(Needs.shared().resolve("golden/backup/buckets/gzip-3.7/etcd-main"), bucket);
+        try (LeaseApi api = new LeaseApi(pod)) {
+            assertThat(run(pod, "compact", "--store-folder=" + bucket, "--enable-snapshot-lease-renewal"))
+                    .as(log)
+                    .isZero();
+            assertThat(api.lease("full-snapshot-revisions")
+                            .at("/spec/holderIdentity")
+                            .asText())
+                    .isEqualTo("136");
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.binnacle.prove.backup;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+/** Damages the files of a stopped member. */
+final class MemberDamage {
+    private MemberDamage() {}
+
+    static Path database(Path dataDir) {
+        return dataDir.resolve("member/snap/db");
+    }
+
+    static Path log(Path dataDir) {
+        return dataDir.resolve("member/wal/0000000000000000-0000000000000000.wal");
+    }
+
+    /** Flips a bit in the peer URL of the first entry, which every log has. */
+    static void flipLogBit(Path dataDir) throws IOException {
+        flipBitOf(log(dataDir), "http://");
+    }
+
+    static void flipBitOf(Path file, String text) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            int at = new String(in.readNBytes(1 << 20), StandardCharsets.ISO_8859_1).indexOf(text);
+            write(file, at, new byte[] {(byte) (text.charAt(0) ^ 1)});
+        }
+    }
+
+    /** Overwrites the headers of the leaf pages whose first key has the length of a revision. */
+    static void overwriteLeafHeader(Path dataDir) throws IOException {
+        ByteBuffer pages =
+                ByteBuffer.wrap(Files.readAllBytes(database(dataDir))).order(ByteOrder.LITTLE_ENDIAN);
+        int pageBytes = pages.getInt(24);
+        for (int at = 0; at < pages.limit(); at += pageBytes) {
+            if (pages.getShort(at + 8) == 2 && pages.getInt(at + 24) == 17) {
+                Arrays.fill(pages.array(), at, at + 64, (byte) 0xff);
+            }
+        }
+        Files.write(database(dataDir), pages.array());
+    }
+
+    static void write(Path file, long position, byte[] bytes) throws IOException {
+        try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
+            open.seek(position);
+            open.write(bytes);
+        }
+    }
+
+    static void cut(Path file, long length) throws IOException {
+        try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
+            open.setLength(length);
+        }
+    }
+}

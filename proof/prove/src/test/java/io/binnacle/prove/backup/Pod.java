@@ -1,0 +1,264 @@
+package io.binnacle.prove.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.MessageLite;
+import io.binnacle.api.etcdserverpb.StatusRequest;
+import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.base.command.Command;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.command.Output;
+import io.binnacle.base.command.Program;
+import io.binnacle.client.etcd.Method;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.etcdbrctl.Etcdbrctl;
+import io.binnacle.etcdbrctl.cluster.Calls;
+import io.binnacle.etcdbrctl.cluster.Cluster;
+import io.binnacle.etcdbrctl.cluster.ClusterFlags;
+import io.binnacle.prove.cases.InProcessTool;
+import io.binnacle.prove.cases.RunningTool;
+import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.Waiting;
+import io.binnacle.prove.wire.Http1;
+import io.binnacle.rpc.CertificateMaker;
+import io.binnacle.rpc.CertificateMaker.Subject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** A member as a process and its sidecar in this JVM, with the test in the role of etcd-wrapper. */
+final class Pod implements AutoCloseable {
+    static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private static final Pattern SERVING = Pattern.compile("Serving HTTPS? on 127.0.0.1:(\\d+)");
+
+    final Path folder;
+    final Path dataDir;
+    final String name;
+    final int clientPort = ServerSetup.freePort();
+    final int peerPort = ServerSetup.freePort();
+    final Map<String, String> environment = new HashMap<>();
+
+    private final ServerCommand server;
+    private @Nullable ServerProcess member;
+    private @Nullable RunningTool sidecar;
+    private int port;
+
+    Pod(Path home, int ordinal, ServerCommand server) throws IOException {
+        this.server = server;
+        name = "etcd-main-" + ordinal;
+        folder = Files.createDirectories(home.resolve(name));
+        dataDir = folder.resolve("new.etcd");
+        environment.putAll(Map.of(
+                "HOME",
+                home.toString(),
+                "ETCD_CONF",
+                configFile().toString(),
+                "POD_NAME",
+                name,
+                "POD_NAMESPACE",
+                "shoot--test"));
+    }
+
+    Path configFile() {
+        return folder.resolve("etcd.yaml");
+    }
+
+    String clientUrl() {
+        return "http://127.0.0.1:" + clientPort;
+    }
+
+    String peerUrl() {
+        return "http://127.0.0.1:" + peerPort;
+    }
+
+    /** The settings that every form of this member's configuration has. */
+    private String settings(List<Pod> cluster) {
+        return """
+            data-dir: %s
+            listen-client-urls: %s
+            listen-peer-urls: %s
+            initial-cluster: %s
+            heartbeat-interval: %s
+            election-timeout: %<s0
+            """.formatted(
+                dataDir,
+                clientUrl(),
+                peerUrl(),
+                cluster.stream().map(pod -> pod.name + "=" + pod.peerUrl()).collect(Collectors.joining(",")),
+                cluster.size() == 1 ? 10 : 200);
+    }
+
+    /** A configuration for starting without the sidecar. */
+    String ownConfig(List<Pod> cluster) {
+        return settings(cluster)
+                + "name: %s\nadvertise-client-urls: %s\ninitial-advertise-peer-urls: %s\n"
+                        .formatted(name, clientUrl(), peerUrl());
+    }
+
+    /** A configuration as etcd-druid writes it. */
+    String sharedConfig(List<Pod> cluster) {
+        return settings(cluster) + "advertise-client-urls:\n" + byName(cluster, Pod::clientUrl)
+                + "initial-advertise-peer-urls:\n" + byName(cluster, Pod::peerUrl);
+    }
+
+    private static String byName(List<Pod> cluster, Function<Pod, String> url) {
+        return cluster.stream()
+                .map(pod -> "  " + pod.name + ": [\"" + url.apply(pod) + "\"]\n")
+                .collect(Collectors.joining());
+    }
+
+    /** Starts the member without waiting, since it may need others for a quorum. */
+    void launch(String config) throws IOException {
+        Path file = Files.writeString(folder.resolve("served.yaml"), config);
+        member = ServerProcess.launch(
+                server,
+                new ServerSetup(
+                        dataDir,
+                        ServerSetup.LOOPBACK,
+                        clientPort,
+                        peerPort,
+                        List.of(),
+                        List.of("--config-file=" + file)));
+    }
+
+    ServerProcess member() {
+        return Objects.requireNonNull(member);
+    }
+
+    /** Waits until the member is ready, and calls it. */
+    <Q extends MessageLite, R extends MessageLite> R call(Method<Q, R> method, Q request) {
+        assertThat(member().awaitReady(PATIENCE))
+                .as(() -> String.join("\n", member().log().lines()))
+                .isTrue();
+        Output nowhere = new Output(OutputStream.nullOutputStream());
+        Console console = new Console(Map.of(), folder, InputStream.nullInputStream(), nowhere, nowhere, false);
+        try {
+            Cluster cluster = ClusterFlags.read(Program.parse(
+                    new Command("test", "").flags(ClusterFlags.flags()),
+                    List.of("--endpoints=" + clientUrl()),
+                    console));
+            return new Calls(cluster, cluster.endpoints(), PATIENCE.toNanos()).call(method, request);
+        } catch (CommandFailure | IOException | InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    StatusResponse status() {
+        return call(Rpc.status(), StatusRequest.getDefaultInstance());
+    }
+
+    void put(String key, String value) {
+        call(Rpc.put(), Kv.put(key, value).build());
+    }
+
+    /** Starts a command of etcdbrctl in this pod. */
+    RunningTool run(List<String> arguments) {
+        return new InProcessTool(Etcdbrctl::run).start(arguments, environment, folder, new byte[0], false);
+    }
+
+    /** Starts the sidecar. No schedule comes due, and nothing is deleted. */
+    void serve(List<String> flags) {
+        List<String> line = new ArrayList<>(List.of("server"));
+        line.addAll(flags);
+        line.addAll(List.of(
+                "--server-address=127.0.0.1",
+                "--server-port=0",
+                "--reelection-period=1001ms",
+                "--schedule=@every 24h",
+                "--defragmentation-schedule=@every 24h",
+                "--garbage-collection-period=0"));
+        sidecar = run(line);
+        Waiting.until(
+                "the sidecar's start",
+                PATIENCE,
+                () -> SERVING.matcher(log()).find() || log().matches("(?s).*(level=fatal|Error:).*"));
+        Matcher serving = SERVING.matcher(log());
+        assertThat(serving.find()).as(this::log).isTrue();
+        port = Integer.parseInt(serving.group(1));
+    }
+
+    /** Writes a certificate for the sidecar and its key, as the files {@code c} and {@code k}. */
+    void makeCertificate() throws IOException, GeneralSecurityException {
+        Subject subject = new Subject("", name, List.of("127.0.0.1"), false, List.of(Subject.SERVER));
+        Instant now = Instant.now();
+        var made = CertificateMaker.make(
+                subject, "secp256r1", now.minusSeconds(60), now.plusSeconds(86_400), null, new SecureRandom());
+        Files.writeString(folder.resolve("c"), made.certificatePem());
+        Files.writeString(folder.resolve("k"), made.keyPem());
+    }
+
+    int port() {
+        return port;
+    }
+
+    String log() {
+        return sidecar == null ? "" : new String(sidecar.stderr(), UTF_8);
+    }
+
+    void awaitLog(String words) {
+        Waiting.until(name + " to log " + words, PATIENCE, () -> log().contains(words));
+    }
+
+    String get(String path) {
+        try {
+            return new String(
+                    Http1.exchange(port, "GET", path, Map.of(), new byte[0]).body(), UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Polls a path until its body is acceptable. */
+    String await(String path, Predicate<String> acceptable) {
+        String[] body = {""};
+        Waiting.until(path, PATIENCE, () -> {
+            body[0] = get(path);
+            return acceptable.test(body[0]);
+        });
+        return body[0];
+    }
+
+    String awaitInitialization() {
+        return await("/initialization/status", status -> !status.equals("Progress"));
+    }
+
+    /** Stops the sidecar as SIGTERM does, if it runs. */
+    void stopSidecar() {
+        if (sidecar == null) return;
+        sidecar.await(Duration.ZERO); // interrupts it
+        assertThat(sidecar.await(PATIENCE)).as(this::log).isZero();
+    }
+
+    @Override
+    public void close() {
+        try {
+            stopSidecar();
+        } finally {
+            if (member != null) member.kill();
+        }
+    }
+}
