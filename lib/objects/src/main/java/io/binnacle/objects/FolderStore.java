@@ -54,7 +54,7 @@ public final class FolderStore implements ObjectStore {
         void link(Path link, Path existing) throws IOException;
     }
 
-    private interface Step<T> {
+    private interface Step<T extends @Nullable Object> {
         T run() throws IOException;
     }
 
@@ -241,7 +241,7 @@ public final class FolderStore implements ObjectStore {
         return true;
     }
 
-    private static <T> T explained(String action, Path file, Step<T> step) throws IOException {
+    private static <T extends @Nullable Object> T explained(String action, Path file, Step<T> step) throws IOException {
         try {
             return step.run();
         } catch (IOException e) {
