@@ -7,9 +7,7 @@ import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.api.etcdserverpb.MoveLeaderRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.Output;
 import io.binnacle.client.etcd.Rpc;
-import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.http.Request;
 import io.binnacle.etcdbrctl.http.Response;
 import io.binnacle.etcdbrctl.http.Tls;
@@ -219,7 +217,7 @@ final class HttpScenario implements AutoCloseable {
             leader = WebServer.start(
                     new InetSocketAddress(LEADER_HOST, pod.port()),
                     Map.of("/healthz", _ -> Response.empty(leaderHealth), "/snapshot/", this::asLeader),
-                    new Log(new Output(System.err), 2));
+                    Pod.ERRORS);
         }
     }
 

@@ -3,12 +3,11 @@ package io.binnacle.prove.backup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.binnacle.base.command.Output;
-import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.http.Request;
 import io.binnacle.etcdbrctl.http.Response;
 import io.binnacle.etcdbrctl.http.WebServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +25,7 @@ final class LeaseApi implements AutoCloseable {
     /** Starts serving, and points the pod's KUBECONFIG here. */
     LeaseApi(Pod pod) throws IOException {
         server = WebServer.start(
-                new InetSocketAddress("127.0.0.1", 0), Map.of(LEASES, this::serve), new Log(new Output(System.err), 2));
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Map.of(LEASES, this::serve), Pod.ERRORS);
         Path file = Files.writeString(pod.folder.resolve("kubeconfig"), """
             current-context: test
             contexts: [{name: test, context: {cluster: test}}]

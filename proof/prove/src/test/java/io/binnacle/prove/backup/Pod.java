@@ -14,6 +14,7 @@ import io.binnacle.base.command.Program;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.etcdbrctl.Etcdbrctl;
+import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.cluster.Calls;
 import io.binnacle.etcdbrctl.cluster.Cluster;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
@@ -52,6 +53,8 @@ import org.jspecify.annotations.Nullable;
 /** A member as a process and its sidecar in this JVM, with the test in the role of etcd-wrapper. */
 final class Pod implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofMinutes(2);
+    /** The log of stand-ins. */
+    static final Log ERRORS = new Log(new Output(System.err), 2);
 
     private static final Pattern SERVING = Pattern.compile("Serving HTTPS? on 127.0.0.1:(\\d+)");
 

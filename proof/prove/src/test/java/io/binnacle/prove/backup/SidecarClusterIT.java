@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.etcdserverpb.MemberListResponse;
-import io.binnacle.base.command.Output;
 import io.binnacle.client.etcd.Rpc;
-import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.http.Response;
 import io.binnacle.etcdbrctl.http.WebServer;
 import io.binnacle.prove.Needs;
@@ -15,6 +13,7 @@ import io.binnacle.prove.cases.RunningTool;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -140,9 +139,9 @@ class SidecarClusterIT {
         };
         try (Pod pod = new Pod(home, 0, Needs.etcd37().server());
                 WebServer wrapper = WebServer.start(
-                        new InetSocketAddress("127.0.0.1", 0),
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         Map.of("/stop", stop),
-                        new Log(new Output(System.err), 2))) {
+                        Pod.ERRORS)) {
             String secure = pod.peerUrl().replace("http:", "https:");
             pod.launch(pod.ownConfig(List.of(pod)));
             Files.writeString(pod.configFile(), pod.sharedConfig(List.of(pod)).replace(pod.peerUrl(), secure));

@@ -9,6 +9,7 @@ import io.binnacle.base.command.Output;
 import io.binnacle.base.command.Program;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,7 +21,7 @@ public final class Invocations {
     public static final Log NO_LOG = new Log(new Output(OutputStream.nullOutputStream()), 0);
 
     /** Any free port on the loopback interface. */
-    public static final InetSocketAddress LOOPBACK = new InetSocketAddress("127.0.0.1", 0);
+    public static final InetSocketAddress LOOPBACK = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     private Invocations() {}
 
