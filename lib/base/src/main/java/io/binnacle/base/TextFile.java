@@ -1,9 +1,11 @@
 package io.binnacle.base;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -27,7 +29,13 @@ public final class TextFile {
             throw new IOException("open " + file + ": " + FileFault.reason(e), e);
         }
         if (bytes.length > BYTES_MAX) throw new IOException(file + " is larger than 1 MiB; is it the right file?");
-        String text = new String(bytes, UTF_8);
+        String text = new String(bytes, charset(bytes));
         return text.startsWith("\uFEFF") ? text.substring(1) : text;
+    }
+
+    /** UTF-8 unless a byte order mark, as written by Windows editors, says otherwise. */
+    public static Charset charset(byte[] content) {
+        int mark = content.length < 2 ? 0 : (content[0] & 0xFF) << 8 | (content[1] & 0xFF);
+        return mark == 0xFFFE || mark == 0xFEFF ? UTF_16 : UTF_8; // UTF_16 reads the mark itself
     }
 }

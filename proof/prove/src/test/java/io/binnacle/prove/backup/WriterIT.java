@@ -183,7 +183,7 @@ final class WriterIT {
                     .output();
         }
         assertThat(once(1)).contains("--etcd-username");
-        Files.writeString(temp.resolve("password"), "\uFEFFs3cret\r\n");
+        Files.writeString(temp.resolve("password"), "\uFEFFs3cret\r\n \r\n");
         assertThat(once(0, "--etcd-username=root", "--etcd-password-file=password"))
                 .contains("users or roles changed")
                 .doesNotContain("s3cret");

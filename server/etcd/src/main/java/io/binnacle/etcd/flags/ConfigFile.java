@@ -1,6 +1,7 @@
 package io.binnacle.etcd.flags;
 
 import io.binnacle.base.FileFault;
+import io.binnacle.base.TextFile;
 import io.binnacle.etcd.flags.FileKey.Group;
 import io.binnacle.etcd.flags.FileKey.Leaf;
 import io.binnacle.etcd.flags.FileKey.Mismatch;
@@ -9,8 +10,6 @@ import io.binnacle.yaml.YamlText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -104,15 +103,11 @@ public final class ConfigFile {
         }
     }
 
-    /** Decodes per the YAML spec: UTF-8 unless a byte order mark, as written by Windows editors, says otherwise. */
     private static String text(byte[] bytes) throws CharacterCodingException {
-        Charset charset = bytes.length < 2
-                ? StandardCharsets.UTF_8
-                : switch ((bytes[0] & 0xFF) << 8 | (bytes[1] & 0xFF)) {
-                    case 0xFFFE, 0xFEFF -> StandardCharsets.UTF_16; // this charset reads the BOM itself
-                    default -> StandardCharsets.UTF_8;
-                };
-        return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        return TextFile.charset(bytes)
+                .newDecoder()
+                .decode(ByteBuffer.wrap(bytes))
+                .toString();
     }
 
     /** Reads a map's values. Like Go's decoder, continues past invalid values and remembers the first error. */

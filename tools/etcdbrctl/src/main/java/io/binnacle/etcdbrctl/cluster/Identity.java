@@ -67,7 +67,7 @@ public final class Identity {
         try {
             List<String> lines = TextFile.indented(console.file(passwordFile))
                     .lines()
-                    .filter(line -> !line.isEmpty())
+                    .filter(line -> !line.isBlank())
                     .toList();
             if (lines.size() == 1) return new Credentials("", user, lines.getFirst());
         } catch (IOException e) {

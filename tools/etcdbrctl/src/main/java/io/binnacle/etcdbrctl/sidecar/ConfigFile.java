@@ -91,7 +91,9 @@ final class ConfigFile {
             flags.reset(flag);
         }
         try {
-            take("", YamlValue.parse(TextFile.indented(call.console().file(flags.string(FLAG.name())))), flags, log);
+            YamlValue file = YamlValue.parse(TextFile.indented(call.console().file(flags.string(FLAG.name()))));
+            if (file.value() == null) log.warn("the configuration file is empty, so the defaults apply");
+            take("", file, flags, log);
         } catch (IOException e) {
             throw CommandFailure.of(1, "failed to load the config from file: " + Log.describe(e));
         }
