@@ -44,6 +44,16 @@ public final class Needs {
                 .toString();
     }
 
+    /** The program of etcd-backup-restore. Skips the test, even in CI, unless it is named. */
+    public static Path etcdbrctl() {
+        return named("BINNACLE_ETCDBRCTL");
+    }
+
+    /** The directory of kube-apiserver and kubectl. Skips the test, even in CI, unless it is named. */
+    public static Path kubernetes() {
+        return named("BINNACLE_KUBERNETES");
+    }
+
     /** This repository's server. Its absence never fails these tests. */
     public static ServerCommand ourServer() {
         return OurServer.find().orElseThrow(() -> skip("skipped: there is no bin/etcd yet"));
@@ -81,6 +91,14 @@ public final class Needs {
     /** Long tests run only if {@code BINNACLE_INTEROP=1}. */
     public static void longRun() {
         if (!"1".equals(System.getenv("BINNACLE_INTEROP"))) throw skip("skipped: BINNACLE_INTEROP is not 1");
+    }
+
+    private static Path named(String variable) {
+        String named = System.getenv().getOrDefault(variable, "");
+        if (named.isEmpty()) throw skip("skipped: " + variable + " is not set");
+        Path path = Repository.root().resolve(named);
+        if (!Files.exists(path)) throw new AssertionError(variable + " names " + path + ", which does not exist");
+        return path;
     }
 
     private static <T> T present(Optional<T> found, String what) {

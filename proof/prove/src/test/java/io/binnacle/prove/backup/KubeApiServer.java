@@ -1,0 +1,107 @@
+package io.binnacle.prove.backup;
+
+import io.binnacle.prove.cases.ProcessTool;
+import io.binnacle.prove.cases.RunningTool;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.ToolRun;
+import io.binnacle.prove.process.Waiting;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/** A real kube-apiserver on loopback, and kubectl as its administrator. */
+final class KubeApiServer implements AutoCloseable {
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    private final int port = ServerSetup.freePort();
+    private final String token = UUID.randomUUID().toString();
+    private final List<RunningTool> started = new ArrayList<>();
+    private final Path programs;
+    private final Path home;
+
+    /** Starts the server without waiting for it. */
+    KubeApiServer(Path programs, Path home, String etcdAddress) throws IOException, GeneralSecurityException {
+        this.programs = programs;
+        this.home = home;
+        byte[] key = KeyPairGenerator.getInstance("RSA")
+                .generateKeyPair()
+                .getPrivate()
+                .getEncoded();
+        Files.writeString(
+                home.resolve("accounts.key"),
+                "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n"
+                        .formatted("PRIVATE KEY", Base64.getMimeEncoder().encodeToString(key)));
+        Files.writeString(home.resolve("tokens.csv"), token + ",admin,admin,system:masters\n");
+        Files.createFile(home.resolve("kubeconfig"));
+        start(List.of(
+                programs.resolve("kube-apiserver").toString(),
+                "--etcd-servers=http://" + etcdAddress,
+                "--bind-address=127.0.0.1",
+                "--advertise-address=127.0.0.1",
+                "--secure-port=" + port,
+                "--endpoint-reconciler-type=none", // the others refuse a loopback address
+                "--cert-dir=" + home,
+                "--token-auth-file=tokens.csv",
+                "--service-account-issuer=https://127.0.0.1:" + port,
+                "--service-account-key-file=accounts.key",
+                "--service-account-signing-key-file=accounts.key"));
+    }
+
+    /** Runs kubectl with these space-separated arguments. */
+    ToolRun kubectl(String arguments) {
+        return kubectl(arguments, "");
+    }
+
+    ToolRun kubectl(String arguments, String input) {
+        return ToolRun.of(line(arguments), input, Map.of("HOME", home.toString()));
+    }
+
+    /** Starts a kubectl that ends with the server at the latest. */
+    RunningTool startKubectl(String arguments) {
+        return start(line(arguments));
+    }
+
+    /** Waits until a GET of the path succeeds with such a body. */
+    void await(String path, Predicate<String> wanted) {
+        try {
+            Waiting.until(path, PATIENCE, Duration.ofSeconds(2), () -> {
+                ToolRun run = kubectl("get --raw " + path);
+                return run.exit() == 0 && wanted.test(run.stdout());
+            });
+        } catch (IllegalStateException e) {
+            String log = new String(started.getFirst().stderr(), StandardCharsets.UTF_8);
+            throw new IllegalStateException(log.substring(Math.max(0, log.length() - 4000)), e);
+        }
+    }
+
+    private List<String> line(String arguments) {
+        List<String> line = new ArrayList<>(List.of(
+                programs.resolve("kubectl").toString(),
+                "--kubeconfig=" + home.resolve("kubeconfig"),
+                "--server=https://127.0.0.1:" + port,
+                "--certificate-authority=" + home.resolve("apiserver.crt"),
+                "--token=" + token));
+        line.addAll(List.of(arguments.split(" ", -1)));
+        return line;
+    }
+
+    private RunningTool start(List<String> line) {
+        started.add(new ProcessTool(line).start(List.of(), Map.of("HOME", home.toString()), home, new byte[0], false));
+        return started.getLast();
+    }
+
+    @Override
+    public void close() {
+        for (RunningTool tool : started) tool.await(Duration.ZERO);
+    }
+}

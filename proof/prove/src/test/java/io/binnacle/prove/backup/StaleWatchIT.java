@@ -1,0 +1,104 @@
+package io.binnacle.prove.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.api.etcdserverpb.Compare;
+import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.TxnResponse;
+import io.binnacle.api.etcdserverpb.WatchCreateRequest;
+import io.binnacle.api.etcdserverpb.WatchRequest;
+import io.binnacle.api.etcdserverpb.WatchResponse;
+import io.binnacle.prove.Needs;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.wire.OpenCall;
+import io.binnacle.prove.wire.Outcome;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The requests of an API server that outlives a restore. {@link KubernetesIT} runs the real one. */
+final class StaleWatchIT {
+    private static final String PODS = "/registry/pods/";
+    private static final String PODS_END = "/registry/pods0";
+    private static final String POD = PODS + "shop/web";
+
+    @Test
+    void revisionsFromBeforeARestoreAreRefusedAndARelistWorks(@TempDir Path temp) throws Exception {
+        Needs.longRun();
+        BackupFolder folder = new BackupFolder(temp);
+        ServerSetup setup = ServerSetup.recorded(temp.resolve("member"), List.of("--unsafe-no-fsync"));
+        long past;
+        long seen;
+        try (var _ = ServerProcess.start(Needs.ourServer(), setup);
+                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
+            client.awaitReads();
+            past = update(client, 0, "past").getHeader().getRevision();
+            long stored = update(client, past, "stored").getHeader().getRevision();
+            folder.run("snapshot", folder.writerFlags(setup.clientAddress(), "--once"))
+                    .output();
+            seen = update(client, stored, "never stored").getHeader().getRevision();
+        }
+        folder.run("restore", folder.flags("--data-dir=member", "--to-revision=" + past))
+                .output();
+        try (var _ = ServerProcess.start(Needs.ourServer(), setup);
+                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
+            client.awaitReads();
+            RangeRequest.Builder page =
+                    Kv.get(PODS).setRangeEnd(Kv.bytes(PODS_END)).setLimit(10_000);
+            long relisted = client.range(page.build()).orThrow().getHeader().getRevision();
+            for (long revision = past; revision <= seen; revision++) {
+                assertThat(client.range(page.setRevision(revision).build()).toString())
+                        .contains("has been compacted");
+                WatchResponse refusal = watchAfter(client, revision);
+                assertThat(refusal.getCanceled()).isTrue();
+                assertThat(refusal.getCompactRevision()).isGreaterThan(seen);
+            }
+            assertThat(update(client, seen, "stale").getSucceeded()).isFalse();
+            assertThat(update(client, past, "anew").getSucceeded()).isTrue();
+            assertThat(watchAfter(client, relisted).getEvents(0).getPrevKv().getValue())
+                    .isEqualTo(Kv.bytes("past"));
+        }
+    }
+
+    private static TxnResponse update(EtcdClient client, long modRevision, String value) {
+        Compare.Builder unchanged = Compare.newBuilder()
+                .setKey(Kv.bytes(POD))
+                .setTarget(Compare.CompareTarget.MOD)
+                .setModRevision(modRevision);
+        return client.txn(Kv.txn(Kv.op(Kv.put(POD, value)))
+                        .addCompare(unchanged)
+                        .addFailure(Kv.op(Kv.get(POD)))
+                        .build())
+                .orThrow();
+    }
+
+    /** Watches as a watch cache does, and returns the first response after the confirmation. */
+    private static WatchResponse watchAfter(EtcdClient client, long revision) throws IOException {
+        WatchCreateRequest.Builder create = WatchCreateRequest.newBuilder()
+                .setKey(Kv.bytes(PODS))
+                .setRangeEnd(Kv.bytes(PODS_END))
+                .setStartRevision(revision + 1)
+                .setPrevKv(true)
+                .setProgressNotify(true);
+        OpenCall watch = client.open("/etcdserverpb.Watch/Watch");
+        try {
+            watch.send(
+                    WatchRequest.newBuilder().setCreateRequest(create).build().toByteArray());
+            assertThat(next(watch).getCreated()).isTrue();
+            return next(watch);
+        } finally {
+            watch.cancel();
+        }
+    }
+
+    private static WatchResponse next(OpenCall watch) throws IOException {
+        Outcome outcome = watch.receive(EmbeddedWriter.PATIENCE);
+        if (outcome instanceof Outcome.Message(byte[] bytes)) return WatchResponse.parseFrom(bytes);
+        throw new AssertionError("expected a response, got " + outcome);
+    }
+}
