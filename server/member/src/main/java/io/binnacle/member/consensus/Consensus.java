@@ -53,6 +53,7 @@ public final class Consensus implements Agent {
     private final Transport transport;
     private final SnapshotTransfers transfers;
     private final Outbound outbound;
+    private final ChangeCommits changeCommits;
     private final LeaderView leader;
     private final Pace pace;
     private final Clock clock;
@@ -80,6 +81,8 @@ public final class Consensus implements Agent {
     private int storing;
     /** Batches handed to the apply loop and not yet taken from {@link #appliedBatches}. */
     private int applying;
+    /** The messages of the last Ready, until its commit index is durable; see {@link ChangeCommits}. */
+    private List<Message> held = List.of();
 
     private volatile long committed;
 
@@ -117,6 +120,7 @@ public final class Consensus implements Agent {
         this.kept = new KeptLog(raft, log, clock, setup.log(), limits.catchupBytes());
         this.transfers = new SnapshotTransfers(raft, apply, transport, clock, waker, ends.counts(), kept);
         this.outbound = new Outbound(raft.id(), transport, transfers, heartbeats);
+        this.changeCommits = new ChangeCommits(raft.committed(), raft.lastIndex());
         this.leader = new LeaderView(raft.id());
         this.clock = clock;
         this.pace = new Pace(clock, setup.timing(), raft.id());
@@ -261,7 +265,8 @@ public final class Consensus implements Agent {
                 + takeInbox()
                 + transfers.doWork();
         while (!toApply.isEmpty() && applyHasRoom()) hand(toApply.poll());
-        if (storing < storingMax && logWriter.hasRoom() && raft.hasReady()) {
+        if (!held.isEmpty() && storing == 0) dispatch(held);
+        if (held.isEmpty() && storing < storingMax && logWriter.hasRoom() && raft.hasReady()) {
             handle(raft.ready());
             work++;
         }
@@ -432,25 +437,28 @@ public final class Consensus implements Agent {
         if (peers.count() > 0) leader.deferLocalReads(committed);
         for (ReadState answer : ready.readStates()) {
             ReadBarriers.Released released = reads.answered(answer);
-            if (released != null) release(released);
+            if (released != null) released.await(apply, clock.nanoTime() + timeoutNanos);
         }
         List<Message> candidacy = Outbound.candidacy(ready.messages());
         for (Message message : ready.messages()) {
-            if (message.to() == NodeId.APPEND_THREAD) {
-                Message batch = candidacy.isEmpty() ? message : message.andThen(candidacy);
-                Check.that(logWriter.offer(batch), "the log writer's queue is full");
-                storing++;
-            } else if (message.to() == NodeId.APPLY_THREAD) {
-                apply(message);
+            if (message.to() != NodeId.APPEND_THREAD) continue;
+            if (changeCommits.next(message)) {
+                logWriter.syncCommit(message.commit());
+                held = ready.messages();
             }
+            Message batch = candidacy.isEmpty() ? message : message.andThen(candidacy);
+            Check.that(logWriter.offer(batch), "the log writer's queue is full");
+            storing++;
         }
-        if (candidacy.isEmpty()) {
-            outbound.send(ready.messages());
-        } else {
-            outbound.send(ready.messages().stream()
-                    .filter(message -> message.type() != MessageType.VOTE)
-                    .toList());
+        if (held.isEmpty()) dispatch(ready.messages());
+    }
+
+    private void dispatch(List<Message> messages) {
+        held = List.of();
+        for (Message message : messages) {
+            if (message.to() == NodeId.APPLY_THREAD) apply(message);
         }
+        outbound.sendExceptCandidacy(messages);
     }
 
     private void apply(Message batch) {
@@ -468,16 +476,6 @@ public final class Consensus implements Agent {
     private void hand(Message batch) {
         applying++;
         Check.that(apply.offer(batch), "the apply loop's queue is full");
-    }
-
-    private void release(ReadBarriers.Released released) {
-        List<LinearizableRead> readers = released.readers();
-        boolean taken = apply.whenApplied(new AppliedWait(
-                released.index(),
-                clock.nanoTime() + timeoutNanos,
-                () -> readers.forEach(LinearizableRead::ready),
-                why -> readers.forEach(reader -> reader.refused(why))));
-        if (!taken) readers.forEach(reader -> reader.refused(Refusal.TOO_MANY_REQUESTS));
     }
 
     private boolean isSoleVoter() {

@@ -55,6 +55,8 @@ final class LogWriter implements Agent {
     private long restUntilNanos;
 
     private volatile long syncs;
+    /** A commit index that must not stay buffered; -1 for none. Written by the consensus agent. */
+    private volatile long commitToSync = -1;
 
     /** Takes the index of the log's latest snapshot, {@code newestSnapshot}, and the capacity of the batch queue. */
     LogWriter(Wal wal, SnapFiles snapFiles, long newestSnapshot, MemberCounts counts, Clock clock, int batchesMax) {
@@ -76,6 +78,11 @@ final class LogWriter implements Agent {
     /** Queues a batch. Returns false if the queue is full. Consensus agent only. */
     boolean offer(Message batch) {
         return batches.offer(batch);
+    }
+
+    /** Makes the next batch durable even if this commit index is all it has. Offer no other until it is stored. */
+    void syncCommit(long commit) {
+        commitToSync = commit;
     }
 
     boolean hasRoom() {
@@ -114,11 +121,12 @@ final class LogWriter implements Agent {
         }
         int work = turn.size();
         if (work > 0) {
-            if (wal.mustSync()) { // a commit index update alone stays buffered; losing it is harmless
+            if (wal.mustSync()) { // a commit index update alone usually stays buffered
                 wal.flush();
                 long done = syncs + 1; // this agent is the only writer
                 syncs = done;
             }
+            if (turn.getLast().commit() == commitToSync) wal.persist();
             Consensus core = Check.present(consensus);
             for (Message batch : turn) core.stored(batch);
             turn.clear();

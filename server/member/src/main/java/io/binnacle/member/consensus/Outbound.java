@@ -38,6 +38,17 @@ final class Outbound {
         if (toOthers != null) transport.send(toOthers);
     }
 
+    /** Sends all but the {@link #candidacy}. */
+    void sendExceptCandidacy(List<Message> messages) {
+        if (candidacy(messages).isEmpty()) {
+            send(messages);
+        } else {
+            send(messages.stream()
+                    .filter(message -> message.type() != MessageType.VOTE)
+                    .toList());
+        }
+    }
+
     /**
      * Selects the vote requests. A vote request advertises the end of the log and implies the member's own vote, so it
      * is held until both are durable. Otherwise, after a power loss, the member could campaign again in the same term

@@ -43,7 +43,18 @@ final class ReadBarriers {
     private long leaderAsked;
 
     /** Readers that may proceed once the index is applied. */
-    record Released(long index, List<LinearizableRead> readers) {}
+    record Released(long index, List<LinearizableRead> readers) {
+        void await(ApplyLoop apply, long deadlineNanos) {
+            Runnable ready = () -> readers.forEach(LinearizableRead::ready);
+            if (!apply.whenApplied(new AppliedWait(index, deadlineNanos, ready, this::refuse))) {
+                refuse(Refusal.TOO_MANY_REQUESTS);
+            }
+        }
+
+        private void refuse(Refusal why) {
+            readers.forEach(reader -> reader.refused(why));
+        }
+    }
 
     ReadBarriers(RaftNode raft, Clock clock, MemberCounts counts, long timeoutNanos) {
         this.raft = raft;
