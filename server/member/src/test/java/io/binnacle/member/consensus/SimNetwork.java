@@ -114,7 +114,13 @@ final class SimNetwork {
         for (int copy = 0; copy < copies; copy++) {
             scheduler.after(latencyNanos + (inOrder ? DELAY_NANOS : random.nextLong(DELAY_NANOS)), () -> {
                 Port port = ports.get(to);
-                if (port != null && !cut.test(from, to)) port.inbox().received(message);
+                Port sender = ports.get(from);
+                if (port == null || cut.test(from, to)) return;
+                if (!port.inbox().removed(from)) {
+                    port.inbox().received(message);
+                } else if (sender != null) {
+                    sender.inbox().refusedAsRemoved();
+                }
             });
         }
     }
