@@ -42,7 +42,12 @@ public final class BoltBackend implements Backend {
         this.path = path;
         this.config = config;
         this.clock = clock;
-        this.queue = new BufferQueue(config, generation.pin());
+        try {
+            this.queue = new BufferQueue(config, generation.pin());
+        } catch (BoltException unreadable) {
+            generation.leave(); // or the file would stay locked
+            throw unreadable;
+        }
         this.committer = new Committer(config, clock, queue, generation);
     }
 

@@ -2,6 +2,7 @@ package io.binnacle.backend;
 
 import io.binnacle.base.Check;
 import io.binnacle.bolt.BoltBucket;
+import io.binnacle.bolt.BoltException;
 import io.binnacle.bolt.BoltSnapshot;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,14 @@ final class FilePin {
 
     /** Pins the latest state of a generation. The caller must already have counted this pin as one of its users. */
     static FilePin newest(Generation generation) {
-        return new FilePin(generation, generation.file().snapshot());
+        BoltSnapshot snapshot = generation.file().snapshot();
+        try {
+            return new FilePin(generation, snapshot);
+        } catch (BoltException unreadable) {
+            snapshot.close();
+            generation.leave();
+            throw unreadable;
+        }
     }
 
     boolean acquire() {

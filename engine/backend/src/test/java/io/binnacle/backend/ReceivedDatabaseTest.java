@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.bolt.BoltException;
+import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.io.sim.SimDisk;
 import java.io.IOException;
@@ -49,6 +51,25 @@ class ReceivedDatabaseTest {
         BackendView view = backend.view();
         assertThat(view.get(Bucket.AUTH, KEY)).isEqualTo(Bytes.utf8(value));
         view.release();
+    }
+
+    @Test
+    void aReadErrorWhileOpeningLeavesTheFileUnlocked() throws Exception {
+        make(RECEIVED, "first");
+        int failures = 0;
+        for (boolean opened = false; !opened; ) {
+            int[] left = {failures};
+            disk.faults(operation -> operation.kind() == DiskOperation.Kind.PAGE_READ && left[0]-- == 0
+                    ? new DiskFault.IoError()
+                    : null);
+            try (BoltBackend _ = BoltBackend.openReceived(disk, RECEIVED, config, clock)) {
+                opened = true;
+            } catch (BoltException failed) {
+                assertThat(failed).hasMessageContaining("Input/output error");
+                failures++;
+            }
+        }
+        assertThat(failures).isPositive();
     }
 
     @Test
