@@ -47,11 +47,10 @@ final class HealthStatesIT {
     private static final double SLOW_SECONDS = 5;
 
     /**
-     * The known differences, which may only shrink and are listed in docs/compat.md: a read fails as soon as its leader
-     * steps down, rather than after the request timeout.
+     * The known difference, listed in docs/compat.md: a read in flight fails as soon as its leader steps down, rather
+     * than after the request timeout. That hits whichever of the concurrent probes came first.
      */
-    private static final String DIFFERENT = "RANGE ERROR:context deadline exceeded";
-
+    private static final String STEPPED_DOWN = "etcdserver: leader changed";
     /** The recordings were made with a different version. */
     private static final Map<String, String> VERSIONS =
             Map.of("\"etcdserver\":\"3.7.1\"", "\"etcdserver\":\"" + Release.ETCD + "\"");
@@ -144,7 +143,6 @@ final class HealthStatesIT {
             if (!answer.get().isEmpty()) differing.add(answer.get());
         }
         System.out.println("health states: " + (rows.size() - differing.size()) + " of " + rows.size() + " equal");
-        differing.removeIf(difference -> difference.contains(DIFFERENT));
         assertThat(differing).isEmpty();
     }
 
@@ -159,6 +157,11 @@ final class HealthStatesIT {
                 port, request.group(1), request.group(2), headers, json.getBytes(StandardCharsets.UTF_8));
         double seconds = (System.nanoTime() - began) / 1e9;
         String body = new String(answer.body(), StandardCharsets.UTF_8);
+        if (row.path("seconds").asDouble() > SLOW_SECONDS
+                && answer.status() == row.get("status").asInt()
+                && body.contains(STEPPED_DOWN)) {
+            return "";
+        }
         boolean same = answer.status() == row.get("status").asInt()
                 && (!row.has("seconds")
                         || seconds > SLOW_SECONDS == row.get("seconds").asDouble() > SLOW_SECONDS)

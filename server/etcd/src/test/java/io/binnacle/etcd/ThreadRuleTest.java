@@ -61,7 +61,8 @@ class ThreadRuleTest {
                 .that()
                 .haveNameNotMatching(".*[.](base.Threads|" + SELF_REPORTING + ")")
                 .and()
-                .doNotHaveSimpleName("TrainingServer") // only in the tools, where the JVM's report on stderr is enough
+                // only in the tools, where the JVM's report on stderr is enough
+                .haveNameNotMatching(".*[.]client[.](TrainingServer|etcd.ClientConfig)")
                 .should()
                 .accessTargetWhere(DescribedPredicate.describe("makes threads", ThreadRuleTest::makesThreads))
                 .check(CLASSES);
