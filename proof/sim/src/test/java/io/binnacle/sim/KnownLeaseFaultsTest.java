@@ -138,6 +138,32 @@ class KnownLeaseFaultsTest {
         }
     }
 
+    /** A leader that is cut off takes up to two election timeouts to notice, while the others need only one. */
+    @Test
+    void aLeaderThatIsCutOffReportsNoTimeToLive() throws Exception {
+        Script script = new Script(54, 3, 10_000);
+        grant(script, 7, 3600);
+        Host leader = script.leader();
+        script.isolate(leader, true);
+        LeaseTimeToLiveRequest look =
+                LeaseTimeToLiveRequest.newBuilder().setID(7).build();
+        assertThat(script.ask(leader, "Lease/LeaseTimeToLive", look, LeaseTimeToLiveResponse.parser()))
+                .isInstanceOf(Rpc.Failed.class);
+    }
+
+    @Test
+    void aKeepAliveForwardedToALostLeaderGoesToTheNextOne() throws Exception {
+        Script script = new Script(55, 3, 10_000);
+        grant(script, 7, 3);
+        script.converged();
+        Host follower = script.follower();
+        script.isolate(script.leader(), true);
+        LeaseKeepAliveRequest keep = LeaseKeepAliveRequest.newBuilder().setID(7).build();
+        assertThat(script.must(follower, "Lease/LeaseKeepAlive", keep, LeaseKeepAliveResponse.parser())
+                        .getTTL())
+                .isEqualTo(3);
+    }
+
     /** Known etcd bug: such a lease was stored under one key and looked up under another. */
     @Test
     void aLeaseWithANegativeIdIsTheSameOnAllMembersAndAfterARestart() throws Exception {

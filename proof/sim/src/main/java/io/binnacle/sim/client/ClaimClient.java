@@ -121,6 +121,7 @@ final class ClaimClient {
                 LeaseKeepAliveRequest.newBuilder().setID(id).build();
         ask("/etcdserverpb.Lease/LeaseKeepAlive", request, LeaseKeepAliveResponse.parser(), SECOND, kept -> {
             records.leases().add(new LeaseLog.Begun(id, world.now()));
+            if (kept == null) records.leases().unanswered(id, sent);
             if (kept != null && kept.getTTL() > 0) records.leases().add(new LeaseLog.Promised(id, sent, kept.getTTL()));
             renewLater(id, ttlSeconds);
         });

@@ -27,6 +27,8 @@ final class Endings {
     private static final String NO_SPACE = "etcdserver: mvcc: database space exceeded";
     // disk failure, or a snapshot was received
     private static final String WITHOUT_DISK = "defragmentation ended early";
+    // a half-sent watch response cannot be completed; clients resume on a new stream
+    private static final String OVERTAKEN = "mvcc: compacted while the events were being sent";
     private static final String NO_LEASE = "etcdserver: requested lease not found";
     private static final String REVOKE = "/etcdserverpb.Lease/LeaseRevoke";
     /** Methods for which these clients' requests are always valid, except when revoking a lease that is gone. */
@@ -56,8 +58,8 @@ final class Endings {
                 MOMENTARY.contains(status.message())
                         || status.message().startsWith(WITHOUT_DISK)
                         || path.startsWith("/v3"); // locks and elections use this code for every error
-            case INTERNAL, DATA_LOSS, UNIMPLEMENTED, ALREADY_EXISTS, PERMISSION_DENIED, ABORTED, UNAUTHENTICATED ->
-                false;
+            case INTERNAL -> status.message().equals(OVERTAKEN);
+            case DATA_LOSS, UNIMPLEMENTED, ALREADY_EXISTS, PERMISSION_DENIED, ABORTED, UNAUTHENTICATED -> false;
         };
         if (!sound) throw new Violation("answers", "host " + host.number() + " ended " + path + " with " + status);
     }

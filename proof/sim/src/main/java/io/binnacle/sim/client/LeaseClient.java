@@ -111,6 +111,7 @@ final class LeaseClient {
                             gone(id, "keep-alive");
                         }
                     } else {
+                        records.leases().unanswered(id, sent);
                         at++;
                         hold(id, ttlSeconds, times - 1);
                     }

@@ -32,11 +32,19 @@ public final class LeaseLog {
     /** The lease was observed to exist at some moment after {@code nanos}. */
     public record There(long lease, long nanos) implements Fact {}
 
+    /** Above every seed's request timeout, which bounds how long a member forwards a keep-alive. */
+    private static final long FORWARDING_NANOS_MAX = 9_000_000_000L;
+
     private final List<Fact> facts = new ArrayList<>();
 
     /** Adds a fact. */
     public void add(Fact fact) {
         facts.add(fact);
+    }
+
+    /** Notes a keep-alive that its client gave up on. It may still reach the leader. */
+    void unanswered(long lease, long sentNanos) {
+        add(new Begun(lease, sentNanos + FORWARDING_NANOS_MAX));
     }
 
     /** All facts, in the order they were learned. */

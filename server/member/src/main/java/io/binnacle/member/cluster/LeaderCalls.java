@@ -1,5 +1,6 @@
 package io.binnacle.member.cluster;
 
+import io.binnacle.base.Check;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.consensus.LocalMember;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests to the current leader, retrying up to the request timeout while there is no leader or no response.
+ * A request to a leader that has gone silent moves to its successor at once, in time to keep a lease alive.
  * Thread-safe; callbacks run on the given event loop.
  */
 public final class LeaderCalls {
@@ -53,32 +55,67 @@ public final class LeaderCalls {
     }
 
     private <T> void ask(Loop loop, Attempt<T> attempt, Consumer<Reply<T>> then) {
-        attempt(loop, attempt, loop.nanoTime() + member.setup().timing().requestTimeoutNanos(), then);
+        new Request<>(loop, attempt, then).send();
     }
 
-    private <T> void attempt(Loop loop, Attempt<T> attempt, long deadlineNanos, Consumer<Reply<T>> then) {
-        long left = deadlineNanos - loop.nanoTime();
+    /** One request with all its attempts, of which only the newest counts. Confined to its event loop. */
+    private final class Request<T> {
+        private final Loop loop;
+        private final Attempt<T> attempt;
+        private final Consumer<Reply<T>> then;
+        private final long deadlineNanos;
+        private int attempts;
+        private Loop.@Nullable Timer leaderCheck;
+
+        Request(Loop loop, Attempt<T> attempt, Consumer<Reply<T>> then) {
+            this.loop = loop;
+            this.attempt = attempt;
+            this.then = then;
+            this.deadlineNanos = loop.nanoTime() + member.setup().timing().requestTimeoutNanos();
+        }
+
+        void send() {
+            int number = ++attempts;
+            long left = deadlineNanos - loop.nanoTime();
+            Member leader = leader();
+            if (left <= 0) {
+                then.accept(new Reply.Refused<>(leader == null ? Refusal.NO_LEADER : Refusal.TIMEOUT));
+            } else if (leader == null) {
+                loop.schedule(this::send, PAUSE_NANOS);
+            } else {
+                resendUnlessLeading(leader.id());
+                attempt.at(leader, left, reply -> loop.execute(() -> answered(number, reply)));
+            }
+        }
+
+        private void resendUnlessLeading(long asked) {
+            leaderCheck = loop.schedule(
+                    () -> {
+                        Member leader = leader();
+                        if (leader == null || leader.id() == asked) {
+                            resendUnlessLeading(asked);
+                        } else {
+                            send();
+                        }
+                    },
+                    PAUSE_NANOS);
+        }
+
+        private void answered(int number, Reply<T> reply) {
+            if (number != attempts) return;
+            Check.present(leaderCheck).cancel();
+            if (reply instanceof Reply.Unreachable<T>) {
+                loop.schedule(this::send, PAUSE_NANOS);
+            } else {
+                then.accept(reply);
+            }
+        }
+    }
+
+    /** The leader, if there is one and its address is known. */
+    private @Nullable Member leader() {
         Member leader =
                 member.membership().member(member.consensus().leadership().leader());
-        boolean led = leader != null && !leader.peerUrls().isEmpty();
-        if (left <= 0) {
-            then.accept(new Reply.Refused<>(led ? Refusal.TIMEOUT : Refusal.NO_LEADER));
-            return;
-        }
-        Runnable again = () -> loop.schedule(() -> attempt(loop, attempt, deadlineNanos, then), PAUSE_NANOS);
-        if (leader == null || !led) {
-            again.run();
-            return;
-        }
-        attempt.at(
-                leader,
-                left,
-                reply -> loop.execute(() -> {
-                    if (reply instanceof Reply.Unreachable<T>) {
-                        again.run();
-                    } else {
-                        then.accept(reply);
-                    }
-                }));
+        return leader == null || leader.peerUrls().isEmpty() ? null : leader;
     }
 }

@@ -51,7 +51,19 @@ public final class LeaderLeases {
      * noticing. Such a member's lease state may be stale, and its renewals would not take effect.
      */
     static void whenSure(LocalMember member, Loop loop, Runnable then, Runnable refused) {
-        if (member.raft().leadsSurely() || !member.consensus().leadership().local()) {
+        if (member.raft().leadsSurely()) {
+            then.run();
+        } else {
+            whenConfirmed(member, loop, then, refused);
+        }
+    }
+
+    /**
+     * Like {@link #whenSure}, but a leader always asks a quorum, since it may be cut off without knowing yet. Renewals
+     * do without this: it waits for apply, and leases must not expire because a member is overloaded.
+     */
+    static void whenConfirmed(LocalMember member, Loop loop, Runnable then, Runnable refused) {
+        if (!member.consensus().leadership().local()) {
             then.run();
             return;
         }
@@ -138,14 +150,10 @@ public final class LeaderLeases {
             leader.leaseTimes(loop, id, keys, then);
             return;
         }
-        whenSure(
+        whenConfirmed(
                 member,
                 loop,
-                () -> CatchUp.await(
-                        member.applying(),
-                        loop,
-                        () -> then.accept(timesHere(member, id, keys)),
-                        () -> then.accept(new Reply.Refused<>(Refusal.TIMEOUT_WAIT_APPLIED))),
+                () -> then.accept(timesHere(member, id, keys)),
                 () -> then.accept(new Reply.Refused<>(Refusal.LEADER_CHANGED)));
     }
 

@@ -35,8 +35,14 @@ final class LeaseHttp {
     }
 
     void renew(HttpExchange exchange) {
-        this.<LeaseKeepAliveRequest>read(
-                exchange, LeaseKeepAliveRequest.parser(), request -> renew(exchange, request.getID()));
+        LeaseHttp.<LeaseKeepAliveRequest>read(
+                exchange,
+                LeaseKeepAliveRequest.parser(),
+                request -> LeaderLeases.whenSure(
+                        member,
+                        exchange.loop(),
+                        () -> caughtUp(exchange, () -> renew(exchange, request.getID())),
+                        () -> notPrimary(exchange)));
     }
 
     private void renew(HttpExchange exchange, long id) {
@@ -57,13 +63,9 @@ final class LeaseHttp {
                         () -> {
                             if (!exchange.ended()) renew(exchange, id);
                         },
-                        _ -> {
-                            if (!exchange.ended()) {
-                                PeerHttp.error(exchange, 400, NOT_PRIMARY); // the caller must retry
-                            }
-                        });
+                        _ -> notPrimary(exchange));
             case Leases.Renewal.Expired(Lease lease) -> whenRevoked(exchange, lease);
-            case Leases.Renewal.NotPrimary() -> PeerHttp.error(exchange, 400, NOT_PRIMARY);
+            case Leases.Renewal.NotPrimary() -> notPrimary(exchange);
         }
     }
 
@@ -76,15 +78,17 @@ final class LeaseHttp {
                 () -> {
                     if (!exchange.ended()) renew(exchange, lease.id()); // revoked, or the leader changed
                 },
-                () -> {
-                    if (!exchange.ended()) PeerHttp.error(exchange, 400, NOT_PRIMARY);
-                });
+                () -> notPrimary(exchange));
     }
 
     void times(HttpExchange exchange) {
-        this.<LeaseInternalRequest>read(exchange, LeaseInternalRequest.parser(), request -> {
+        LeaseHttp.<LeaseInternalRequest>read(exchange, LeaseInternalRequest.parser(), request -> {
             if (request.hasLeaseTimeToLiveRequest()) {
-                times(exchange, request.getLeaseTimeToLiveRequest());
+                LeaderLeases.whenConfirmed(
+                        member,
+                        exchange.loop(),
+                        () -> times(exchange, request.getLeaseTimeToLiveRequest()),
+                        () -> notPrimary(exchange));
             } else {
                 PeerHttp.error(exchange, 400, "error unmarshalling request"); // etcd drops the connection here
             }
@@ -92,6 +96,7 @@ final class LeaseHttp {
     }
 
     private void times(HttpExchange exchange, LeaseTimeToLiveRequest request) {
+        if (exchange.ended()) return;
         switch (LeaderLeases.timesHere(member, request.getID(), request.getKeys())) {
             case Reply.Got(LeaseTimes times) -> {
                 LeaseTimeToLiveResponse.Builder response = LeaseTimeToLiveResponse.newBuilder()
@@ -113,8 +118,7 @@ final class LeaseHttp {
         }
     }
 
-    /** Reads the message and waits until this member has applied every entry it knows to be committed. */
-    private <T extends MessageLite> void read(HttpExchange exchange, Parser<T> parser, Consumer<T> then) {
+    private static <T extends MessageLite> void read(HttpExchange exchange, Parser<T> parser, Consumer<T> then) {
         if (!exchange.method().equals("POST")) {
             PeerHttp.error(exchange, 405, "Method Not Allowed");
             return;
@@ -129,10 +133,7 @@ final class LeaseHttp {
                         PeerHttp.error(exchange, 400, "error unmarshalling request");
                         return;
                     }
-                    LeaderLeases.whenSure(
-                            member, exchange.loop(), () -> caughtUp(exchange, () -> then.accept(request)), () -> {
-                                if (!exchange.ended()) PeerHttp.error(exchange, 400, NOT_PRIMARY);
-                            });
+                    then.accept(request);
                 },
                 () -> PeerHttp.error(exchange, 413, "request body too large"));
     }
@@ -148,5 +149,10 @@ final class LeaseHttp {
 
     private static void respond(HttpExchange exchange, MessageLite message) {
         exchange.respond(200, Metadata.of("Content-Type", "application/protobuf"), Bytes.of(message.toByteArray()));
+    }
+
+    /** Makes the caller retry. */
+    private static void notPrimary(HttpExchange exchange) {
+        if (!exchange.ended()) PeerHttp.error(exchange, 400, NOT_PRIMARY);
     }
 }
