@@ -56,7 +56,7 @@ final class Pod implements AutoCloseable {
     /** The log of stand-ins. */
     static final Log ERRORS = new Log(new Output(System.err), 2);
 
-    private static final Pattern SERVING = Pattern.compile("Serving HTTPS? on 127.0.0.1:(\\d+)");
+    private static final Pattern SERVING = Pattern.compile("Serving HTTPS? on [0-9.]+:(\\d+)");
 
     final Path folder;
     final Path dataDir;
@@ -185,11 +185,15 @@ final class Pod implements AutoCloseable {
 
     /** Starts the sidecar. No schedule comes due, and nothing is deleted. */
     void serve(List<String> flags) {
+        serve(flags, ServerSetup.LOOPBACK, 0);
+    }
+
+    void serve(List<String> flags, String address, int askedPort) {
         List<String> line = new ArrayList<>(List.of("server"));
         line.addAll(flags);
         line.addAll(List.of(
-                "--server-address=127.0.0.1",
-                "--server-port=0",
+                "--server-address=" + address,
+                "--server-port=" + askedPort,
                 "--reelection-period=1001ms",
                 "--schedule=@every 24h",
                 "--defragmentation-schedule=@every 24h",
@@ -206,7 +210,8 @@ final class Pod implements AutoCloseable {
 
     /** Writes a certificate for the sidecar and its key, as the files {@code c} and {@code k}. */
     void makeCertificate() throws IOException, GeneralSecurityException {
-        Subject subject = new Subject("", name, List.of("127.0.0.1"), false, List.of(Subject.SERVER));
+        Subject subject = new Subject(
+                "", name, List.of("127.0.0.1", "127.0.0.2"), false, List.of(Subject.SERVER, Subject.CLIENT));
         Instant now = Instant.now();
         var made = CertificateMaker.make(
                 subject, "secp256r1", now.minusSeconds(60), now.plusSeconds(86_400), null, new SecureRandom());

@@ -1,6 +1,7 @@
 package io.binnacle.etcdbrctl.sidecar;
 
 import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.etcdbrctl.backup.Backup;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.etcdbrctl.backup.BackupListener;
@@ -29,6 +30,7 @@ final class Leadership implements AutoCloseable {
     private volatile @Nullable StatusResponse status;
     private volatile @Nullable Backup backup;
     private volatile boolean backupWorks;
+    private volatile boolean learner;
     private boolean polled;
 
     Leadership(Calls member, Duration period, @Nullable Backups backups, BackupListener leases, Monitor monitor) {
@@ -44,13 +46,17 @@ final class Leadership implements AutoCloseable {
     void poll() throws InterruptedException {
         try {
             StatusResponse latest = member.status();
-            monitor.metrics().set(Metric.IS_LEARNER, latest.getIsLearner() ? 1 : 0);
+            learner = latest.getIsLearner();
             status = latest;
         } catch (IOException e) {
             if (status != null) monitor.failed(Failure.CLUSTER, "lost the member: " + Log.describe(e));
             if (!polled) monitor.log().warn("waiting for the member: " + Log.describe(e));
             status = null;
+            // A learner refuses logins, so with authentication this is all it says.
+            learner = e.getCause() instanceof RpcFailure failure
+                    && failure.is("etcdserver: rpc not supported for learner");
         }
+        monitor.metrics().set(Metric.IS_LEARNER, learner ? 1 : 0);
         polled = true;
         if (!leads()) {
             close();
@@ -89,6 +95,10 @@ final class Leadership implements AutoCloseable {
     @Nullable
     StatusResponse status() {
         return status;
+    }
+
+    boolean isLearner() {
+        return learner;
     }
 
     boolean leads() {

@@ -1,6 +1,5 @@
 package io.binnacle.etcdbrctl.sidecar;
 
-import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.command.Console;
 import io.binnacle.etcdbrctl.cli.Log;
@@ -49,11 +48,9 @@ final class MemberDuties {
         try {
             EtcdConfig config = EtcdConfig.read(console);
             monitor.metrics().set(Metric.CLUSTER_SIZE, config.size());
-            StatusResponse status = leadership.status();
-            // A learner refuses logins, so with authentication it never tells us what it is.
-            if (membership.isJoining() || (status != null && status.getIsLearner())) {
+            if (membership.isJoining() || leadership.isLearner()) {
                 membership.promote(config);
-            } else if (status != null && !urlsChecked) {
+            } else if (leadership.status() != null && !urlsChecked) {
                 restartDue = membership.updatePeerUrls(config) && settings.wrapperPort() != 0;
                 urlsChecked = true;
             }

@@ -1,0 +1,144 @@
+package io.binnacle.prove.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.api.etcdserverpb.AuthEnableRequest;
+import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
+import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
+import io.binnacle.api.etcdserverpb.MemberAddRequest;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.prove.Needs;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.Waiting;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two sidecars where everything is protected: the members by mutual TLS and a password, the API by TLS and a token. */
+class SecuredSidecarsIT {
+
+    private final Path home;
+    private final int leaderPort = ServerSetup.freePort();
+    private final int learnerPort = ServerSetup.freePort();
+
+    SecuredSidecarsIT(@TempDir Path home) {
+        this.home = home;
+    }
+
+    @Test
+    void aLearnerIsPromotedAndItsSidecarPassesRequestsOn() throws Exception {
+        Needs.longRun();
+        try (Pod leader = new Pod(home, 0, Needs.etcd37().server());
+                Pod learner = new Pod(home, 1, Needs.etcd37().server())) {
+            List<Pod> both = List.of(leader, learner);
+            leader.makeCertificate();
+            Path keys = leader.folder;
+            launch(leader, leader.ownConfig(List.of(leader)), leaderPort, keys);
+            leader.put("kept", "value");
+            leader.call(
+                    Rpc.memberAdd(),
+                    MemberAddRequest.newBuilder()
+                            .addPeerURLs(learner.peerUrl())
+                            .setIsLearner(true)
+                            .build());
+            launch(learner, learner.ownConfig(both) + "initial-cluster-state: existing\n", learnerPort, keys);
+            assertThat(learner.status().getIsLearner()).isTrue();
+            requireLogins(leader);
+
+            Files.writeString(home.resolve("token"), "open-sesame\n");
+            for (Pod pod : both) Files.writeString(pod.configFile(), pod.sharedConfig(both));
+            leader.serve(flags(leader, leaderPort, keys), "127.0.0.1", ServerSetup.freePort());
+            learner.serve(flags(learner, learnerPort, keys), "127.0.0.2", leader.port());
+            learner.awaitLog("Promoted " + learner.name);
+            leader.awaitLog("verified that revision 2");
+
+            Waiting.until(
+                    "a forwarded request",
+                    Pod.PATIENCE,
+                    () -> askForBase(learner, keys, "open-sesame").contains("\"lastRevision\":2"));
+            assertThat(askForBase(learner, keys, "guess")).contains("needs a login");
+        }
+    }
+
+    /** Starts a member with a TLS listener for the sidecars, beside the plain one for this test. */
+    private static void launch(Pod pod, String config, int port, Path keys) throws IOException {
+        pod.launch(config.replace("listen-client-urls: ", "listen-client-urls: " + url(port) + ",")
+                        .replace("advertise-client-urls: " + pod.clientUrl(), "advertise-client-urls: " + url(port))
+                        .replaceAll("(heartbeat-interval|election-timeout).*\n", "")
+                + """
+                heartbeat-interval: 200
+                election-timeout: 3000
+                strict-reconfig-check: false
+                bcrypt-cost: 4
+                client-transport-security:
+                  client-cert-auth: true
+                  trusted-ca-file: %s/c
+                  cert-file: %<s/c
+                  key-file: %<s/k
+                """.formatted(keys));
+    }
+
+    private static String url(int port) {
+        return "https://127.0.0.1:" + port;
+    }
+
+    private static void requireLogins(Pod pod) {
+        pod.call(
+                Rpc.userAdd(),
+                AuthUserAddRequest.newBuilder()
+                        .setName("root")
+                        .setPassword("secret")
+                        .build());
+        pod.call(
+                Rpc.userGrant(),
+                AuthUserGrantRoleRequest.newBuilder()
+                        .setUser("root")
+                        .setRole("root")
+                        .build());
+        pod.call(Rpc.authEnable(), AuthEnableRequest.getDefaultInstance());
+    }
+
+    private List<String> flags(Pod pod, int port, Path keys) {
+        return List.of(
+                "--endpoints=" + url(port),
+                "--service-endpoints=" + url(leaderPort),
+                "--cacert=" + keys.resolve("c"),
+                "--cert=" + keys.resolve("c"),
+                "--key=" + keys.resolve("k"),
+                "--etcd-username=root",
+                "--etcd-password=secret",
+                "--server-cert=" + keys.resolve("c"),
+                "--server-key=" + keys.resolve("k"),
+                "--server-token-file=" + home.resolve("token"),
+                "--data-dir=" + pod.dataDir,
+                "--store-folder=" + home.resolve("bucket"));
+    }
+
+    private static String askForBase(Pod pod, Path keys, String token) {
+        List<String> curl = List.of(
+                "curl",
+                "-sS",
+                "--max-time",
+                "60",
+                "--noproxy",
+                "*",
+                "-XPOST",
+                "--cacert",
+                keys.resolve("c").toString(),
+                "--oauth2-bearer",
+                token,
+                "https://127.0.0.2:" + pod.port() + "/snapshot/full");
+        try (InputStream said =
+                new ProcessBuilder(curl).redirectErrorStream(true).start().getInputStream()) {
+            return new String(said.readAllBytes(), UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
