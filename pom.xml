@@ -38,6 +38,7 @@
     <module>tools/etcdctl</module>
     <module>tools/etcdutl</module>
     <module>tools/etcdbrctl</module>
+    <module>packages/packager</module>
     <module>proof/lint</module>
     <module>proof/sim</module>
     <module>proof/prove</module>
@@ -48,6 +49,8 @@
   <properties>
     <java.release>25</java.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- The launchers turn this off, because they run Maven itself on the right JDK. -->
+    <maven.compiler.fork>true</maven.compiler.fork>
     <!-- A fixed time makes the jars reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <errorprone.version>2.53.0</errorprone.version>
@@ -370,7 +373,6 @@
             <release>${java.release}</release>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
-            <fork>true</fork>
             <compilerArgs>
               <!-- Off: warnings about automatic modules (protobuf, gRPC), default constructors and absent class folders. -->
               <arg>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-missing-explicit-ctor,-processing,-serial,-path</arg>

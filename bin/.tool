@@ -10,7 +10,7 @@ root=${self%/bin/.tool}
 tool=$1 main=$2 training=$3
 shift 3
 dist="$root/tools/etcd$tool/target/dist"
-build_once "$root" "$dist"
+build_once "$root" "$dist" "tools/etcd$tool"
 java=$(find_java)
 unicode_locale
 tool_flags "$tool"

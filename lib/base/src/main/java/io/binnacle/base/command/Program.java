@@ -18,7 +18,7 @@ public final class Program {
     private final HelpText help;
     private @Nullable Consumer<String> failures;
 
-    /** Creates a program for this command tree, adding {@code help} and the hidden completion commands. */
+    /** Creates a program for this command tree, adding {@code help} and hidden commands for completion and manuals. */
     public Program(Command root, ProgramStyle style, String helpGroup) {
         this.root = root;
         this.style = style;
@@ -56,6 +56,10 @@ public final class Program {
                     .complete(line.subList(1, line.size()), line.getFirst().equals("__complete"), console);
             return 0;
         }
+        if (line.equals(List.of("__manual"))) {
+            printManual(root, console);
+            return 0;
+        }
         Command command = root;
         List<String> words = line;
         for (Command next = command; next != null; ) {
@@ -75,6 +79,13 @@ public final class Program {
             Thread.currentThread().interrupt();
             return 130;
         }
+    }
+
+    /** The source of the manual pages: for each command a form feed, a line with its path, and its help. */
+    private void printManual(Command command, Console console) {
+        console.out().line("\f" + command.path());
+        console.out().print(help.help(command));
+        for (Command child : command.listed()) printManual(child, console);
     }
 
     private void execute(Command command, List<String> words, List<String> line, Console console)

@@ -1,0 +1,55 @@
+/*
+ * Takes the place of a program's launcher script in an image without a shell. The packager compiles it for each
+ * program, and defines the strings PROGRAM, JAVA, OPTIONS, CACHE, CLASS_PATH and MAIN_CLASS.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+enum { FIXED_WORDS = 8, CANNOT_RUN = 126 };
+
+static const char *variable(const char *name) {
+    const char *value = getenv(name);
+    return value ? value : "";
+}
+
+/* Gives a variable its default unless its flag is among the arguments, because setting both is an error. */
+static void default_for(char **arguments, const char *flag, const char *name, const char *value) {
+    size_t length = strlen(flag);
+    for (; *arguments; arguments++) {
+        const char *word = *arguments + strspn(*arguments, "-");
+        if (word != *arguments && strncmp(word, flag, length) == 0 && (!word[length] || word[length] == '=')) return;
+    }
+    if (!*variable(name)) setenv(name, value, 1);
+}
+
+int main(int count, char **arguments) {
+    setenv("LC_ALL", "C.UTF-8", 1); /* the image's only locale */
+    if (strcmp(PROGRAM, "etcdbrctl") == 0) setenv("MALLOC_ARENA_MAX", "2", 0); /* as in bin/etcdbrctl */
+    if (strcmp(PROGRAM, "etcd") == 0) {
+        default_for(arguments, "data-dir", "ETCD_DATA_DIR", "/var/lib/etcd");
+        default_for(arguments, "listen-client-urls", "ETCD_LISTEN_CLIENT_URLS", "http://0.0.0.0:2379");
+        default_for(arguments, "advertise-client-urls", "ETCD_ADVERTISE_CLIENT_URLS", "http://localhost:2379");
+    }
+
+    char *added = strdup(variable("BINNACLE_JAVA_OPTS"));
+    char **line = added ? calloc(FIXED_WORDS + strlen(added) + count, sizeof *line) : NULL;
+    if (!line) {
+        perror(PROGRAM);
+        return CANNOT_RUN;
+    }
+    char **next = line;
+    *next++ = JAVA;
+    *next++ = "@" OPTIONS;
+    *next++ = strcmp(variable("BINNACLE_AOT"), "off") == 0 ? "-XX:AOTMode=off" : "-XX:AOTMode=auto";
+    *next++ = "-XX:AOTCache=" CACHE;
+    for (char *word = strtok(added, " \t\n"); word; word = strtok(NULL, " \t\n")) *next++ = word;
+    *next++ = "-cp";
+    *next++ = CLASS_PATH;
+    *next++ = MAIN_CLASS;
+    for (int at = 1; at < count; at++) *next++ = arguments[at];
+    execv(JAVA, line);
+    perror(PROGRAM ": cannot run " JAVA);
+    return CANNOT_RUN;
+}

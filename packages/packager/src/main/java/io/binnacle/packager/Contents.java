@@ -1,0 +1,144 @@
+package io.binnacle.packager;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What all packages of a product are made from: a fresh runtime, its licences, and what goes with the commands. */
+final class Contents {
+    private static final List<String> EXAMPLES = List.of("grafana", "kubernetes", "prometheus", "systemd", "tls");
+
+    private final Workshop shop;
+    private final Product product;
+    private final Stamp stamp;
+    private final Path directory;
+    private final Tree runtime;
+    private final List<Component> components;
+    private @Nullable Tree share;
+
+    Contents(Workshop shop, Product product) throws IOException {
+        this.shop = shop;
+        this.product = product;
+        stamp = Stamp.of(shop);
+        directory = shop.newPath();
+        List<String> refresh = new ArrayList<>(List.of("packages/.refresh"));
+        for (Program program : product.programs()) refresh.add(program.module);
+        shop.run(refresh);
+
+        System.err.println("binnacle: assembling the runtime ...");
+        List<String> build = new ArrayList<>(List.of("env", "BINNACLE_AOT=off", "packages/runtime/build"));
+        if (!product.isServer()) build.add("--etcdbrctl");
+        build.add(directory.toString());
+        shop.run(build);
+        Files.delete(directory.resolve(".made")); // packages/runtime/build must not take an installation for its own
+        runtime = Tree.of(directory);
+
+        Libraries libraries = new Libraries(shop.root());
+        for (Program program : product.programs()) {
+            for (String jar : jars(program)) libraries.add(program, directory.resolve(jar));
+        }
+        components = new ArrayList<>(libraries.components());
+        components.add(Component.javaRuntime());
+    }
+
+    Product product() {
+        return product;
+    }
+
+    Stamp stamp() {
+        return stamp;
+    }
+
+    Path jre() {
+        return directory.resolve("jre");
+    }
+
+    /** A copy of the runtime, without caches. */
+    Tree runtime() {
+        return new Tree().add(runtime);
+    }
+
+    /** A program's class path within the runtime, in the order of its launcher. */
+    List<String> jars(Program program) {
+        return runtime.nodes().keySet().stream()
+                .filter(path -> path.startsWith(program.library + "/"))
+                .toList();
+    }
+
+    /** Where within the runtime a program looks for its cache. */
+    String cache(Program program) throws IOException {
+        return program.library + "-"
+                + Files.readString(directory.resolve("lib/id")).strip() + ".aot";
+    }
+
+    /** Makes the caches. They record the jars' times, so the jars first get the time they will have when unpacked. */
+    Tree train() throws IOException {
+        Tree caches = new Tree();
+        for (Program program : product.programs()) {
+            for (String jar : jars(program)) {
+                Files.setLastModifiedTime(directory.resolve(jar), FileTime.from(stamp.time()));
+            }
+            caches.copy(cache(program), directory.resolve(cache(program)));
+        }
+        shop.run(List.of("env", "BINNACLE_AOT=on", directory.resolve("train").toString()));
+        return caches;
+    }
+
+    /** The licences and the bill of materials, for the runtime and these further components. */
+    Tree legal(List<Component> further) {
+        return BillOfMaterials.of(
+                        product,
+                        stamp,
+                        Stream.concat(components.stream(), further.stream()).toList())
+                .copy("LICENSE", shop.root().resolve("LICENSE"))
+                .copy("NOTICE", shop.root().resolve("NOTICE"));
+    }
+
+    /** Everything in one directory. */
+    Tree standalone() throws IOException {
+        return runtime().add(legal(List.of())).add("share", share());
+    }
+
+    /** Everything in its usual place under a prefix. */
+    Tree installed(Path prefix) throws IOException {
+        Path systemd = shop.root().resolve("packages/systemd");
+        Tree tree = commands(product, "..")
+                .add(product.home(), runtime().add(legal(List.of())))
+                .add("share", share())
+                .copy("lib/sysusers.d/" + product.name() + ".conf", systemd.resolve("etcd.conf"));
+        String program = product.home() + "/bin/" + product.main().command;
+        String quoted = "\"" + prefix.resolve(program).toString().replace("%", "%%") + "\"";
+        for (String unit : product.units()) {
+            tree.text(
+                    "lib/systemd/system/" + unit,
+                    Files.readString(systemd.resolve(unit)).replace("/usr/" + program, quoted));
+        }
+        return tree;
+    }
+
+    /** A directory {@code bin} with links to the launchers under the given prefix. */
+    static Tree commands(Product product, String prefix) {
+        Tree tree = new Tree();
+        for (Program program : product.programs()) {
+            tree.link("bin/" + program.command, prefix + "/" + product.home() + "/bin/" + program.command);
+        }
+        return tree;
+    }
+
+    private Tree share() throws IOException {
+        if (share != null) return share;
+        Tree tree = new Tree();
+        for (Program program : product.programs()) tree.add(new Manual(shop, directory, program).files(stamp));
+        for (String name : EXAMPLES) {
+            Path example = shop.root().resolve("packages/" + name);
+            if (Files.isDirectory(example)) tree.add("doc/" + product.name() + "/examples/" + name, Tree.of(example));
+        }
+        share = tree;
+        return tree;
+    }
+}

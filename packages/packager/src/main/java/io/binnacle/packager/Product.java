@@ -1,0 +1,26 @@
+package io.binnacle.packager;
+
+import java.util.List;
+
+/** Programs that are packaged together, and their systemd units. The first of each is the main one. */
+record Product(String name, List<Program> programs, List<String> units) {
+    static final Product SERVER =
+            new Product("binnacle", List.of(Program.ETCD, Program.ETCDCTL, Program.ETCDUTL), List.of("etcd.service"));
+    static final Product BACKUP = new Product(
+            "binnacle-etcdbrctl",
+            List.of(Program.ETCDBRCTL),
+            List.of("etcdbrctl.service", "etcdbrctl-once.service", "etcdbrctl-once.timer"));
+
+    Program main() {
+        return programs.getFirst();
+    }
+
+    boolean isServer() {
+        return main() == Program.ETCD;
+    }
+
+    /** The directory of the runtime, relative to a prefix such as {@code /usr}. */
+    String home() {
+        return "lib/" + name;
+    }
+}

@@ -1,0 +1,12 @@
+package io.binnacle.packager;
+
+import java.io.IOException;
+
+/** Something the user must put right. The message says what and how. */
+final class Refusal extends IOException {
+    private static final long serialVersionUID = 1;
+
+    Refusal(String message) {
+        super(message);
+    }
+}

@@ -1,0 +1,96 @@
+package io.binnacle.packager;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** What a command line asks for. */
+sealed interface Request {
+    String USAGE = """
+        usage: packages/build [--etcdbrctl] [--trained] [--out DIR] [tar] [deb] [image]
+               packages/install [--etcdbrctl] [--uninstall] --prefix DIR
+          tar, deb, image  what to make (default: all); deb and image need a Debian-like host, image also a C compiler
+          --etcdbrctl      the backup program, instead of etcd, etcdctl and etcdutl
+          --trained        put AOT caches into the archive and the images: quicker starts, but no two builds are equal
+          --out DIR        where the packages go (default: target/packages)
+          --prefix DIR     install into DIR/bin, DIR/lib and DIR/share; BINNACLE_AOT=off skips the caches
+          --uninstall      remove what was installed there
+        """;
+
+    enum Format {
+        TAR,
+        DEB,
+        IMAGE
+    }
+
+    record Help() implements Request {}
+
+    record Build(Product product, Set<Format> formats, boolean trained, Path out) implements Request {}
+
+    record Install(Product product, Path prefix) implements Request {}
+
+    record Uninstall(Product product, Path prefix) implements Request {}
+
+    static Request parse(Path root, String script, List<String> line) throws Refusal {
+        if (line.contains("--help") || line.contains("-h")) return new Help();
+        Deque<String> words = new ArrayDeque<>();
+        for (String word : line) words.addAll(word.startsWith("--") ? List.of(word.split("=", 2)) : List.of(word));
+        Product product = words.remove("--etcdbrctl") ? Product.BACKUP : Product.SERVER;
+        return script.equals("build") ? build(root, product, words) : install(product, words);
+    }
+
+    private static Request build(Path root, Product product, Deque<String> words) throws Refusal {
+        Set<Format> formats = EnumSet.noneOf(Format.class);
+        boolean trained = false;
+        Path out = root.resolve("target/packages");
+        while (!words.isEmpty()) {
+            String word = words.pop();
+            switch (word) {
+                case "tar", "deb", "image" -> formats.add(Format.valueOf(word.toUpperCase(Locale.ROOT)));
+                case "--trained" -> trained = true;
+                case "--out" -> out = directory(word, words);
+                default -> throw unknown(word);
+            }
+        }
+        if (trained && !product.isServer()) throw new Refusal("etcdbrctl has no AOT cache: leave out --trained");
+        return new Build(product, formats.isEmpty() ? EnumSet.allOf(Format.class) : formats, trained, out);
+    }
+
+    private static Request install(Product product, Deque<String> words) throws Refusal {
+        boolean uninstall = false;
+        Path prefix = null;
+        while (!words.isEmpty()) {
+            String word = words.pop();
+            switch (word) {
+                case "--uninstall" -> uninstall = true;
+                case "--prefix" -> prefix = directory(word, words);
+                default -> throw unknown(word);
+            }
+        }
+        if (prefix == null) throw new Refusal("say where with --prefix DIR, such as /usr/local or ~/.local");
+        if (prefix.toString().contains(":")) throw new Refusal("Java cannot run from a path with a colon: " + prefix);
+        return uninstall ? new Uninstall(product, prefix) : new Install(product, prefix);
+    }
+
+    private static Path directory(String option, Deque<String> words) throws Refusal {
+        String word = words.isEmpty() ? "" : words.pop();
+        if (word.isEmpty() || word.startsWith("-")) throw new Refusal(option + " needs a directory");
+        if (word.startsWith("~")) throw new Refusal("the shell did not expand " + word + ": use $HOME in place of ~");
+        Path directory = Path.of(word).toAbsolutePath();
+        Path existing = directory;
+        while (!Files.exists(existing) && existing.getParent() != null) existing = existing.getParent();
+        if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
+            throw new Refusal(option + ": " + existing + " is not a directory that you can write to");
+        }
+        return directory;
+    }
+
+    private static Refusal unknown(String word) {
+        return new Refusal("unknown argument " + word + "; see --help");
+    }
+}

@@ -1,0 +1,56 @@
+package io.binnacle.packager;
+
+import io.binnacle.base.Release;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What identifies a package. Nothing in it depends on when, where or by whom the package is built.
+ *
+ * @param time the time of the commit, which every packaged file gets
+ * @param architecture the processor, as Debian and OCI name it
+ */
+record Stamp(String version, String commit, Instant time, String architecture) {
+    static Stamp of(Workshop shop) throws IOException {
+        String processor = System.getProperty("os.arch");
+        String architecture = switch (processor) {
+            case "amd64" -> "amd64";
+            case "aarch64" -> "arm64";
+            default -> throw new Refusal("there are no packages for " + processor + ": use packages/runtime/build");
+        };
+        Release release = Release.running();
+        return new Stamp(release.version(), release.commit(), time(shop), architecture);
+    }
+
+    private static Instant time(Workshop shop) throws IOException {
+        if (!Files.exists(shop.root().resolve(".git"))) { // git archive gives its files the time of the commit
+            return Instant.ofEpochSecond(
+                    Files.getLastModifiedTime(shop.root().resolve("pom.xml")).to(TimeUnit.SECONDS));
+        }
+        if (!shop.run(List.of("git", "status", "--porcelain", "--untracked-files=no"))
+                .isEmpty()) {
+            System.err.println("binnacle: warning: this packages uncommitted changes under the last commit's name");
+        }
+        return Instant.ofEpochSecond(
+                Long.parseLong(shop.run(List.of("git", "log", "-1", "--no-show-signature", "--format=%ct"))
+                        .strip()));
+    }
+
+    /** Snapshots sort by their commits' times, and before their release. */
+    String debianVersion() {
+        String moment =
+                DateTimeFormatter.ofPattern("yyyyMMddHHmmss", Locale.ROOT).format(time.atOffset(ZoneOffset.UTC));
+        return version.replace("SNAPSHOT", "git" + moment + "." + commit).replace('-', '~');
+    }
+
+    /** Begins with etcd's version, because kubeadm chooses flags and permits upgrades by the tag. */
+    String imageTag() {
+        return Release.ETCD + "-binnacle." + version;
+    }
+}
