@@ -18,6 +18,7 @@ import io.binnacle.prove.golden.Undamaged;
 import io.binnacle.prove.kill.DefragKillProof;
 import io.binnacle.prove.kill.KillProof;
 import io.binnacle.prove.move.MoveProof;
+import io.binnacle.prove.packages.PackagesProof;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.Repository;
@@ -56,6 +57,7 @@ enum Proof {
     SIM(10_000, 10_000), // one process, since each needs minutes of JIT warm-up
     SOAK(60, 60),
     MUTATIONS(1, 1),
+    PACKAGES(2, 1),
     LEADER(100, 10),
     MIXED(300, 1),
     PEERS(8, 1),
@@ -127,6 +129,7 @@ enum Proof {
                             "--from",
                             Long.toString(seed * SEEDS_PER_SOAK_MINUTE));
                 case MUTATIONS -> command("proof/sim/mutations/run");
+                case PACKAGES -> PackagesProof.run(directory, seed);
                 case LEADER -> new LeaderKillProof(server, directory).run(count);
                 case MIXED -> mixed(server, seed, directory);
                 case PEERS -> peers(server, seed, directory);

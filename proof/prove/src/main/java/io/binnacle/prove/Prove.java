@@ -33,6 +33,7 @@ public final class Prove {
                          [--parallel N] [--keep-going] [--resume COMMIT] [--no-record]
           NAME: transcripts, ctl, tools, golden, damage, kill (300 kills), defrag (100 kills), swap (200 histories),
                 fuzz (1000000 requests), frames (1000000 frames), sim (10000 seeds), soak (60 minutes), mutations,
+                packages (2 parts: each package; a fresh clone, equal bytes and trained packages),
                 leader (100 dead leaders), mixed (300 migrations from real etcd), peers (8 clusters with real etcd),
                 rolling (4 swaps of all members), partition (10 rounds of cut networks),
                 rotation (100 new certificates), extremes (1000000 requests), backup (1000 restored revisions);

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  * @param stderr its standard error, as UTF-8
  */
 public record ToolRun(List<String> command, int exit, String stdout, String stderr) {
-    private static final long RUN_SECONDS_MAX = 300;
+    private static final Duration RUN_MAX = Duration.ofMinutes(5);
 
     /** Copies the list. */
     public ToolRun {
@@ -35,6 +36,11 @@ public record ToolRun(List<String> command, int exit, String stdout, String stde
 
     /** Like {@link #of(List)}, with text on standard input and additional environment variables. */
     public static ToolRun of(List<String> command, String input, Map<String, String> variables) {
+        return of(command, input, variables, RUN_MAX);
+    }
+
+    /** Like {@link #of(List, String, Map)}, with another time limit. */
+    public static ToolRun of(List<String> command, String input, Map<String, String> variables, Duration most) {
         try {
             Path out = Files.createTempFile("tool", ".out");
             Path err = Files.createTempFile("tool", ".err");
@@ -48,9 +54,9 @@ public record ToolRun(List<String> command, int exit, String stdout, String stde
                 cleanEnvironment(builder);
                 builder.environment().putAll(variables);
                 Process process = builder.start();
-                if (!process.waitFor(RUN_SECONDS_MAX, TimeUnit.SECONDS)) {
+                if (!process.waitFor(most.toSeconds(), TimeUnit.SECONDS)) {
                     process.destroyForcibly();
-                    throw new IllegalStateException("timed out after " + RUN_SECONDS_MAX + " s: " + command);
+                    throw new IllegalStateException("timed out after " + most.toSeconds() + " s: " + command);
                 }
                 return new ToolRun(command, process.exitValue(), text(out.toFile()), text(err.toFile()));
             } finally {
