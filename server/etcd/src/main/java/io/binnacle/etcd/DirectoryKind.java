@@ -1,7 +1,7 @@
 package io.binnacle.etcd;
 
 import io.binnacle.base.FileFault;
-import io.binnacle.etcd.log.Logs;
+import io.binnacle.etcd.log.Markers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -48,7 +48,7 @@ final class DirectoryKind {
         boolean member = names.contains(MEMBER);
         boolean proxy = names.contains(PROXY);
         if (member && proxy) {
-            LOG.atError().addMarker(Logs.FATAL).log("invalid datadir; both member and proxy directories exist");
+            LOG.atError().addMarker(Markers.FATAL).log("invalid datadir; both member and proxy directories exist");
             return 1;
         }
         if (proxy || member) {
@@ -64,7 +64,7 @@ final class DirectoryKind {
         }
         if (!proxy) return 0;
         LOG.atError()
-                .addMarker(Logs.PANIC)
+                .addMarker(Markers.PANIC)
                 .addKeyValue("dir-type", PROXY)
                 .log("v2 http proxy has already been deprecated in 3.6");
         return 2;
@@ -72,7 +72,7 @@ final class DirectoryKind {
 
     private static int failed(Path directory, String why) {
         LOG.atError()
-                .addMarker(Logs.FATAL)
+                .addMarker(Markers.FATAL)
                 .addKeyValue("dir", directory.toString())
                 .addKeyValue("error", why)
                 .log("failed to list data directory");

@@ -17,6 +17,7 @@ import io.binnacle.etcd.log.JournalSocket;
 import io.binnacle.etcd.log.LogError;
 import io.binnacle.etcd.log.LogSettings;
 import io.binnacle.etcd.log.Logs;
+import io.binnacle.etcd.log.Markers;
 import io.binnacle.etcd.proxy.ProxyCommand;
 import io.binnacle.io.Signal;
 import io.binnacle.member.apply.SemVer;
@@ -127,10 +128,10 @@ public final class Etcd {
                 Logs.flush(); // earlier log lines must appear first
                 System.err.println(wrong.getMessage());
             }
-            case PANIC -> LOG.atError().addMarker(Logs.PANIC).log(wrong.getMessage());
+            case PANIC -> LOG.atError().addMarker(Markers.PANIC).log(wrong.getMessage());
             case SHADOWED ->
                 LOG.atError()
-                        .addMarker(Logs.FATAL)
+                        .addMarker(Markers.FATAL)
                         .addKeyValue("environment-variable", wrong.variable())
                         .log(wrong.getMessage());
             case REFUSED, NO_CLIENT_URLS -> {
@@ -278,7 +279,11 @@ public final class Etcd {
             Signal.ignoreStray();
             Signal.heedIgnored();
             Server server = Server.start(
-                    config, commandLine, why -> Runtime.getRuntime().halt(1), () -> {
+                    config,
+                    Machine.REAL,
+                    commandLine,
+                    why -> Runtime.getRuntime().halt(1),
+                    () -> {
                         // an agent cannot wait for itself to stop
                         Threads.platform("removed", Etcd::crashed).start(() -> System.exit(0));
                     });
@@ -307,13 +312,14 @@ public final class Etcd {
     private static int serveWhenReady(Server server) throws InterruptedException {
         try {
             server.serveWhenReady();
+            InitDaemon.ready(System.getenv("NOTIFY_SOCKET"));
             return -1;
         } catch (StartError unusable) {
             LOG.atError()
                     .addKeyValue("error", unusable.getMessage())
                     .log("setting up serving from embedded etcd failed.");
             LOG.atError()
-                    .addMarker(Logs.FATAL)
+                    .addMarker(Markers.FATAL)
                     .addKeyValue("error", unusable.getMessage())
                     .log("listener failed");
             return unusable.exitCode();
@@ -336,7 +342,7 @@ public final class Etcd {
         } else {
             Throwable cause = refused.getCause();
             LOG.atError()
-                    .addMarker(Logs.PANIC)
+                    .addMarker(Markers.PANIC)
                     .addKeyValue("path", refused.file())
                     .addKeyValue("error", cause == null ? refused.getMessage() : cause.getMessage())
                     .log("failed to open database");
@@ -347,7 +353,7 @@ public final class Etcd {
     private static int failed(@Nullable String why) {
         boolean noValidity = String.valueOf(why).startsWith("selfSignedCertValidity");
         LOG.atError()
-                .addMarker(Logs.FATAL)
+                .addMarker(Markers.FATAL)
                 .addKeyValue("error", why)
                 .log(noValidity ? "failed to get peer self-signed certs" : "discovery failed");
         return 1;

@@ -2,6 +2,7 @@ package io.binnacle.etcd;
 
 import io.binnacle.base.Threads;
 import io.binnacle.base.command.ShownLine;
+import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.EtcdFlags;
 import io.binnacle.etcd.flags.FlagError;
@@ -10,11 +11,13 @@ import io.binnacle.etcd.log.JournalSocket;
 import io.binnacle.etcd.log.LogError;
 import io.binnacle.etcd.log.LogSettings;
 import io.binnacle.etcd.log.Logs;
+import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.StartError;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,10 +31,13 @@ public final class InProcessMember implements AutoCloseable {
 
     private final Server server;
     private final CompletableFuture<Void> ready;
+    private final Thread waiter;
+    private boolean closed; // guarded by this
 
     private InProcessMember(Server server, CompletableFuture<Void> ready) {
         this.server = server;
         this.ready = ready;
+        this.waiter = Threads.platform("embedded", this::failed).daemon().unstarted(this::await);
     }
 
     /**
@@ -53,20 +59,41 @@ public final class InProcessMember implements AutoCloseable {
      * @throws IOException if the flags, the directory or a port are unusable, or on a disk error
      */
     public static InProcessMember start(List<String> flags) throws IOException, InterruptedException {
-        Server server;
         try {
-            CompletableFuture<Void> ready = new CompletableFuture<>();
-            server = Server.start(
-                    Etcd.configure(Flags.parse(EtcdFlags.all(), flags), Map.of(), _ -> {}),
-                    ShownLine.of(flags),
-                    why -> ready.completeExceptionally(new IOException(why)),
-                    () -> {});
-            InProcessMember member = new InProcessMember(server, ready);
-            Threads.platform("embedded", member::failed).daemon().start(member::await);
-            return member;
-        } catch (FlagError | ConfigError | StartError refused) {
+            return start(configure(flags), flags, Machine.REAL, _ -> {});
+        } catch (FlagError | ConfigError refused) {
             throw new IOException(refused.getMessage(), refused);
         }
+    }
+
+    /**
+     * Starts a member on the given machine.
+     *
+     * @param flags shown by the debug endpoints
+     * @param ended told why, on one of the member's threads, if it fails or is removed; close it from another thread
+     */
+    public static InProcessMember start(
+            ServerConfig config, List<String> flags, Machine machine, Consumer<String> ended)
+            throws IOException, InterruptedException {
+        CompletableFuture<Void> ready = new CompletableFuture<>();
+        Consumer<String> fatal = why -> {
+            ready.completeExceptionally(new IOException(why));
+            ended.accept(why);
+        };
+        try {
+            Server server = Server.start(
+                    config, machine, ShownLine.of(flags), fatal, () -> fatal.accept("removed from the cluster"));
+            InProcessMember member = new InProcessMember(server, ready);
+            member.waiter.start();
+            return member;
+        } catch (StartError refused) {
+            throw new IOException(refused.getMessage(), refused);
+        }
+    }
+
+    /** Validates flags, and leaves the log as it is. */
+    public static ServerConfig configure(List<String> flags) throws FlagError, ConfigError {
+        return Etcd.configure(Flags.parse(EtcdFlags.all(), flags), Map.of(), _ -> {});
     }
 
     private void failed(String message, Throwable cause) {
@@ -91,9 +118,31 @@ public final class InProcessMember implements AutoCloseable {
         return ready.copy();
     }
 
+    /** The member behind the listeners. */
+    public LocalMember member() {
+        return server.member();
+    }
+
+    /** Shuts down after open calls have had this long to finish. A leader may hand over to another member first. */
+    public void stop(long graceNanos, boolean handOver) {
+        end(() -> server.close(graceNanos, handOver));
+    }
+
+    /** Drops all connections without notice, runs {@code unplug}, then frees the threads and files. */
+    public void kill(Runnable unplug) {
+        end(() -> server.kill(unplug));
+    }
+
     /** Shuts the member down gracefully. */
     @Override
     public void close() {
-        server.close();
+        end(server::close);
+    }
+
+    private synchronized void end(Runnable ending) {
+        if (closed) return;
+        closed = true;
+        if (ready.completeExceptionally(new IOException("stopped before it was ready"))) waiter.interrupt();
+        ending.run();
     }
 }

@@ -1,10 +1,9 @@
 package io.binnacle.etcd;
 
-import io.binnacle.etcd.log.Logs;
+import io.binnacle.etcd.log.Markers;
 import io.binnacle.io.Agent;
 import io.binnacle.io.AgentGroup;
 import io.binnacle.io.AgentThread;
-import io.binnacle.io.Clock;
 import io.binnacle.io.Offload;
 import io.binnacle.io.VirtualThreadOffload;
 import io.binnacle.io.Waker;
@@ -28,7 +27,7 @@ final class MemberThreads {
     /** Time allowed for an agent to finish its last duty cycle. */
     private static final long AGENT_END_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-    private final Clock clock;
+    private final Machine machine;
     private final Consumer<String> fatal;
     private final AtomicBoolean failed = new AtomicBoolean();
     private final List<AgentThread> threads = new ArrayList<>();
@@ -37,8 +36,8 @@ final class MemberThreads {
     private final Offload offload = new VirtualThreadOffload("offload", thrown -> failed(thrown, "off-loaded work"));
     private boolean running;
 
-    MemberThreads(Clock clock, Consumer<String> fatal) {
-        this.clock = clock;
+    MemberThreads(Machine machine, Consumer<String> fatal) {
+        this.machine = machine;
         this.fatal = fatal;
     }
 
@@ -56,7 +55,8 @@ final class MemberThreads {
 
     /** Gives an agent a thread of its own, which runs from {@link #start}. */
     AgentThread thread(Agent agent) {
-        AgentThread thread = new AgentThread(agent, clock, (failedAgent, why) -> failed(why, failedAgent.name()), 0);
+        AgentThread thread = new AgentThread(
+                machine.agent(agent), machine.clock(), (failedAgent, why) -> failed(why, failedAgent.name()), 0);
         threads.add(thread);
         return thread;
     }
@@ -85,11 +85,16 @@ final class MemberThreads {
         if (why instanceof MemberClosed) return; // a read racing with shutdown
         if (!failed.compareAndSet(false, true)) return;
         LOG.atError()
-                .addMarker(Logs.FATAL)
+                .addMarker(Markers.FATAL)
                 .addKeyValue("agent", where)
                 .setCause(why)
                 .log("the member cannot continue: " + why.getMessage());
         fatal.accept(where + ": " + why);
+    }
+
+    /** Ignores failures from now on. */
+    void abandon() {
+        failed.set(true);
     }
 
     /** Stops the agents of the member, if one was opened, and returns the names of those that did not stop in time. */
@@ -97,7 +102,7 @@ final class MemberThreads {
         List<String> late = AgentThread.end(threads, AGENT_END_NANOS);
         threads.clear();
         // late agents and readers will find the files closed; that is not a member failure
-        failed.set(true);
+        abandon();
         if (member != null && !running) closeUnstarted(member);
         return late;
     }

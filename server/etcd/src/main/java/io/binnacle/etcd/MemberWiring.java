@@ -1,6 +1,5 @@
 package io.binnacle.etcd;
 
-import ch.qos.logback.classic.Level;
 import io.binnacle.backend.BackendConfig;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.discovery.Founders;

@@ -28,6 +28,7 @@ import io.binnacle.member.peer.RaftTransport;
 import io.binnacle.member.peer.SnapshotFolder;
 import io.binnacle.member.service.RefusalStatus;
 import io.binnacle.member.service.Services;
+import io.binnacle.rpc.HttpClient;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.HttpRoutes;
 import io.binnacle.rpc.netty.NettyHttpClient;
@@ -56,7 +57,7 @@ final class PeerSide {
     private final Clock clock;
     private final Disk disk;
     private final Offload offload;
-    private final NettyHttpClient http;
+    private final HttpClient http;
     private final PeerRequests requests;
     private final PeerSeries series = new PeerSeries();
     private @Nullable RaftTransport transport;
@@ -72,17 +73,17 @@ final class PeerSide {
             TlsSide tls,
             @Nullable InetAddress from,
             RpcLoops loops,
-            Clock clock,
+            Machine machine,
             Disk disk,
             Offload offload)
             throws StartError {
         this.config = config;
         this.tls = tls;
         this.loops = loops;
-        this.clock = clock;
+        this.clock = machine.clock();
         this.disk = disk;
         this.offload = offload;
-        this.http = new NettyHttpClient(loops, offload::run, tls.dialling(), from);
+        this.http = machine.peers(new NettyHttpClient(loops, offload::run, tls.dialling(), from));
         this.requests = new PeerRequests(http, List.copyOf(loops.loops()));
     }
 

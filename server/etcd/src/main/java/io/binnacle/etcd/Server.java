@@ -18,7 +18,6 @@ import io.binnacle.etcd.tracing.Tracing;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Disk;
 import io.binnacle.io.Offload;
-import io.binnacle.io.SystemClock;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.SemVer;
@@ -57,9 +56,8 @@ public final class Server implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Server.class);
 
     private final ServerConfig config;
-    private final Clock clock = new SystemClock();
     private final MeteredDisk disk;
-    private final UnexpectedErrors unexpected = new UnexpectedErrors(clock);
+    private final UnexpectedErrors unexpected;
     private final MemberThreads threads;
     private final List<RpcServer> listeners = new ArrayList<>();
     private final RpcLoops loops;
@@ -69,14 +67,21 @@ public final class Server implements AutoCloseable {
     private final ClientListeners peers;
     private final @Nullable Tracing tracing;
 
-    private Server(ServerConfig config, List<String> commandLine, Consumer<String> fatal, Runnable afterRemoval)
+    private Server(
+            ServerConfig config,
+            Machine machine,
+            List<String> commandLine,
+            Consumer<String> fatal,
+            Runnable afterRemoval)
             throws StartError, IOException, InterruptedException {
         this.config = config;
-        this.threads = new MemberThreads(clock, fatal);
+        Clock clock = machine.clock();
+        this.unexpected = new UnexpectedErrors(clock);
+        this.threads = new MemberThreads(machine, fatal);
         DirectoryFlags directories = config.directories();
         Disk system = config.storage().unsafeNoFsync() ? SystemDisk.unsynced() : new SystemDisk();
-        this.disk = new MeteredDisk(system, clock, directories.walDir());
-        this.loops = RpcLoops.start(RpcLoops.defaultCount(), "client", this::onLoop);
+        this.disk = new MeteredDisk(machine.disk(system), clock, directories.walDir());
+        this.loops = machine.loops(this::onLoop);
         boolean done = false;
         try {
             SecureRandom secrets = new SecureRandom();
@@ -90,7 +95,7 @@ public final class Server implements AutoCloseable {
             InetAddress from = LocalAddress.of(config);
             CompactionPolicy compaction = config.ops().autoCompaction();
             StartLine.log(config, restarted, founders, from == null ? "" : from.getHostAddress(), compaction);
-            PeerSide peerSide = new PeerSide(config, peerTls, from, loops, clock, disk, offload);
+            PeerSide peerSide = new PeerSide(config, peerTls, from, loops, machine, disk, offload);
             MemberWiring wiring = new MemberWiring(config, disk, clock, threads);
             TokenScheme tokens = AuthTokenFlag.read(config.auth().token(), secrets);
             StartNotes.early(config);
@@ -136,9 +141,14 @@ public final class Server implements AutoCloseable {
      * @throws StartError if the configuration, the directory or a port is unusable
      * @throws IOException on a disk error
      */
-    static Server start(ServerConfig config, List<String> commandLine, Consumer<String> fatal, Runnable afterRemoval)
+    static Server start(
+            ServerConfig config,
+            Machine machine,
+            List<String> commandLine,
+            Consumer<String> fatal,
+            Runnable afterRemoval)
             throws StartError, IOException, InterruptedException {
-        return new Server(config, commandLine, fatal, afterRemoval);
+        return new Server(config, machine, commandLine, fatal, afterRemoval);
     }
 
     /**
@@ -152,7 +162,6 @@ public final class Server implements AutoCloseable {
         clients.encrypt();
         LOG.atInfo().addKeyValue("service", "").addKeyValue("status", "SERVING").log("grpc service status changed");
         clients.serve();
-        InitDaemon.ready(System.getenv("NOTIFY_SOCKET"));
     }
 
     /** The first client listener's address, with the OS-assigned port if port 0 was requested. */
@@ -210,6 +219,11 @@ public final class Server implements AutoCloseable {
     /** Shuts down calls, agents and files in etcd's order. Clients get up to the request timeout to disconnect. */
     @Override
     public void close() {
+        close(config.raft().requestTimeoutNanos(), true);
+    }
+
+    /** Shuts down after open calls have had this long to finish. A leader may hand over to another member first. */
+    void close(long graceNanos, boolean handsOver) {
         LOG.atInfo()
                 .addKeyValue("name", config.name())
                 .addKeyValue("data-dir", config.directories().dataDir().toString())
@@ -218,11 +232,11 @@ public final class Server implements AutoCloseable {
                 .log("closing etcd server");
         for (RpcServer listener : listeners) {
             if (peers.contains(listener)) continue; // peers are needed until the end
-            listener.shutdownGracefully(config.raft().requestTimeoutNanos())
-                    .completeOnTimeout(null, 2 * config.raft().requestTimeoutNanos(), TimeUnit.NANOSECONDS)
+            listener.shutdownGracefully(graceNanos)
+                    .completeOnTimeout(null, 2 * graceNanos, TimeUnit.NANOSECONDS)
                     .join();
         }
-        handover.run();
+        if (handsOver) handover.run();
         sayOfPeers("stopping serving peer traffic");
         release();
         sayOfPeers("stopped serving peer traffic");
@@ -232,6 +246,14 @@ public final class Server implements AutoCloseable {
                 .addKeyValue("advertise-peer-urls", config.network().advertisePeerUrls())
                 .addKeyValue("advertise-client-urls", config.network().advertiseClientUrls())
                 .log("closed etcd server");
+    }
+
+    /** Drops all clients and peers without notice, runs {@code unplug}, then frees the threads and files. */
+    void kill(Runnable unplug) {
+        threads.abandon();
+        for (RpcServer listener : listeners) listener.abort();
+        unplug.run();
+        release();
     }
 
     private void sayOfPeers(String line) {

@@ -77,8 +77,8 @@ final class Training {
                         "--initial-cluster=" + cluster));
                 ServerConfig config = Etcd.configure(
                         Flags.parse(EtcdFlags.all(), line), Map.of(), log -> Logs.setUp(log, JournalSocket.SYSTEM));
-                members.add(
-                        Server.start(config, line, why -> Runtime.getRuntime().halt(1), () -> {}));
+                members.add(Server.start(
+                        config, Machine.REAL, line, why -> Runtime.getRuntime().halt(1), () -> {}));
             }
             for (Server member : members) member.serveWhenReady();
             if (sockets == null) return;

@@ -95,10 +95,11 @@ class ArrowsTest {
                 "engine", Set.of("lib", "engine"),
                 "server", Set.of("lib", "engine", "server"),
                 "tools", Set.of("lib", "engine"),
+                "packages", Set.of("lib"),
                 "proof", Set.of("lib", "engine", "server", "tools", "proof"));
         Map<String, String> groupOfArtifact = new HashMap<>();
         Map<String, List<String>> uses = new HashMap<>();
-        for (String module : inPom(".", "<module>(.+)</module>")) {
+        for (String module : inPom(".", "<module>(?!samples/)(.+)</module>")) {
             List<String> artifacts = inPom(module, "<artifactId>(binnacle-.+)</artifactId>"); // its own comes first
             groupOfArtifact.put(artifacts.getFirst(), module.substring(0, module.indexOf('/')));
             uses.put(artifacts.getFirst(), artifacts.subList(1, artifacts.size()));

@@ -169,6 +169,17 @@ final class Connections {
         return gone;
     }
 
+    /** Closes every socket behind the back of its handlers, which would say goodbye. */
+    void abort() {
+        draining = true;
+        for (Channel channel : open) {
+            channel.eventLoop().execute(() -> {
+                ChannelHandlerContext first = channel.pipeline().firstContext();
+                if (first != null) first.close();
+            });
+        }
+    }
+
     /** Closes every connection immediately. */
     void stop() {
         for (Channel channel : open) {

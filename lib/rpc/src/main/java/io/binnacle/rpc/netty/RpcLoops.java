@@ -45,12 +45,6 @@ public final class RpcLoops implements AutoCloseable {
     private static final int PROBE_SECONDS = 30; // idle time, as in etcd
     private static final int PROBE_AGAIN_SECONDS = 15;
 
-    static {
-        // Only used in channel ids, which we never read. If it is unset, Netty scans all network interfaces for one and
-        // logs a warning if it finds none.
-        if (System.getProperty(MACHINE_ID) == null) System.setProperty(MACHINE_ID, "02:00:00:00:00:00");
-    }
-
     private final boolean epoll;
     private final MultiThreadIoEventLoopGroup group;
     private final List<NettyLoop> loops;
@@ -75,8 +69,19 @@ public final class RpcLoops implements AutoCloseable {
      *     then been terminated, arrives as a {@link io.binnacle.rpc.RequestFailure}. The loop always keeps running
      */
     public static RpcLoops start(int count, String threadName, Consumer<Throwable> failures) {
+        // Only used in channel ids, which we never read. If it is unset, Netty scans all network interfaces for one and
+        // logs a warning if it finds none.
+        if (System.getProperty(MACHINE_ID) == null) System.setProperty(MACHINE_ID, "02:00:00:00:00:00");
+        return start(Epoll.isAvailable(), count, threadName, failures);
+    }
+
+    /** Starts loops on the JDK's sockets. Loads no native library and sets no system property. */
+    public static RpcLoops startPureJava(int count, String threadName, Consumer<Throwable> failures) {
+        return start(false, count, threadName, failures);
+    }
+
+    private static RpcLoops start(boolean epoll, int count, String threadName, Consumer<Throwable> failures) {
         Check.that(count >= 1, "at least one event loop is required");
-        boolean epoll = Epoll.isAvailable();
         IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         MultiThreadIoEventLoopGroup group =
                 new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory(threadName, true), io);

@@ -211,6 +211,11 @@ public final class RpcServer implements AutoCloseable {
         return gone.whenComplete((_, _) -> timer.cancel(false));
     }
 
+    /** Drops all connections without a last word, as a dying process does. Does not wait; call {@link #close} next. */
+    public void abort() {
+        connections.abort();
+    }
+
     private void closeListeners() {
         for (Channel listener : listeners) listener.close().awaitUninterruptibly();
         for (Path file : files) {

@@ -37,7 +37,7 @@ final class LineAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     @Override
     protected void append(ILoggingEvent event) {
         outlet.put(shape.encode(event));
-        if (LineFields.isMarked(event, Logs.FATAL) || LineFields.isMarked(event, Logs.PANIC)) flush();
+        if (LineFields.isMarked(event, Markers.FATAL) || LineFields.isMarked(event, Markers.PANIC)) flush();
     }
 
     void flush() {

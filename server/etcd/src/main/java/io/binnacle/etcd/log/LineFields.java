@@ -29,8 +29,8 @@ final class LineFields {
 
     /** Markers carry etcd's levels {@code fatal} and {@code panic}, which SLF4J does not have. */
     static String level(ILoggingEvent event) {
-        if (isMarked(event, Logs.FATAL)) return "fatal";
-        if (isMarked(event, Logs.PANIC)) return "panic";
+        if (isMarked(event, Markers.FATAL)) return "fatal";
+        if (isMarked(event, Markers.PANIC)) return "panic";
         return event.getLevel() == Level.TRACE
                 ? "debug"
                 : event.getLevel().toString().toLowerCase(Locale.ROOT);

@@ -19,17 +19,9 @@ import java.util.Locale;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
-import org.slf4j.Marker;
-import org.slf4j.MarkerFactory;
 
 /** Sets up the process's log. */
 public final class Logs {
-
-    /** Marks the last event before the process exits. */
-    public static final Marker FATAL = MarkerFactory.getMarker("FATAL");
-
-    /** Marks the last event before the process exits with code 2, in cases where etcd panics. */
-    public static final Marker PANIC = MarkerFactory.getMarker("PANIC");
 
     private static final String NOWHERE = "/dev/null";
 
@@ -140,8 +132,9 @@ public final class Logs {
         @Override
         public FilterReply decide(ILoggingEvent event) {
             boolean passes = switch (word) {
-                case "dpanic", "panic" -> LineFields.isMarked(event, PANIC) || LineFields.isMarked(event, FATAL);
-                case "fatal" -> LineFields.isMarked(event, FATAL);
+                case "dpanic", "panic" ->
+                    LineFields.isMarked(event, Markers.PANIC) || LineFields.isMarked(event, Markers.FATAL);
+                case "fatal" -> LineFields.isMarked(event, Markers.FATAL);
                 default -> true;
             };
             return passes ? FilterReply.NEUTRAL : FilterReply.DENY;

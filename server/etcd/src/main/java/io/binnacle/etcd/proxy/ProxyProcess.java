@@ -13,7 +13,7 @@ import io.binnacle.etcd.config.TlsFlags;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.http.ClientHttp;
 import io.binnacle.etcd.http.Profiles;
-import io.binnacle.etcd.log.Logs;
+import io.binnacle.etcd.log.Markers;
 import io.binnacle.etcd.metrics.UnexpectedErrors;
 import io.binnacle.etcd.net.Addresses;
 import io.binnacle.etcd.net.ClientFiles;
@@ -80,7 +80,10 @@ final class ProxyProcess implements AutoCloseable {
 
     /** Halts on a broken invariant, since it is unsafe to continue. */
     private static void failed(Throwable failed) {
-        LOG.atError().addMarker(Logs.FATAL).setCause(failed).log("the proxy cannot continue: " + failed.getMessage());
+        LOG.atError()
+                .addMarker(Markers.FATAL)
+                .setCause(failed)
+                .log("the proxy cannot continue: " + failed.getMessage());
         Runtime.getRuntime().halt(1);
     }
 

@@ -44,7 +44,8 @@ class JsonLinesTest {
     @Test
     void theFatalMarkerMakesTheLevelFatal() throws Exception {
         String line = line(
-                "io.binnacle.etcd.X", log -> log.atError().addMarker(Logs.FATAL).log("the end"));
+                "io.binnacle.etcd.X",
+                log -> log.atError().addMarker(Markers.FATAL).log("the end"));
 
         assertThat(line).startsWith("{\"level\":\"fatal\",\"ts\":");
     }

@@ -91,8 +91,8 @@ class LogsTest {
         Path file = setUp("FATAL", false);
 
         LOG.error("an error");
-        LOG.atError().addMarker(Logs.PANIC).log("a panic");
-        LOG.atError().addMarker(Logs.FATAL).log("the end");
+        LOG.atError().addMarker(Markers.PANIC).log("a panic");
+        LOG.atError().addMarker(Markers.FATAL).log("the end");
 
         assertThat(lines(file))
                 .singleElement()

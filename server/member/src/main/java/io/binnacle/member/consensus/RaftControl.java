@@ -5,8 +5,11 @@ import io.binnacle.io.Waker;
 import io.binnacle.member.apply.Completion;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
+import io.binnacle.raft.NodeId;
+import io.binnacle.raft.Role;
 import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeType;
+import io.binnacle.raft.core.RaftNode;
 import io.binnacle.raft.core.Status;
 import java.util.HashMap;
 import java.util.Map;
@@ -55,6 +58,15 @@ public final class RaftControl {
      */
     public void transferLeadership(long to) {
         if (consensus.execute(() -> consensus.raft().transferLeader(to))) waker.wake();
+    }
+
+    /** Starts an election without waiting for the timeout, unless there is a leader or votes are being counted. */
+    public void campaign() {
+        boolean taken = consensus.execute(() -> {
+            RaftNode raft = consensus.raft();
+            if (raft.leader() == NodeId.NONE && raft.role() != Role.CANDIDATE) raft.campaign();
+        });
+        if (taken) waker.wake();
     }
 
     /** Reports each member's match index, keyed by id; empty on a non-leader. Calls back on an agent's thread. */

@@ -1,0 +1,44 @@
+package io.binnacle.etcd;
+
+import io.binnacle.io.Agent;
+import io.binnacle.io.Clock;
+import io.binnacle.io.Disk;
+import io.binnacle.io.SystemClock;
+import io.binnacle.rpc.HttpClient;
+import io.binnacle.rpc.netty.RpcLoops;
+import java.util.function.Consumer;
+
+/**
+ * What a member runs on. Asked only while the member is assembled, so a machine that injects no faults costs nothing
+ * afterwards.
+ */
+public interface Machine {
+
+    /** The real machine. */
+    Machine REAL = new Machine() {};
+
+    /** The member's clocks. */
+    default Clock clock() {
+        return new SystemClock();
+    }
+
+    /** The disk to use, given the real one. */
+    default Disk disk(Disk real) {
+        return real;
+    }
+
+    /** Starts the event loops, which the member closes. */
+    default RpcLoops loops(Consumer<Throwable> failures) {
+        return RpcLoops.start(RpcLoops.defaultCount(), "client", failures);
+    }
+
+    /** What a thread runs, given its agent. */
+    default Agent agent(Agent real) {
+        return real;
+    }
+
+    /** The client for all requests to other members, given the real one. */
+    default HttpClient peers(HttpClient real) {
+        return real;
+    }
+}
