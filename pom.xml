@@ -12,8 +12,16 @@
   <licenses>
     <license>
       <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+      <distribution>repo</distribution>
     </license>
   </licenses>
+  <developers>
+    <developer>
+      <id>binnacle</id>
+      <name>The Binnacle project</name>
+    </developer>
+  </developers>
 
   <modules>
     <module>lib/base</module>
@@ -35,6 +43,9 @@
     <module>server/member</module>
     <module>server/proxy</module>
     <module>server/etcd</module>
+    <module>server/embedded</module>
+    <module>server/junit</module>
+    <module>server/bom</module>
     <module>tools/etcdctl</module>
     <module>tools/etcdutl</module>
     <module>tools/etcdbrctl</module>
@@ -66,6 +77,8 @@
     <jmh.version>1.37</jmh.version>
     <!-- Modules that a launcher in bin/ runs set this to "package". -->
     <dist.phase>none</dist.phase>
+    <!-- Only the modules with a supported API have Javadoc pages. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <test.args/>
     <!-- Tests and the servers they start exit before the optimising compiler pays off. bin/prove, bin/cases and etcd's
          suites run the server with its production flags. -->
@@ -467,4 +480,61 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Off when the launchers build a program, which should not have to download Spring Boot's poms. -->
+    <profile>
+      <id>samples</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <modules>
+        <module>samples/main</module>
+        <module>samples/jetcd</module>
+        <module>samples/spring-boot</module>
+      </modules>
+    </profile>
+    <!-- Adds the source and Javadoc jars. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.4.0</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+            <configuration>
+              <doclint>all</doclint>
+              <failOnWarnings>true</failOnWarnings>
+              <quiet>true</quiet>
+              <additionalOptions>--no-fonts</additionalOptions>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <excludePackageNames>io.binnacle.embedded.log</excludePackageNames>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -92,6 +92,7 @@ public final class Lint {
 
     private List<String> bugs() throws IOException {
         Map<Path, List<Path>> trees = files.stream()
+                .filter(file -> !file.startsWith("samples")) // their poms are a user's, and record no class path
                 .collect(Collectors.groupingBy(
                         file -> file.subpath(0, MODULE_DEPTH + 2), TreeMap::new, Collectors.toList()));
         List<String> found = new ArrayList<>();

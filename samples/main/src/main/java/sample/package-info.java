@@ -1,0 +1,5 @@
+/** A program that embeds a member. */
+@NullMarked
+package sample;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** A Spring Boot application that keeps its settings in etcd. */
+@NullMarked
+package sample;
+
+import org.jspecify.annotations.NullMarked;
