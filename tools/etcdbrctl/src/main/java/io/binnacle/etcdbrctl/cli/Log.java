@@ -89,7 +89,9 @@ public final class Log {
 
     /** An exception in words, also where the JDK gives only a path or no message at all. */
     public static String describe(Throwable cause) {
-        if (cause instanceof FileSystemException file) return file.getFile() + ": " + FileFault.reason(file);
+        if (cause instanceof FileSystemException file && file.getFile() != null) {
+            return file.getFile() + ": " + FileFault.reason(file);
+        }
         return Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
     }
 
