@@ -19,6 +19,13 @@ import java.util.Optional;
 public final class PackagesProof {
     private static final String STRANGER = "--user=4321";
     private static final String NEEDS_CACHE = "--env=BINNACLE_JAVA_OPTS=-XX:AOTMode=on";
+    /** Makes a minimal system of this machine's release, from this machine's package sources. */
+    private static final String BOOTSTRAP = """
+        . /etc/os-release
+        shopt -s nullglob
+        timeout --kill-after=30 900 unshare --mount mmdebstrap --variant=apt --include=systemd,etcd-server,etcd-client \
+          "$VERSION_CODENAME" "$0" /etc/apt/*.list /etc/apt/sources.list.d/*.{list,sources}
+        """;
 
     private final Path checkout = Repository.root();
     private final Path directory;
@@ -63,14 +70,7 @@ public final class PackagesProof {
         Path kept = checkout.resolve("proof/prove/target/debian.tar");
         if (!Files.exists(kept)) {
             Path made = directory.resolve("debian.tar");
-            host(
-                    "unshare",
-                    "--mount",
-                    "mmdebstrap",
-                    "--variant=apt",
-                    "--include=systemd,etcd-server,etcd-client",
-                    "bookworm",
-                    made.toString());
+            host("bash", "-euc", BOOTSTRAP, made.toString());
             Files.move(made, kept, StandardCopyOption.REPLACE_EXISTING);
         }
         host(
@@ -162,13 +162,13 @@ public final class PackagesProof {
     }
 
     /** A member without flags from a read-only directory, run elsewhere by a user who owns nothing. */
-    private Container memberFrom(Path installed, String... options) {
+    private Container memberFrom(Path installed, String... options) throws IOException {
         List<String> words = new ArrayList<>(List.of(options));
         words.addAll(List.of(
                 STRANGER,
                 "--volume=" + installed + ":/opt/a b:ro",
                 "--env=PATH=/opt/a b/bin:/usr/bin",
-                "--volume=/srv",
+                "--volume=" + Files.createTempDirectory(directory, "data") + ":/srv:U",
                 "--workdir=/srv",
                 "--rootfs",
                 debian.toString(),
