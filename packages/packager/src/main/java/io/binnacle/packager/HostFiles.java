@@ -39,7 +39,7 @@ final class HostFiles {
 
     private final Workshop shop;
     private final Path jre;
-    private final SortedSet<Path> files = new TreeSet<>();
+    private final Set<Path> files = new TreeSet<>();
     private int glibcMinor;
 
     HostFiles(Workshop shop, Path jre) throws IOException {
