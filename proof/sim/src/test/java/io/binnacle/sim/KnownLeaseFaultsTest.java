@@ -151,6 +151,17 @@ class KnownLeaseFaultsTest {
                 .isInstanceOf(Rpc.Failed.class);
     }
 
+    /** Its successor may have granted the lease, and a client gives up a lease that is reported missing. */
+    @Test
+    void aLeaderThatIsCutOffReportsNoLeaseAsMissing() throws Exception {
+        Script script = new Script(56, 3, 10_000);
+        Host leader = script.leader();
+        script.isolate(leader, true);
+        LeaseKeepAliveRequest keep = LeaseKeepAliveRequest.newBuilder().setID(7).build();
+        assertThat(script.ask(leader, "Lease/LeaseKeepAlive", keep, LeaseKeepAliveResponse.parser()))
+                .isInstanceOf(Rpc.Failed.class);
+    }
+
     @Test
     void aKeepAliveForwardedToALostLeaderGoesToTheNextOne() throws Exception {
         Script script = new Script(55, 3, 10_000);

@@ -39,19 +39,29 @@ public final class LeaderLeases {
             leader.renewLease(loop, id, then);
             return;
         }
-        whenSure(
+        Runnable renew = () -> whenSure(
                 member,
                 loop,
-                () -> renewAsLeader(loop, id, then),
+                id,
+                () -> renewKnown(loop, id, then),
                 () -> then.accept(new Reply.Refused<>(Refusal.NOT_PRIMARY)));
+        if (member.leases().find(id) != null) {
+            renew.run();
+        } else { // the grant may not be applied yet
+            CatchUp.await(
+                    member.applying(),
+                    loop,
+                    renew,
+                    () -> then.accept(new Reply.Refused<>(Refusal.TIMEOUT_WAIT_APPLIED)));
+        }
     }
 
     /**
-     * Runs {@code then} on the event loop, or {@code refused} if this member stalled and lost leadership without
-     * noticing. Such a member's lease state may be stale, and its renewals would not take effect.
+     * Like {@link #whenConfirmed}, but a leader that knows the lease and has not stalled goes ahead at once. Asking
+     * waits for apply, and leases must not expire because a member is overloaded.
      */
-    static void whenSure(LocalMember member, Loop loop, Runnable then, Runnable refused) {
-        if (member.raft().leadsSurely()) {
+    static void whenSure(LocalMember member, Loop loop, long id, Runnable then, Runnable refused) {
+        if (member.raft().leadsSurely() && member.leases().find(id) != null) {
             then.run();
         } else {
             whenConfirmed(member, loop, then, refused);
@@ -59,8 +69,8 @@ public final class LeaderLeases {
     }
 
     /**
-     * Like {@link #whenSure}, but a leader always asks a quorum, since it may be cut off without knowing yet. Renewals
-     * do without this: it waits for apply, and leases must not expire because a member is overloaded.
+     * Runs {@code then} on the event loop. A leader first asks a quorum, since it may have been deposed without
+     * noticing, and runs {@code refused} instead if that fails.
      */
     static void whenConfirmed(LocalMember member, Loop loop, Runnable then, Runnable refused) {
         if (!member.consensus().leadership().local()) {
@@ -78,18 +88,6 @@ public final class LeaderLeases {
                 loop.execute(refused);
             }
         });
-    }
-
-    private void renewAsLeader(Loop loop, long id, Consumer<Reply<Long>> then) {
-        if (member.leases().find(id) != null) {
-            renewKnown(loop, id, then);
-            return;
-        }
-        CatchUp.await(
-                member.applying(),
-                loop,
-                () -> renewKnown(loop, id, then), // the grant may not be applied yet
-                () -> then.accept(new Reply.Refused<>(Refusal.TIMEOUT_WAIT_APPLIED)));
     }
 
     private void renewKnown(Loop loop, long id, Consumer<Reply<Long>> then) {

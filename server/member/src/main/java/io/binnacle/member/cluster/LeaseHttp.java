@@ -38,14 +38,15 @@ final class LeaseHttp {
         LeaseHttp.<LeaseKeepAliveRequest>read(
                 exchange,
                 LeaseKeepAliveRequest.parser(),
-                request -> LeaderLeases.whenSure(
-                        member,
-                        exchange.loop(),
-                        () -> caughtUp(exchange, () -> renew(exchange, request.getID())),
-                        () -> notPrimary(exchange)));
+                request -> caughtUp(exchange, () -> renewWhenSure(exchange, request.getID())));
+    }
+
+    private void renewWhenSure(HttpExchange exchange, long id) {
+        LeaderLeases.whenSure(member, exchange.loop(), id, () -> renew(exchange, id), () -> notPrimary(exchange));
     }
 
     private void renew(HttpExchange exchange, long id) {
+        if (exchange.ended()) return;
         switch (LeaderLeases.renewHere(member, id)) {
             case Leases.Renewal.Renewed(long ttl) ->
                 respond(
@@ -57,13 +58,8 @@ final class LeaseHttp {
             case Leases.Renewal.Unknown() -> PeerHttp.error(exchange, 404, NOT_FOUND);
             case Leases.Renewal.Checkpointed() ->
                 LeaderLeases.forgetCheckpoint(
-                        member,
-                        exchange.loop(),
-                        id,
-                        () -> {
-                            if (!exchange.ended()) renew(exchange, id);
-                        },
-                        _ -> notPrimary(exchange));
+                        member, exchange.loop(), id, () -> renew(exchange, id), _ -> notPrimary(exchange));
+
             case Leases.Renewal.Expired(Lease lease) -> whenRevoked(exchange, lease);
             case Leases.Renewal.NotPrimary() -> notPrimary(exchange);
         }
@@ -75,9 +71,7 @@ final class LeaseHttp {
                 lease,
                 exchange.loop(),
                 member.setup().timing().requestTimeoutNanos(),
-                () -> {
-                    if (!exchange.ended()) renew(exchange, lease.id()); // revoked, or the leader changed
-                },
+                () -> renew(exchange, lease.id()), // revoked, or the leader changed
                 () -> notPrimary(exchange));
     }
 
@@ -139,7 +133,6 @@ final class LeaseHttp {
     }
 
     private void caughtUp(HttpExchange exchange, Runnable then) {
-        if (exchange.ended()) return;
         CatchUp.await(
                 member.applying(),
                 exchange.loop(),
