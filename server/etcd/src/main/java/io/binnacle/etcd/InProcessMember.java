@@ -60,7 +60,9 @@ public final class InProcessMember implements AutoCloseable {
      */
     public static InProcessMember start(List<String> flags) throws IOException, InterruptedException {
         try {
-            return start(configure(flags), flags, Machine.REAL, _ -> {});
+            InProcessMember member = start(configure(flags), flags, Machine.REAL, _ -> {});
+            var _ = member.ready.thenRun(() -> InitDaemon.ready(System.getenv("NOTIFY_SOCKET")));
+            return member;
         } catch (FlagError | ConfigError refused) {
             throw new IOException(refused.getMessage(), refused);
         }
