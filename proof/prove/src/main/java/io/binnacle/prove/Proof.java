@@ -17,6 +17,7 @@ import io.binnacle.prove.golden.GoldenDirectory;
 import io.binnacle.prove.golden.Undamaged;
 import io.binnacle.prove.kill.DefragKillProof;
 import io.binnacle.prove.kill.KillProof;
+import io.binnacle.prove.kubernetes.KubernetesProof;
 import io.binnacle.prove.move.MoveProof;
 import io.binnacle.prove.packages.PackagesProof;
 import io.binnacle.prove.process.Directories;
@@ -63,6 +64,7 @@ enum Proof {
     PEERS(8, 1),
     ROLLING(4, 1),
     PARTITION(10, 1),
+    KUBERNETES(KubernetesProof.SCENARIOS, 1),
     ROTATION(100, 100),
     BACKUP(1_000, 100);
 
@@ -143,6 +145,7 @@ enum Proof {
                                     RollingProof.GAP_MAX)
                             .run();
                 case PARTITION -> partitions(newer, server, directory);
+                case KUBERNETES -> KubernetesProof.run(server, seed);
                 case ROTATION -> new RotationProof(server, directory).run(count);
                 case BACKUP -> BackupProof.run(server, newer.server(), directory, seed, count);
                 case FUZZ -> new FuzzProof(newer.server(), server, directory, seed).run(count);

@@ -36,6 +36,7 @@ public final class Prove {
                 packages (2 parts: each package; a fresh clone, equal bytes and trained packages),
                 leader (100 dead leaders), mixed (300 migrations from real etcd), peers (8 clusters with real etcd),
                 rolling (4 swaps of all members), partition (10 rounds of cut networks),
+                kubernetes (seeds 1 to 5: stacked, move, external, figures, watch progress),
                 rotation (100 new certificates), extremes (1000000 requests), backup (1000 restored revisions);
                 without it, all
           --ordinary-network runs in a separate network namespace, with 1,500-byte packets and small buffers

@@ -87,7 +87,7 @@ public final class Namespaces implements AutoCloseable {
      * unacknowledged.
      */
     public void cut(int from, int to) {
-        inside(from, "ip", "route", "add", "blackhole", host(to) + "/32");
+        inside(from, "ip", "route", "replace", "blackhole", host(to) + "/32");
     }
 
     /** Cuts a namespace off from all others in both directions. */
