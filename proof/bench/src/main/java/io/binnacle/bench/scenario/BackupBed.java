@@ -88,6 +88,7 @@ final class BackupBed {
 
     private WatchedProcess start(String command, String... flags) throws IOException {
         List<String> line = new ArrayList<>(List.of(
+                "nice", // 10, as in the systemd units
                 launcher,
                 command,
                 "--store-folder=" + directory.resolve("store"),
