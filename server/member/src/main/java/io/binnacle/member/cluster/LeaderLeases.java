@@ -48,11 +48,7 @@ public final class LeaderLeases {
         if (member.leases().find(id) != null) {
             renew.run();
         } else { // the grant may not be applied yet
-            CatchUp.await(
-                    member.applying(),
-                    loop,
-                    renew,
-                    () -> then.accept(new Reply.Refused<>(Refusal.TIMEOUT_WAIT_APPLIED)));
+            caughtUp(loop, renew, then);
         }
     }
 
@@ -88,6 +84,11 @@ public final class LeaderLeases {
                 loop.execute(refused);
             }
         });
+    }
+
+    private <T> void caughtUp(Loop loop, Runnable next, Consumer<Reply<T>> then) {
+        CatchUp.await(
+                member.applying(), loop, next, () -> then.accept(new Reply.Refused<>(Refusal.TIMEOUT_WAIT_APPLIED)));
     }
 
     private void renewKnown(Loop loop, long id, Consumer<Reply<Long>> then) {
@@ -148,11 +149,12 @@ public final class LeaderLeases {
             leader.leaseTimes(loop, id, keys, then);
             return;
         }
-        whenConfirmed(
+        Runnable report = () -> whenConfirmed(
                 member,
                 loop,
                 () -> then.accept(timesHere(member, id, keys)),
                 () -> then.accept(new Reply.Refused<>(Refusal.LEADER_CHANGED)));
+        caughtUp(loop, report, then);
     }
 
     /**

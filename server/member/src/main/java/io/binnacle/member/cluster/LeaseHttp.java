@@ -35,10 +35,8 @@ final class LeaseHttp {
     }
 
     void renew(HttpExchange exchange) {
-        LeaseHttp.<LeaseKeepAliveRequest>read(
-                exchange,
-                LeaseKeepAliveRequest.parser(),
-                request -> caughtUp(exchange, () -> renewWhenSure(exchange, request.getID())));
+        this.<LeaseKeepAliveRequest>read(
+                exchange, LeaseKeepAliveRequest.parser(), request -> renewWhenSure(exchange, request.getID()));
     }
 
     private void renewWhenSure(HttpExchange exchange, long id) {
@@ -76,7 +74,7 @@ final class LeaseHttp {
     }
 
     void times(HttpExchange exchange) {
-        LeaseHttp.<LeaseInternalRequest>read(exchange, LeaseInternalRequest.parser(), request -> {
+        this.<LeaseInternalRequest>read(exchange, LeaseInternalRequest.parser(), request -> {
             if (request.hasLeaseTimeToLiveRequest()) {
                 LeaderLeases.whenConfirmed(
                         member,
@@ -112,7 +110,8 @@ final class LeaseHttp {
         }
     }
 
-    private static <T extends MessageLite> void read(HttpExchange exchange, Parser<T> parser, Consumer<T> then) {
+    /** Reads the message and waits until this member has applied every entry it knows to be committed. */
+    private <T extends MessageLite> void read(HttpExchange exchange, Parser<T> parser, Consumer<T> then) {
         if (!exchange.method().equals("POST")) {
             PeerHttp.error(exchange, 405, "Method Not Allowed");
             return;
@@ -127,7 +126,7 @@ final class LeaseHttp {
                         PeerHttp.error(exchange, 400, "error unmarshalling request");
                         return;
                     }
-                    then.accept(request);
+                    caughtUp(exchange, () -> then.accept(request));
                 },
                 () -> PeerHttp.error(exchange, 413, "request body too large"));
     }
