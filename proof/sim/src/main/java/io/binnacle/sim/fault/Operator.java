@@ -16,6 +16,7 @@ import io.binnacle.api.etcdserverpb.MemberUpdateResponse;
 import io.binnacle.rpc.Status;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;
+import io.binnacle.sim.world.Life;
 import io.binnacle.sim.world.World;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -99,14 +100,40 @@ final class Operator {
                 request,
                 MemberListResponse.parser(),
                 list -> {
-                    for (Member member : list.getMembersList()) {
-                        if (!member.getPeerURLsList().contains(cluster.peerUrl(host))) continue;
-                        join(host, member.getID(), list.getMembersList(), then);
-                        return;
-                    }
-                    add(host, learner, then);
+                    if (!joinIfListed(host, list.getMembersList(), then)) add(host, learner, then);
                 },
-                why -> later(() -> look(host, learner, then)));
+                why -> {
+                    if (!joinIfListed(host, listedOnPeerPort(), then)) later(() -> look(host, learner, then));
+                });
+    }
+
+    /**
+     * A sole member that restarts after adding a voter serves no clients until that one runs, as in etcd. Only its peer
+     * port lists the members.
+     */
+    private List<Member> listedOnPeerPort() {
+        Life sole = cluster.hosts().size() == 1 ? cluster.hosts().getFirst().life() : null;
+        if (sole == null
+                || sole.member().isReady()
+                || sole.member().membership().voters() == 1) {
+            return List.of();
+        }
+        return sole.member().membership().members().stream()
+                .map(member -> Member.newBuilder()
+                        .setID(member.id())
+                        .setName(member.name())
+                        .addAllPeerURLs(member.peerUrls())
+                        .build())
+                .toList();
+    }
+
+    private boolean joinIfListed(Host host, List<Member> members, Joined then) {
+        for (Member member : members) {
+            if (!member.getPeerURLsList().contains(cluster.peerUrl(host))) continue;
+            join(host, member.getID(), members, then);
+            return true;
+        }
+        return false;
     }
 
     private void join(Host host, long id, List<Member> members, Joined then) {
