@@ -65,7 +65,9 @@ final class HealthStatesIT {
                 if (member != leader) cluster.kill(member);
             }
             int port = cluster.process(leader).setup().clientPort();
-            ask(rows.subList(0, 5), port); // immediately, while it is still leader
+            List<JsonNode> whileLeading = new ArrayList<>(rows.subList(0, 5));
+            whileLeading.addAll(Collections.nCopies(3, rows.getFirst())); // so that one /health outlasts the step-down
+            ask(whileLeading, port);
             Waiting.until(
                     "no leader",
                     STATE_MAX,

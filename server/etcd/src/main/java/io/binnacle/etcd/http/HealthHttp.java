@@ -58,7 +58,11 @@ final class HealthHttp {
             answerHealth(exchange, reason.isEmpty() ? readLocally("RANGE ERROR:") : reason);
             return;
         }
-        readLinearizably("RANGE ERROR:", result -> exchange.loop().execute(() -> answerHealth(exchange, result)));
+        // Unlike the probes, etcd's /health has a deadline of its own, which passes before the read times out.
+        readLinearizably(
+                "RANGE ERROR:",
+                Refusal.DEADLINE_EXCEEDED,
+                result -> exchange.loop().execute(() -> answerHealth(exchange, result)));
     }
 
     private String alarmReason(List<String> excluded) {
@@ -105,6 +109,7 @@ final class HealthHttp {
         }
         readLinearizably(
                 "",
+                Refusal.TIMEOUT,
                 result -> exchange.loop().execute(() -> {
                     results.put("linearizable_read", result);
                     answerProbe(exchange, results, verbose);
@@ -147,7 +152,7 @@ final class HealthHttp {
         }
     }
 
-    private void readLinearizably(String prefix, Consumer<String> then) {
+    private void readLinearizably(String prefix, Refusal onTimeout, Consumer<String> then) {
         member.readBarrier(new LinearizableRead() {
             @Override
             public void ready() {
@@ -156,7 +161,9 @@ final class HealthHttp {
 
             @Override
             public void refused(Refusal why) {
-                then.accept(prefix + RefusalStatus.of(why).message());
+                then.accept(prefix
+                        + RefusalStatus.of(why == Refusal.TIMEOUT ? onTimeout : why)
+                                .message());
             }
         });
     }
