@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Check;
+import io.binnacle.objects.ForwardingStore;
 import io.binnacle.objects.MemoryStore;
 import io.binnacle.objects.ObjectStore;
 import io.binnacle.objects.StoredObject;
 import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -59,35 +59,12 @@ class JournalTest extends ArchiveCase {
 
     @Test
     void aRepeatedRequestThatFindsItsOwnObjectSucceeds() throws IOException {
-        ObjectStore repeating = new ObjectStore() {
+        ObjectStore repeating = new ForwardingStore(store) {
             @Override
             public boolean create(String name, Content content) throws IOException {
-                store.create(name, content);
+                super.create(name, content);
                 return false;
             }
-
-            @Override
-            public InputStream read(String name, long offset) throws IOException {
-                return store.read(name, offset);
-            }
-
-            @Override
-            public List<StoredObject> list(String folder, String after) throws IOException {
-                return store.list(folder, after);
-            }
-
-            @Override
-            public boolean delete(String name) throws IOException {
-                return store.delete(name);
-            }
-
-            @Override
-            public String location() {
-                return store.location();
-            }
-
-            @Override
-            public void close() {}
         };
         archive = history.open(repeating);
         assertThat(history.begin(archive, 1)).isNotNull();
