@@ -3,6 +3,7 @@ package io.binnacle.objects;
 import io.binnacle.base.Check;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.util.function.LongSupplier;
 
@@ -34,13 +35,18 @@ public final class RateLimit {
         this.paidUntilNanos = nanoTime.getAsLong();
     }
 
+    /** Waits until this many bytes may pass. */
+    public void await(int bytes) throws InterruptedIOException {
+        if (bytesPerSecond != 0 && bytes > 0) pause.waitNanos(reserve(bytes));
+    }
+
     InputStream pace(InputStream in) {
         if (bytesPerSecond == 0) return in;
         return new BulkInput() {
             @Override
             protected int readSome(byte[] into, int offset, int length) throws IOException {
                 int count = in.read(into, offset, Math.min(length, stepBytes));
-                if (count > 0) pause.waitNanos(reserve(count));
+                await(count);
                 return count;
             }
 
@@ -57,7 +63,7 @@ public final class RateLimit {
             @Override
             protected int writeSome(byte[] bytes, int offset, int length) throws IOException {
                 int count = Math.min(length, stepBytes);
-                pause.waitNanos(reserve(count));
+                await(count);
                 out.write(bytes, offset, count);
                 return count;
             }

@@ -15,6 +15,10 @@ final class BackupBed {
 
     static final String BASE_SAVED = "saved v2/Full-";
     static final String VERIFIED = "verified that revision";
+    static final String GENTLE_LIMIT = "--etcd-snapshot-limit=10MB";
+
+    /** 10, as in the systemd units. */
+    private static final List<String> NICE = List.of("nice");
 
     private static final long RESIDENT_BYTES_MAX = 256_000_000;
     private static final long BUILD_SECONDS_MAX = 900;
@@ -41,8 +45,19 @@ final class BackupBed {
 
     /** Starts a backup with the default settings, except that nothing depends on the time of day. */
     WatchedProcess backUp(ServerProcess server) throws IOException {
+        return backUp(server, NICE, "--etcd-snapshot-limit=0");
+    }
+
+    /** Starts a backup that gives way to the server wherever it can. */
+    WatchedProcess backUpGently(ServerProcess server) throws IOException {
+        return backUp(server, List.of("chrt", "--idle", "0"), GENTLE_LIMIT);
+    }
+
+    private WatchedProcess backUp(ServerProcess server, List<String> priority, String limit) throws IOException {
         return start(
+                priority,
                 "snapshot",
+                limit,
                 "--endpoints=http://127.0.0.1:" + server.clientPort(),
                 "--delta-snapshot-period=" + (bed.scale().isQuick() ? "1s" : "20s"),
                 "--schedule=@every 24h",
@@ -57,7 +72,7 @@ final class BackupBed {
                     "stored MB",
                     objects.mapToLong(each -> each.toFile().length()).sum() / 1e6);
         }
-        try (WatchedProcess restore = start("restore", "--data-dir=" + bed.emptyData())) {
+        try (WatchedProcess restore = start(NICE, "restore", "--data-dir=" + bed.emptyData())) {
             WatchedProcess.Usage usage = restore.awaitExit();
             noteTimes("restore", usage);
             notePeak("restore", usage);
@@ -86,9 +101,9 @@ final class BackupBed {
         figures.check(usage.peakResidentBytes() <= RESIDENT_BYTES_MAX, what + " took more than 256 MB");
     }
 
-    private WatchedProcess start(String command, String... flags) throws IOException {
-        List<String> line = new ArrayList<>(List.of(
-                "nice", // 10, as in the systemd units
+    private WatchedProcess start(List<String> priority, String command, String... flags) throws IOException {
+        List<String> line = new ArrayList<>(priority);
+        line.addAll(List.of(
                 launcher,
                 command,
                 "--store-folder=" + directory.resolve("store"),

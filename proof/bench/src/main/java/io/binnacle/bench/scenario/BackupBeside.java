@@ -7,8 +7,12 @@ import io.binnacle.bench.process.ServerProcess;
 import io.binnacle.bench.process.WatchedProcess;
 import java.io.IOException;
 
-/** Measures what a backup on the same machine costs the server's clients. */
-final class BackupBeside implements Scenario {
+/**
+ * Measures what a backup on the same machine costs the server's clients.
+ *
+ * @param gentle whether the backup runs as the manual advises for a machine without a core to spare
+ */
+record BackupBeside(boolean gentle) implements Scenario {
 
     private static final long KEYS = 100_000;
     private static final int PUTS_PER_SECOND = 5_000;
@@ -17,13 +21,14 @@ final class BackupBeside implements Scenario {
 
     @Override
     public String name() {
-        return "backup-beside";
+        return gentle ? "backup-gentle" : "backup-beside";
     }
 
     @Override
     public String about() {
         return "5,000 puts/s of 256 bytes to a store of 100,000 keys of 5 KB: alone, while `bin/etcdbrctl` on the same"
-                + " machine takes a base, verifies it and stores deltas, and alone again";
+                + " machine takes a base, verifies it and stores deltas, and alone again"
+                + (gentle ? ". The backup has idle priority and `" + BackupBed.GENTLE_LIMIT + "`" : "");
     }
 
     @Override
@@ -36,7 +41,7 @@ final class BackupBeside implements Scenario {
                 PacedLoop puts = new PacedLoop(
                         server.clientPort(), PUT, keys, bed.scale().rate(PUTS_PER_SECOND))) {
             note(figures, "alone", warmPhase(puts, millis));
-            try (WatchedProcess backup = backups.backUp(server)) {
+            try (WatchedProcess backup = gentle ? backups.backUpGently(server) : backups.backUp(server)) {
                 backup.awaitLog(BackupBed.BASE_SAVED);
                 note(figures, "start and base", puts.phase());
                 backup.awaitLog(BackupBed.VERIFIED);

@@ -142,7 +142,7 @@ public final class Scenarios {
     }
 
     private static List<Scenario> backups() {
-        return List.of(new BackupRestore(), new BackupLarge(), new BackupBeside());
+        return List.of(new BackupRestore(), new BackupLarge(), new BackupBeside(false), new BackupBeside(true));
     }
 
     static EtcdBenchmark benchmark(Bed bed, Method method, String... arguments) throws IOException {

@@ -110,6 +110,19 @@ final class WriterIT {
     }
 
     @Test
+    void aLimitPacesTheSnapshot() throws Exception {
+        RandomHistory.Moment only = history.steps(1);
+        long bytesPerSecond = history.client().status().orThrow().getDbSize() / 2;
+        try (EmbeddedWriter writer = new EmbeddedWriter(folder, address, "--etcd-snapshot-limit=" + bytesPerSecond)) {
+            writer.await(BackupEvent.Saved.class, _ -> true);
+            // Two seconds, less the tenth of a second that a limit grants at once.
+            assertThat(writer.events(BackupEvent.Saved.class).getFirst().nanos())
+                    .isGreaterThan(1_800_000_000L);
+        }
+        folder.requireRestores(only);
+    }
+
+    @Test
     void aFreshClusterWithTheSameIdAndAHigherRevisionGetsItsOwnTimeline() throws Exception {
         history.steps(1);
         once(0);

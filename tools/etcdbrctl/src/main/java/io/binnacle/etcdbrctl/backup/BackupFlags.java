@@ -68,6 +68,11 @@ public final class BackupFlags {
                     "5m0s",
                     "least time between full snapshots caused by changed users or failed verifications"),
             Flag.of(
+                    FlagType.STRING,
+                    "etcd-snapshot-limit",
+                    "",
+                    "bytes per second at which a member sends a snapshot, such as 20MB or 512KiB"),
+            Flag.of(
                     FlagType.DURATION,
                     "garbage-collection-period",
                     "1m0s",
@@ -100,6 +105,7 @@ public final class BackupFlags {
                 deltaBytes == 0 ? DELTA_BYTES_DEFAULT : deltaBytes,
                 bytes(flags, "delta-snapshot-spool-limit"),
                 period(flags, "extra-snapshot-interval"),
+                Options.rate(flags, "etcd-snapshot-limit"),
                 prune.compareTo(SECOND) <= 0 ? Duration.ZERO : prune,
                 sync,
                 retention,

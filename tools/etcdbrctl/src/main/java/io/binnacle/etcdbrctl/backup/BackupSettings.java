@@ -3,6 +3,7 @@ package io.binnacle.etcdbrctl.backup;
 import io.binnacle.archive.catalog.Retention;
 import io.binnacle.etcdbrctl.schedule.Backoff;
 import io.binnacle.etcdbrctl.schedule.Schedule;
+import io.binnacle.objects.RateLimit;
 import java.time.Duration;
 
 /**
@@ -14,6 +15,7 @@ import java.time.Duration;
  * @param deltaBytesMax the uncompressed size at which a delta ends early
  * @param spoolBytesMax the uncompressed size of waiting deltas at which the watch pauses
  * @param extraBaseInterval the least time between bases for changed users or failed verifications
+ * @param baseLimit paces the snapshots that members send
  * @param prunePeriod zero if nothing is deleted
  * @param syncPeriod the time between copies to the secondary store
  * @param retention what is kept
@@ -26,6 +28,7 @@ record BackupSettings(
         long deltaBytesMax,
         long spoolBytesMax,
         Duration extraBaseInterval,
+        RateLimit baseLimit,
         Duration prunePeriod,
         Duration syncPeriod,
         Retention retention,

@@ -44,7 +44,7 @@ final class Base implements Closeable {
         try {
             Instant taken;
             try (FileChannel out = FileChannel.open(path, StandardOpenOption.WRITE)) {
-                taken = member.snapshot(out);
+                taken = member.snapshot(out, context.settings().baseLimit());
             }
             try (Database database = Database.open(path)) {
                 DatabaseFacts facts = database.facts();

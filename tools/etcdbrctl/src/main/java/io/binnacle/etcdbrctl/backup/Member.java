@@ -22,6 +22,7 @@ import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.etcdbrctl.cluster.Cluster;
+import io.binnacle.objects.RateLimit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -151,7 +152,7 @@ final class Member implements AutoCloseable {
     }
 
     /** Copies a snapshot, and returns a time by which the state in it existed. */
-    Instant snapshot(FileChannel file) throws IOException, InterruptedException {
+    Instant snapshot(FileChannel file, RateLimit limit) throws IOException, InterruptedException {
         try (Client.Stream<SnapshotRequest, SnapshotResponse> stream =
                 client.stream(Rpc.snapshot(), false, cluster.callNanos(), cluster.snapshotNanos())) {
             stream.send(SnapshotRequest.getDefaultInstance());
@@ -161,12 +162,17 @@ final class Member implements AutoCloseable {
             requireSameRun();
             for (; part != null; part = stream.next()) {
                 ByteBuffer bytes = part.getBlob().asReadOnlyByteBuffer();
+                limit.await(bytes.remaining());
                 while (bytes.hasRemaining()) file.write(bytes);
             }
             return taken;
         } catch (RpcFailure e) {
             if (e.code() != Code.DEADLINE_EXCEEDED) throw explained(e);
-            throw new IOException(cluster.explain(e) + "; a large database needs a longer --etcd-snapshot-timeout", e);
+            throw new IOException(
+                    cluster.explain(e)
+                            + "; a large database or a low --etcd-snapshot-limit needs a longer"
+                            + " --etcd-snapshot-timeout",
+                    e);
         }
     }
 

@@ -1,13 +1,34 @@
 package io.binnacle.etcdbrctl.cli;
 
 import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.FlagValues;
+import io.binnacle.base.command.GoQuote;
+import io.binnacle.objects.RateLimit;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Refusals of flag values that parse but make no sense. */
+/** Checks of flag values beyond their type. */
 public final class Options {
+    private static final Pattern RATE = Pattern.compile("(\\d{1,12})(?:([kKMG])(i?))?B?(?:/s)?");
+
     private Options() {}
 
     /** The failure for an invalid option, in the words that scripts match on. */
     public static CommandFailure invalid(String why) {
         return CommandFailure.of(1, "failed to validate the options: " + why);
+    }
+
+    /** Reads a flag that holds bytes per second. Without a value, there is no limit. */
+    public static RateLimit rate(FlagValues values, String name) throws CommandFailure {
+        String text = values.string(name);
+        Matcher rate = RATE.matcher(text.isEmpty() ? "0" : text);
+        if (!rate.matches()) {
+            throw invalid(
+                    "--" + name + " must be bytes per second, such as 20MB or 512KiB, not " + GoQuote.quote(text));
+        }
+        int power = rate.group(2) == null ? 0 : 1 + "KMG".indexOf(rate.group(2).toUpperCase(Locale.ROOT));
+        double unit = Math.pow("i".equals(rate.group(3)) ? 1024 : 1000, power);
+        return new RateLimit((long) (Double.parseDouble(rate.group(1)) * unit));
     }
 }

@@ -15,16 +15,12 @@ import io.binnacle.etcdbrctl.cli.Options;
 import io.binnacle.objects.FolderStore;
 import io.binnacle.objects.ObjectNames;
 import io.binnacle.objects.ObjectStore;
-import io.binnacle.objects.RateLimit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The flags of one of the stores that a command works with. */
@@ -38,7 +34,6 @@ public enum StoreFlags {
 
     private static final int WARNINGS = 3;
     private static final long CHUNK_BYTES_MIN = 5 << 20;
-    private static final Pattern RATE = Pattern.compile("(\\d{1,12})(?:([kKMG])(i?))?B?(?:/s)?");
 
     private final String role;
 
@@ -110,8 +105,8 @@ public enum StoreFlags {
                 prefix,
                 console.file(values.string(role + "snapstore-temp-directory")),
                 opener(values, console, prefix),
-                rate(values, "store-upload-limit"),
-                rate(values, "store-download-limit"));
+                Options.rate(values, role + "store-upload-limit"),
+                Options.rate(values, role + "store-download-limit"));
     }
 
     private StoreSettings.Opener opener(FlagValues values, Console console, String prefix) throws CommandFailure {
@@ -188,15 +183,6 @@ public enum StoreFlags {
             throw invalid("store-prefix", given, "a path within the container");
         }
         return given.startsWith("/") ? "/" + path : path;
-    }
-
-    private RateLimit rate(FlagValues values, String name) throws CommandFailure {
-        String text = values.string(role + name);
-        Matcher rate = RATE.matcher(text.isEmpty() ? "0" : text);
-        if (!rate.matches()) throw invalid(name, text, "bytes per second, such as 20MB or 512KiB");
-        int power = rate.group(2) == null ? 0 : 1 + "KMG".indexOf(rate.group(2).toUpperCase(Locale.ROOT));
-        double unit = Math.pow("i".equals(rate.group(3)) ? 1024 : 1000, power);
-        return new RateLimit((long) (Double.parseDouble(rate.group(1)) * unit));
     }
 
     private CommandFailure invalid(String name, String value, String expected) {

@@ -28,6 +28,7 @@ class BackupFlagsTest {
         --etcd-username=root                              | a login needs
         --etcd-username=root --etcd-password-file=absent  | no such file
         --cacert=absent                                   | open absent
+        --etcd-snapshot-limit=fast                        | must be bytes per second
         --backoff-multiplier=0                            | greater than zero
         """)
     void settingsThatCannotWorkAreRefusedAtTheStart(String words, String why, @TempDir Path temp)
