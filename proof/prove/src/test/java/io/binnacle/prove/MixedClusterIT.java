@@ -3,6 +3,13 @@ package io.binnacle.prove;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
+import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.etcdserverpb.RequestOp;
+import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.cluster.MixedProof;
 import io.binnacle.prove.move.MoveProof;
@@ -131,6 +138,36 @@ final class MixedClusterIT {
             assertThat(Http1.exchange(first.clientPort(), "GET", "/v2/keys/k4", Map.of(), new byte[0])
                             .status())
                     .isEqualTo(200);
+        }
+    }
+
+    /** No generated encoder writes an empty field. In a log entry, etcd 3.6 takes this one for "all later keys". */
+    @Test
+    void anEmptyRangeEndThatIsSpelledOutMeansOneKeyToEveryMember(@TempDir Path temp) throws Exception {
+        UnknownFieldSet.Field empty = UnknownFieldSet.Field.newBuilder()
+                .addLengthDelimited(ByteString.EMPTY)
+                .build();
+        DeleteRangeRequest delete = DeleteRangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("a"))
+                .setUnknownFields(UnknownFieldSet.newBuilder()
+                        .addField(DeleteRangeRequest.RANGE_END_FIELD_NUMBER, empty)
+                        .build())
+                .build();
+        TxnRequest nested = TxnRequest.newBuilder()
+                .addSuccess(RequestOp.newBuilder().setRequestDeleteRange(delete))
+                .build();
+        try (Cluster cluster =
+                Cluster.found(temp, List.of(Needs.ourServer(), Needs.etcd36().server()), List.of())) {
+            cluster.awaitLeader();
+            EtcdClient ours = cluster.client(0);
+            ours.put(PutRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("b"))
+                            .build())
+                    .orThrow();
+            ours.delete(delete).orThrow();
+            ours.txn(nested).orThrow();
+            assertThat(ours.everything().getCount()).isEqualTo(1);
+            assertThat(cluster.client(1).everything().getCount()).isEqualTo(1);
         }
     }
 

@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * <p>An entry that a member cannot decode stops that member on every replay, and one that two members decode
  * differently makes their stores diverge. The walk therefore models both decoders: google.golang.org/protobuf as used
  * by etcd 3.7, and the generated gogo/protobuf code in etcd 3.6. Input that 3.7 rejects is {@link Malformed}. Input
- * that 3.7 accepts but 3.6 rejects or decodes differently is {@link Reencode}: a known field with the wrong wire type,
- * or a oneof sub-message given twice, which 3.7 merges and 3.6 replaces. Both cases may get the response a 3.7 gRPC
+ * that 3.7 accepts but 3.6 rejects or decodes differently is {@link Reencode}: a known field with the wrong wire type;
+ * a oneof sub-message given twice, which 3.7 merges and 3.6 replaces; or empty bytes that are spelled out, which 3.6
+ * tells from absent ones, so that an empty range end reaches all later keys. These may get the response a 3.7 gRPC
  * server would give, but the request must be decoded and re-encoded before it enters the log.
  *
  * <p>Immutable; one instance per message type serves all threads. The walk does not recurse for nested messages.
@@ -173,8 +174,10 @@ public final class StrictWalk {
                 open(field.message);
             } else if (field.text) {
                 requireUtf8(reader.bytes());
-            } else {
+            } else if (field.wireType != Wire.BYTES || field.inOneof) {
                 reader.skip(tag);
+            } else if (reader.bytes().isEmpty()) {
+                oddity = "field " + number + " present but empty";
             }
         }
 

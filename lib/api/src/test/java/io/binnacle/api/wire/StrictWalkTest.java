@@ -25,7 +25,7 @@ class StrictWalkTest {
         ok(PUT, "120176" + "0a016b" + "0a016c"); // order and repetition do not matter
         ok(PUT, "2005"); // a bool of 5 is true
         ok(PUT, "7a0161" + "fb0708" + "01" + "fc07"); // unknown fields, including a group
-        ok(TXN, "0a0410001a00" + "1207" + "12050a016b12" + "00");
+        ok(TXN, "0a0410003a00" + "1205" + "12030a016b"); // a comparison with the empty value
     }
 
     @Test
@@ -35,6 +35,13 @@ class StrictWalkTest {
         // a put twice in one operation: merged or replaced
         reencode(TXN, "120c" + "12040a026b31" + "1204" + "12026b32");
         ok(TXN, "120a" + "0a030a0161" + "12030a0162"); // two kinds: the last wins in both versions
+    }
+
+    @Test
+    void emptyBytesThatAreSpelledOutAreEncodedAnew() {
+        reencode(PUT, "0a016b" + "1200");
+        reencode(TXN, "1207" + "1a050a016b" + "1200"); // the range end of a deletion
+        reencode(TXN, "0a06" + "1a016b" + "820400"); // that of a comparison
     }
 
     @Test
