@@ -12,6 +12,9 @@ public final class Call {
     /** No deadline. */
     public static final long FOREVER = Long.MAX_VALUE;
 
+    /** To a slow reader the server sends each step in one burst, during which its other clients wait. */
+    private static final int WINDOW_STEP_BYTES = 128 << 10;
+
     private static final int PREFIX_BYTES = 5;
     private static final int BODY_BYTES_AT_ONCE = 1 << 20; // a declared length is trusted only as data arrives
 
@@ -243,7 +246,7 @@ public final class Call {
     /** Returns window credit, in large increments, for bytes that are not part of a queued message. */
     private int allowance() {
         long free = owedBytes - waitingBytes;
-        if (status != null || free < WINDOW_BYTES / 4) return 0;
+        if (status != null || free < WINDOW_STEP_BYTES) return 0;
         owedBytes -= free;
         return (int) free;
     }
