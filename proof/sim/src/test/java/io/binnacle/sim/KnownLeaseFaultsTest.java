@@ -2,6 +2,7 @@ package io.binnacle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.binnacle.api.authpb.UserAddOptions;
 import io.binnacle.api.etcdserverpb.AuthEnableRequest;
@@ -27,7 +28,10 @@ import io.binnacle.member.apply.Outcome;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -173,6 +177,28 @@ class KnownLeaseFaultsTest {
         assertThat(script.must(follower, "Lease/LeaseKeepAlive", keep, LeaseKeepAliveResponse.parser())
                         .getTTL())
                 .isEqualTo(3);
+    }
+
+    /** etcd's robustness suite takes the revision in a revocation's header for that of its deletions. */
+    @Test
+    void requestsThatAreAppliedTogetherEachNameTheirOwnRevision() throws Exception {
+        Script script = new Script(57, 1, 10_000);
+        Host leader = script.leader();
+        long before = script.member(leader).published().kv().revision();
+        ByteString key = ByteString.copyFromUtf8("k");
+        List<Outcome> outcomes = new ArrayList<>();
+        BiConsumer<Kind, MessageLite.Builder> propose = (kind, request) -> script.member(leader)
+                .proposals()
+                .propose(kind, Bytes.of(request.build().toByteArray()), Identity.NONE, outcomes::add);
+        propose.accept(Kind.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(7).setTTL(60));
+        propose.accept(Kind.PUT, PutRequest.newBuilder().setKey(key).setLease(7));
+        propose.accept(Kind.LEASE_REVOKE, LeaseRevokeRequest.newBuilder().setID(7));
+        propose.accept(Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("r"));
+        propose.accept(Kind.PUT, PutRequest.newBuilder().setKey(key));
+        script.until("all are done", () -> outcomes.size() == 5);
+        assertThat(outcomes)
+                .extracting(outcome -> ((Outcome.Done) outcome).revision() - before)
+                .containsExactly(0L, 1L, 2L, 2L, 3L);
     }
 
     /** Known etcd bug: such a lease was stored under one key and looked up under another. */

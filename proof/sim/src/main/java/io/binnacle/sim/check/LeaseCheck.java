@@ -6,6 +6,7 @@ import io.binnacle.sim.client.LeaseLog.EndAsked;
 import io.binnacle.sim.client.LeaseLog.Fact;
 import io.binnacle.sim.client.LeaseLog.Gone;
 import io.binnacle.sim.client.LeaseLog.Promised;
+import io.binnacle.sim.client.LeaseLog.Revoked;
 import io.binnacle.sim.client.LeaseLog.There;
 import io.binnacle.sim.world.Violation;
 import java.util.ArrayList;
@@ -59,7 +60,7 @@ public final class LeaseCheck {
                     throw new Violation(NAME, "a lease reappeared after it was gone: " + gone + ", " + there);
                 }
             }
-            case EndAsked _, Gone _, Begun _ -> {}
+            case EndAsked _, Gone _, Begun _, Revoked _ -> {}
         }
     }
 

@@ -40,6 +40,7 @@ final class LeaseKeys {
         LeaseKeys keys = new LeaseKeys(log);
         Map<Long, Long> endedAt = new HashMap<>();
         findings.leaseEnds().forEach(end -> endedAt.put(end.lease(), end.revision()));
+        checkRevocations(log, endedAt);
         for (long revision = 2; revision <= history.revision(); revision++) {
             Operation author = findings.author(revision);
             for (Event event : history.changes(revision)) {
@@ -57,6 +58,16 @@ final class LeaseKeys {
         }
         if (whole) {
             for (KeyValue pair : history.state(history.revision()).values()) keys.judge(pair, Long.MAX_VALUE, null);
+        }
+    }
+
+    /** A revocation that deleted keys must name the revision that did so. */
+    private static void checkRevocations(LeaseLog log, Map<Long, Long> endedAt) {
+        for (LeaseLog.Fact fact : log.facts()) {
+            Long end = endedAt.get(fact.lease());
+            if (end != null && fact instanceof LeaseLog.Revoked revoked && revoked.revision() != end) {
+                throw new Violation(NAME, "the lease's keys were deleted at revision " + end + ": " + revoked);
+            }
         }
     }
 

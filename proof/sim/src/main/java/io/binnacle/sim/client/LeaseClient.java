@@ -130,8 +130,10 @@ final class LeaseClient {
                 TIMEOUT_NANOS,
                 answer -> {
                     switch (answer) {
-                        case Rpc.Answered<LeaseRevokeResponse> _ -> {
+                        case Rpc.Answered<LeaseRevokeResponse>(var revoked) -> {
                             records.completed(ClientKind.LEASES);
+                            long revision = revoked.getHeader().getRevision();
+                            records.leases().add(new LeaseLog.Revoked(id, world.now(), revision));
                             gone(id, "revoke");
                         }
                         case Rpc.Failed<LeaseRevokeResponse>(var status)

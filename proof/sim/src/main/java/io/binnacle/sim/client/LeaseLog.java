@@ -29,6 +29,9 @@ public final class LeaseLog {
     /** The lease and its keys were observed to be gone. */
     public record Gone(long lease, long nanos, String how) implements Fact {}
 
+    /** A revocation was acknowledged with this revision in its header. */
+    public record Revoked(long lease, long nanos, long revision) implements Fact {}
+
     /** The lease was observed to exist at some moment after {@code nanos}. */
     public record There(long lease, long nanos) implements Fact {}
 

@@ -92,10 +92,21 @@ public final class Applier {
                 ? Identity.NONE
                 : new Identity(request.header().username(), request.header().authRevision());
         try {
-            return permitted(index, request.kind(), request.request(), who, answered, nowNanos);
+            return dated(permitted(index, request.kind(), request.request(), who, answered, nowNanos));
         } catch (ProtoFormatException | InvalidProtocolBufferException malformed) {
             throw new UnreadableEntry(index, request.kind() + ": " + malformed.getMessage(), malformed);
         }
+    }
+
+    /**
+     * Gives a response the revision right after its own entry, since later entries may be applied before it is sent.
+     * Only a response that waits for a compaction names the newest revision, as in etcd.
+     */
+    private Applied dated(Applied applied) {
+        if (applied.physical() == null && applied.outcome() instanceof Outcome.Done done && done.revision() == 0) {
+            return new Applied(new Outcome.Done(store.revision(), done.body()));
+        }
+        return applied;
     }
 
     private Applied permitted(
