@@ -88,7 +88,7 @@ final class ReleasedDataIT {
 
     private static ServerSetup ofThree(Path data, int number) {
         String name = String.valueOf((char) ('a' + number));
-        int clientPort = 14_000 + number;
+        int clientPort = ServerSetup.freePort();
         int peerPort = 14_010 + number;
         List<String> identity = List.of(
                 "--name=" + name,

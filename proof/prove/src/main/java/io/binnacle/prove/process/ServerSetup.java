@@ -35,8 +35,10 @@ public record ServerSetup(
             "--advertise-client-urls=http://localhost:2379",
             "--bcrypt-cost=4");
 
-    private static final int PORT_FIRST = 12_000;
-    private static final int PORTS = 18_000;
+    /** Above the peer ports that are stored in the data of earlier releases. */
+    private static final int PORT_FIRST = 14_100;
+
+    private static final int PORTS = 15_900;
     // Proof processes running at the same time start at different ports.
     private static final AtomicInteger NEXT_PORT =
             new AtomicInteger((int) (ProcessHandle.current().pid() * 61 % PORTS));
