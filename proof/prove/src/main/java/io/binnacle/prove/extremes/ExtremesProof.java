@@ -105,11 +105,18 @@ public final class ExtremesProof {
     private static Optional<String> compared(List<Target.Heard> heard, boolean stream, String request) {
         Target.Heard ours = heard.getFirst();
         if (ours.wrong() != null) return Optional.of(ours.wrong() + " to " + request);
-        if (heard.size() > 1 && !stream && heard.get(1).taken() != ours.taken()) {
+        if (heard.size() > 1 && !stream && heard.get(1).taken() != ours.taken() && !isOldHash(heard, request)) {
             return Optional.of(
                     "answered " + ours.text() + ", etcd " + heard.get(1).text() + ", to " + request);
         }
         return Optional.empty();
+    }
+
+    /** Whether a member still has a hash below its compact revision depends on its cache; see docs/compat.md. */
+    private static boolean isOldHash(List<Target.Heard> heard, String request) {
+        return (request.startsWith("/etcdserverpb.Maintenance/HashKV ")
+                        || request.startsWith("POST /v3/maintenance/hashkv "))
+                && heard.stream().anyMatch(one -> one.text().contains("required revision has been compacted"));
     }
 
     /** Compares the two servers' data, checks the one under test for leaked descriptors and restarts it. */
