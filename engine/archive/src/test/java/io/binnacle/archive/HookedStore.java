@@ -1,5 +1,6 @@
 package io.binnacle.archive;
 
+import io.binnacle.objects.ForwardingStore;
 import io.binnacle.objects.ObjectStore;
 import io.binnacle.objects.StoredObject;
 import java.io.IOException;
@@ -8,11 +9,19 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Lets a test act before and after each request. */
-record HookedStore(ObjectStore store, Hook hook) implements ObjectStore {
+final class HookedStore extends ForwardingStore {
 
     /** Is told of events such as {@code create NAME} and {@code created NAME}. */
     interface Hook {
         void on(String event) throws IOException;
+    }
+
+    private final Hook hook;
+
+    /** Leaves the store open, so that a test can go on using it. */
+    HookedStore(ObjectStore store, Hook hook) {
+        super(store);
+        this.hook = hook;
     }
 
     /** Acts at the first event that begins with the text. */
@@ -33,7 +42,7 @@ record HookedStore(ObjectStore store, Hook hook) implements ObjectStore {
     @Override
     public boolean create(String name, Content content) throws IOException {
         hook.on("create " + name);
-        boolean created = store.create(name, content);
+        boolean created = super.create(name, content);
         hook.on("created " + name);
         return created;
     }
@@ -41,13 +50,13 @@ record HookedStore(ObjectStore store, Hook hook) implements ObjectStore {
     @Override
     public InputStream read(String name, long offset) throws IOException {
         hook.on("read " + name);
-        return store.read(name, offset);
+        return super.read(name, offset);
     }
 
     @Override
     public List<StoredObject> list(String folder, String after) throws IOException {
         hook.on("list " + folder);
-        List<StoredObject> listing = store.list(folder, after);
+        List<StoredObject> listing = super.list(folder, after);
         hook.on("listed " + folder);
         return listing;
     }
@@ -55,12 +64,7 @@ record HookedStore(ObjectStore store, Hook hook) implements ObjectStore {
     @Override
     public boolean delete(String name) throws IOException {
         hook.on("delete " + name);
-        return store.delete(name);
-    }
-
-    @Override
-    public String location() {
-        return store.location();
+        return super.delete(name);
     }
 
     @Override

@@ -21,6 +21,6 @@ public interface Pause {
     /** Restores the thread's interrupt and returns the exception that ends the interrupted call. */
     static InterruptedIOException interrupted() {
         Thread.currentThread().interrupt();
-        return new InterruptedIOException("interrupted while waiting for the object store");
+        return new InterruptedIOException("interrupted during a transfer");
     }
 }

@@ -97,6 +97,13 @@ public final class ProtoReader {
         return slice;
     }
 
+    /** Skips a length-delimited field and returns the length of its content. */
+    public int skipBytes() {
+        int length = length();
+        at += length;
+        return length;
+    }
+
     /** Reads a string field. Malformed UTF-8 is replaced, since a 3.6 member's log may contain it. */
     public String utf8() {
         int length = length();
@@ -133,7 +140,7 @@ public final class ProtoReader {
         switch (tag & 7) {
             case Wire.VARINT -> varint();
             case Wire.FIXED64 -> advance(8);
-            case Wire.BYTES -> advance(length());
+            case Wire.BYTES -> skipBytes();
             case Wire.GROUP_START -> skipGroup(field(tag));
             case Wire.FIXED32 -> advance(4);
             default -> throw new ProtoFormatException("wire type " + (tag & 7));

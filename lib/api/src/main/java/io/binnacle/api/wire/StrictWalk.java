@@ -176,7 +176,7 @@ public final class StrictWalk {
                 requireUtf8(reader.bytes());
             } else if (field.wireType != Wire.BYTES || field.inOneof) {
                 reader.skip(tag);
-            } else if (reader.bytes().isEmpty()) {
+            } else if (reader.skipBytes() == 0) {
                 oddity = "field " + number + " present but empty";
             }
         }

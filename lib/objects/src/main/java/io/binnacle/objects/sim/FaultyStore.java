@@ -2,6 +2,7 @@ package io.binnacle.objects.sim;
 
 import io.binnacle.objects.BulkInput;
 import io.binnacle.objects.BulkOutput;
+import io.binnacle.objects.ForwardingStore;
 import io.binnacle.objects.ObjectStore;
 import io.binnacle.objects.Pause;
 import io.binnacle.objects.StoredObject;
@@ -18,7 +19,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Makes a store fail on demand. One fault is active at a time. Thread-safe. */
-public final class FaultyStore implements ObjectStore {
+public final class FaultyStore extends ForwardingStore {
     private static final Duration WAIT_MAX = Duration.ofMinutes(2);
 
     /** What goes wrong. */
@@ -37,7 +38,6 @@ public final class FaultyStore implements ObjectStore {
         RESPONSE_LOST
     }
 
-    private final ObjectStore store;
     private @Nullable Fault fault;
     private Predicate<String> names = _ -> true;
     private int remaining;
@@ -45,7 +45,7 @@ public final class FaultyStore implements ObjectStore {
 
     /** Takes ownership of the store. */
     public FaultyStore(ObjectStore store) {
-        this.store = store;
+        super(store);
     }
 
     /** Applies the fault until the store is healed. */
@@ -116,9 +116,9 @@ public final class FaultyStore implements ObjectStore {
     @Override
     public boolean create(String name, Content content) throws IOException {
         reachToChange(name);
-        if (meets(Fault.FULL, name)) return store.create(name, failing(content, name + ": no space left on device"));
-        if (meets(Fault.CUT, name)) return store.create(name, failing(content, name + ": connection reset"));
-        return respond(name, store.create(name, content));
+        if (meets(Fault.FULL, name)) return super.create(name, failing(content, name + ": no space left on device"));
+        if (meets(Fault.CUT, name)) return super.create(name, failing(content, name + ": connection reset"));
+        return respond(name, super.create(name, content));
     }
 
     private static Content failing(Content content, String message) {
@@ -137,8 +137,8 @@ public final class FaultyStore implements ObjectStore {
     @Override
     public InputStream read(String name, long offset) throws IOException {
         reach(name);
-        if (!meets(Fault.CUT, name)) return store.read(name, offset);
-        try (InputStream whole = store.read(name, offset)) {
+        if (!meets(Fault.CUT, name)) return super.read(name, offset);
+        try (InputStream whole = super.read(name, offset)) {
             byte[] bytes = whole.readAllBytes();
             return new SequenceInputStream(new ByteArrayInputStream(bytes, 0, bytes.length / 2), new BulkInput() {
                 @Override
@@ -152,22 +152,12 @@ public final class FaultyStore implements ObjectStore {
     @Override
     public List<StoredObject> list(String folder, String after) throws IOException {
         reach(folder);
-        return store.list(folder, after);
+        return super.list(folder, after);
     }
 
     @Override
     public boolean delete(String name) throws IOException {
         reachToChange(name);
-        return respond(name, store.delete(name));
-    }
-
-    @Override
-    public String location() {
-        return store.location();
-    }
-
-    @Override
-    public void close() throws IOException {
-        store.close();
+        return respond(name, super.delete(name));
     }
 }
