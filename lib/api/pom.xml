@@ -42,6 +42,8 @@
           <sourceDirectories>
             <sourceDirectory>src/main/proto</sourceDirectory>
           </sourceDirectories>
+          <!-- Read by MessageShapes. -->
+          <outputDescriptorFile>${project.build.outputDirectory}/io/binnacle/api/wire/messages.binpb</outputDescriptorFile>
           <!-- Not a source root: a separate execution below compiles the generated classes. -->
           <registerAsCompilationRoot>false</registerAsCompilationRoot>
         </configuration>

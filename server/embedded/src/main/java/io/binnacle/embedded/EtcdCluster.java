@@ -49,7 +49,6 @@ public final class EtcdCluster implements AutoCloseable {
     }
 
     private void open(Builder settings) {
-        Preload.begin();
         Planner planner = new Planner(settings.directory, ports, footprint);
         try {
             if (settings.ssl) certificate = planner.secure();

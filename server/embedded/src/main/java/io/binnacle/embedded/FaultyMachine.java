@@ -60,7 +60,6 @@ final class FaultyMachine implements Machine {
 
     @Override
     public HttpClient peers(HttpClient real) {
-        Preload.await(); // this is the last that is asked of the machine before the files are opened
         return new FaultyPeers(real, target -> unplugged || severed.test(target));
     }
 

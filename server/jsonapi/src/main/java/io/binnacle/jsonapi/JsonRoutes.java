@@ -1,11 +1,5 @@
 package io.binnacle.jsonapi;
 
-import com.google.protobuf.Descriptors.FileDescriptor;
-import com.google.protobuf.Descriptors.MethodDescriptor;
-import com.google.protobuf.Descriptors.ServiceDescriptor;
-import io.binnacle.api.etcdserverpb.RpcProto;
-import io.binnacle.api.v3electionpb.V3electionpbProto;
-import io.binnacle.api.v3lockpb.V3lockpbProto;
 import io.binnacle.base.Check;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.RpcObserver;
@@ -74,9 +68,6 @@ final class JsonRoutes {
         "election/resign", "v3electionpb.Election.Resign",
     };
 
-    private static final List<FileDescriptor> FILES =
-            List.of(RpcProto.getDescriptor(), V3lockpbProto.getDescriptor(), V3electionpbProto.getDescriptor());
-
     private final TreeMap<String, Route> byPath = new TreeMap<>();
 
     /**
@@ -87,24 +78,11 @@ final class JsonRoutes {
     JsonRoutes(List<RpcMethod> methods, RpcObserver observer, int loops) {
         Map<String, RpcMethod> offered = new HashMap<>();
         for (RpcMethod method : methods) offered.put(method.service() + "." + method.method(), method);
-        Map<String, MethodDescriptor> described = new HashMap<>();
-        for (FileDescriptor file : FILES) {
-            for (ServiceDescriptor service : file.getServices()) {
-                for (MethodDescriptor method : service.getMethods()) described.put(method.getFullName(), method);
-            }
-        }
         for (int at = 0; at < TABLE.length; at += 2) {
             RpcMethod method = Check.present(offered.get(TABLE[at + 1]));
-            MethodDescriptor description = Check.present(described.get(TABLE[at + 1]));
             List<RpcObserver.MethodObserver> observers = new ArrayList<>();
             for (int loop = 0; loop < loops; loop++) observers.add(observer.method(method, loop));
-            byPath.put(
-                    JsonApi.PREFIX + TABLE[at],
-                    new Route(
-                            method,
-                            RequestShape.of(description.getInputType()),
-                            AnswerShape.of(description.getOutputType()),
-                            List.copyOf(observers)));
+            byPath.put(JsonApi.PREFIX + TABLE[at], new Route(method, List.copyOf(observers)));
         }
     }
 

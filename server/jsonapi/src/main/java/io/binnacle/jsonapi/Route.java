@@ -1,15 +1,57 @@
 package io.binnacle.jsonapi;
 
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.MethodDescriptor;
+import com.google.protobuf.Descriptors.ServiceDescriptor;
+import io.binnacle.api.etcdserverpb.RpcProto;
+import io.binnacle.api.v3electionpb.V3electionpbProto;
+import io.binnacle.api.v3lockpb.V3lockpbProto;
+import io.binnacle.base.Check;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.RpcObserver;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The target of a path.
  *
  * @param method the service method
- * @param request the shape of its request
- * @param answer the shape of its response
  * @param observers one per event loop
  */
-record Route(RpcMethod method, RequestShape request, AnswerShape answer, List<RpcObserver.MethodObserver> observers) {}
+record Route(RpcMethod method, List<RpcObserver.MethodObserver> observers) {
+
+    RequestShape request() {
+        return Shapes.of(method).request;
+    }
+
+    AnswerShape answer() {
+        return Shapes.of(method).answer;
+    }
+
+    /** Made at the first JSON request, since descriptors are slow to load and most members never get one. */
+    private record Shapes(RequestShape request, AnswerShape answer) {
+        private static final Map<String, Shapes> BY_METHOD = all();
+
+        static Shapes of(RpcMethod method) {
+            return Check.present(BY_METHOD.get(method.service() + "." + method.method()));
+        }
+
+        private static Map<String, Shapes> all() {
+            Map<String, Shapes> all = new HashMap<>();
+            for (FileDescriptor file : List.of(
+                    RpcProto.getDescriptor(), V3lockpbProto.getDescriptor(), V3electionpbProto.getDescriptor())) {
+                for (ServiceDescriptor service : file.getServices()) {
+                    for (MethodDescriptor method : service.getMethods()) {
+                        all.put(
+                                method.getFullName(),
+                                new Shapes(
+                                        RequestShape.of(method.getInputType()),
+                                        AnswerShape.of(method.getOutputType())));
+                    }
+                }
+            }
+            return all;
+        }
+    }
+}

@@ -1,14 +1,14 @@
 package io.binnacle.api.wire;
 
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.binnacle.api.wire.MessageShapes.Field;
+import io.binnacle.api.wire.MessageShapes.Shape;
 import io.binnacle.base.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,9 +59,14 @@ public final class StrictWalk {
         this.root = root;
     }
 
-    /** Creates the walk for a message type. Build it once and reuse it. */
+    /** The walk for one of etcd's message classes. */
+    public static StrictWalk of(Class<? extends Message> type) {
+        return new StrictWalk(MessageShapes.of(type));
+    }
+
+    /** The walk for one of etcd's message types. */
     public static StrictWalk of(Descriptor type) {
-        return new StrictWalk(Shape.of(type, new HashMap<>()));
+        return new StrictWalk(MessageShapes.named(type.getFullName()));
     }
 
     /** Validates a request. */
@@ -72,46 +77,6 @@ public final class StrictWalk {
             return new Malformed(String.valueOf(malformed.getMessage()));
         }
     }
-
-    /** The fields of a message type, indexed by number. */
-    private static final class Shape {
-        private final @Nullable Field[] fields;
-
-        private Shape(int maxNumber) {
-            fields = new @Nullable Field[maxNumber + 1];
-        }
-
-        static Shape of(Descriptor type, Map<String, Shape> known) {
-            Shape existing = known.get(type.getFullName());
-            if (existing != null) return existing; // transactions are recursive
-            int maxNumber = 0;
-            for (FieldDescriptor field : type.getFields()) maxNumber = Math.max(maxNumber, field.getNumber());
-            Shape shape = new Shape(maxNumber);
-            known.put(type.getFullName(), shape);
-            for (FieldDescriptor field : type.getFields()) {
-                boolean message = field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
-                shape.fields[field.getNumber()] = new Field(
-                        field.getLiteType().getWireType(),
-                        field.isPackable(),
-                        field.getType() == FieldDescriptor.Type.STRING,
-                        field.getRealContainingOneof() != null,
-                        message ? of(field.getMessageType(), known) : null);
-            }
-            return shape;
-        }
-
-        @Nullable
-        Field field(int number) {
-            return number < fields.length ? fields[number] : null;
-        }
-    }
-
-    private record Field(
-            int wireType,
-            boolean packable,
-            boolean text,
-            boolean inOneof,
-            @Nullable Shape message) {}
 
     /** The state of one walk: an explicit stack of open messages, innermost last. */
     private static final class Walk {
@@ -153,9 +118,9 @@ public final class StrictWalk {
             Field field = shapes[depth].field(number);
             if (field == null) {
                 reader.skip(tag);
-            } else if (wireType == field.wireType) {
+            } else if (wireType == field.wireType()) {
                 take(field, number, tag);
-            } else if (wireType == Wire.BYTES && field.packable) {
+            } else if (wireType == Wire.BYTES && field.packable()) {
                 takePacked(field);
             } else {
                 oddity = "field " + number + " with wire type " + wireType;
@@ -164,17 +129,17 @@ public final class StrictWalk {
         }
 
         private void take(Field field, int number, int tag) {
-            if (field.inOneof) {
-                if (field.message != null && chosen[depth] == number) {
+            if (field.inOneof()) {
+                if (field.message() != null && chosen[depth] == number) {
                     oddity = "field " + number + " of a oneof given twice";
                 }
                 chosen[depth] = number;
             }
-            if (field.message != null) {
-                open(field.message);
-            } else if (field.text) {
+            if (field.message() != null) {
+                open(field.message());
+            } else if (field.text()) {
                 requireUtf8(reader.bytes());
-            } else if (field.wireType != Wire.BYTES || field.inOneof) {
+            } else if (field.wireType() != Wire.BYTES || field.inOneof()) {
                 reader.skip(tag);
             } else if (reader.skipBytes() == 0) {
                 oddity = "field " + number + " present but empty";
@@ -183,7 +148,7 @@ public final class StrictWalk {
 
         private void takePacked(Field field) {
             int outer = reader.enter();
-            while (!reader.atEnd()) reader.skip(field.wireType);
+            while (!reader.atEnd()) reader.skip(field.wireType());
             reader.leave(outer);
         }
 

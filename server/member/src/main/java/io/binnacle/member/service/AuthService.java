@@ -106,7 +106,7 @@ public final class AuthService {
 
     private <T extends Message> RpcMethod unary(
             String method, Message prototype, Parser<T> parser, Handler<T> handler) {
-        StrictWalk walk = Services.walk(prototype.getDescriptorForType());
+        StrictWalk walk = StrictWalk.of(prototype.getClass());
         return new RpcMethod(
                 NAME,
                 method,

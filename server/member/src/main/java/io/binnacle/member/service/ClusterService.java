@@ -73,7 +73,7 @@ public final class ClusterService {
     }
 
     private <T extends Message> RpcMethod unary(String method, Parser<T> parser, T prototype, Handler<T> handler) {
-        StrictWalk walk = Services.walk(prototype.getDescriptorForType());
+        StrictWalk walk = StrictWalk.of(prototype.getClass());
         return new RpcMethod(
                 NAME,
                 method,

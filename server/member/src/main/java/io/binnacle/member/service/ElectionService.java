@@ -25,10 +25,10 @@ import java.util.List;
 public final class ElectionService {
 
     private static final String NAME = "v3electionpb.Election";
-    private static final StrictWalk CAMPAIGN = Services.walk(CampaignRequest.getDescriptor());
-    private static final StrictWalk PROCLAIM = Services.walk(ProclaimRequest.getDescriptor());
-    private static final StrictWalk LEADER = Services.walk(LeaderRequest.getDescriptor());
-    private static final StrictWalk RESIGN = Services.walk(ResignRequest.getDescriptor());
+    private static final StrictWalk CAMPAIGN = StrictWalk.of(CampaignRequest.class);
+    private static final StrictWalk PROCLAIM = StrictWalk.of(ProclaimRequest.class);
+    private static final StrictWalk LEADER = StrictWalk.of(LeaderRequest.class);
+    private static final StrictWalk RESIGN = StrictWalk.of(ResignRequest.class);
 
     private final Services services;
     private final InnerCalls calls;

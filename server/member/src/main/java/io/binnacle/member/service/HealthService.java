@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 public final class HealthService {
 
     private static final String NAME = "grpc.health.v1.Health";
-    private static final StrictWalk CHECK = Services.walk(HealthCheckRequest.getDescriptor());
-    private static final StrictWalk LIST = Services.walk(HealthListRequest.getDescriptor());
+    private static final StrictWalk CHECK = StrictWalk.of(HealthCheckRequest.class);
+    private static final StrictWalk LIST = StrictWalk.of(HealthListRequest.class);
 
     private static final Logger LOG = LoggerFactory.getLogger(HealthService.class);
 

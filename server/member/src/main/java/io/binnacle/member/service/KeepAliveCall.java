@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeepAliveCall implements CallReceiver {
 
-    private static final StrictWalk WALK = Services.walk(LeaseKeepAliveRequest.getDescriptor());
+    private static final StrictWalk WALK = StrictWalk.of(LeaseKeepAliveRequest.class);
 
     private final Services services;
     private final LeaderLeases leases;

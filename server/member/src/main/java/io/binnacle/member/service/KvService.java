@@ -42,11 +42,11 @@ import org.jspecify.annotations.Nullable;
 public final class KvService {
 
     private static final String NAME = "etcdserverpb.KV";
-    private static final StrictWalk RANGE = Services.walk(RangeRequest.getDescriptor());
-    private static final StrictWalk PUT = Services.walk(PutRequest.getDescriptor());
-    private static final StrictWalk DELETE_RANGE = Services.walk(DeleteRangeRequest.getDescriptor());
-    private static final StrictWalk TXN = Services.walk(TxnRequest.getDescriptor());
-    private static final StrictWalk COMPACTION = Services.walk(CompactionRequest.getDescriptor());
+    private static final StrictWalk RANGE = StrictWalk.of(RangeRequest.class);
+    private static final StrictWalk PUT = StrictWalk.of(PutRequest.class);
+    private static final StrictWalk DELETE_RANGE = StrictWalk.of(DeleteRangeRequest.class);
+    private static final StrictWalk TXN = StrictWalk.of(TxnRequest.class);
+    private static final StrictWalk COMPACTION = StrictWalk.of(CompactionRequest.class);
 
     /** Maximum size of a message sent to clients, as in etcd. */
     private static final int MESSAGE_BYTES_MAX = Integer.MAX_VALUE;

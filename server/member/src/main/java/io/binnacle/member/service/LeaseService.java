@@ -32,10 +32,10 @@ import java.util.List;
 public final class LeaseService {
 
     private static final String NAME = "etcdserverpb.Lease";
-    private static final StrictWalk GRANT = Services.walk(LeaseGrantRequest.getDescriptor());
-    private static final StrictWalk REVOKE = Services.walk(LeaseRevokeRequest.getDescriptor());
-    private static final StrictWalk TIME_TO_LIVE = Services.walk(LeaseTimeToLiveRequest.getDescriptor());
-    private static final StrictWalk LEASES = Services.walk(LeaseLeasesRequest.getDescriptor());
+    private static final StrictWalk GRANT = StrictWalk.of(LeaseGrantRequest.class);
+    private static final StrictWalk REVOKE = StrictWalk.of(LeaseRevokeRequest.class);
+    private static final StrictWalk TIME_TO_LIVE = StrictWalk.of(LeaseTimeToLiveRequest.class);
+    private static final StrictWalk LEASES = StrictWalk.of(LeaseLeasesRequest.class);
 
     private final Services services;
     private final LeaderLeases leases;

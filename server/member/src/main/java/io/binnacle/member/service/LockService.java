@@ -18,8 +18,8 @@ import java.util.List;
 public final class LockService {
 
     private static final String NAME = "v3lockpb.Lock";
-    private static final StrictWalk LOCK = Services.walk(LockRequest.getDescriptor());
-    private static final StrictWalk UNLOCK = Services.walk(UnlockRequest.getDescriptor());
+    private static final StrictWalk LOCK = StrictWalk.of(LockRequest.class);
+    private static final StrictWalk UNLOCK = StrictWalk.of(UnlockRequest.class);
 
     private final Services services;
     private final InnerCalls calls;

@@ -104,8 +104,7 @@ public final class MaintenanceService {
                         NAME,
                         "Snapshot",
                         CallKind.SERVER_STREAM,
-                        call -> new SnapshotCall(
-                                services, call, offload, Services.walk(SnapshotRequest.getDescriptor()))));
+                        call -> new SnapshotCall(services, call, offload, StrictWalk.of(SnapshotRequest.class))));
     }
 
     @FunctionalInterface
@@ -114,7 +113,7 @@ public final class MaintenanceService {
     }
 
     private <T extends Message> RpcMethod unary(String method, Parser<T> parser, T prototype, Handler<T> handler) {
-        StrictWalk walk = Services.walk(prototype.getDescriptorForType());
+        StrictWalk walk = StrictWalk.of(prototype.getClass());
         boolean onLearner = method.equals("Status");
         return new RpcMethod(
                 NAME,

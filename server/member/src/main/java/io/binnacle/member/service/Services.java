@@ -1,6 +1,5 @@
 package io.binnacle.member.service;
 
-import com.google.protobuf.Descriptors.Descriptor;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.kv.ResponseHeader;
 import io.binnacle.api.kv.ResponseWriter;
@@ -100,11 +99,6 @@ public final class Services {
     /** Creates the receiver for a unary call that learners serve if the message matches the predicate. */
     CallReceiver unary(Call call, StrictWalk walk, Predicate<Bytes> onLearner, Unary then) {
         return new UnaryCall(this, call, walk, onLearner, then).receiver();
-    }
-
-    /** The strict walk that validates messages of a type. */
-    static StrictWalk walk(Descriptor type) {
-        return StrictWalk.of(type);
     }
 
     /** Whether this member is a learner, which serves only a few kinds of request. */

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WatchCall implements CallReceiver {
 
-    private static final StrictWalk WALK = Services.walk(WatchRequest.getDescriptor());
+    private static final StrictWalk WALK = StrictWalk.of(WatchRequest.class);
     private static final long PROGRESS_NANOS_MIN = 100_000_000;
 
     private final Services services;

@@ -1,0 +1,156 @@
+package io.binnacle.api.wire;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fields of every message type, read from the descriptor set that protoc writes at build time. Protobuf's own
+ * descriptors hold the same, but building them would take a tenth of a member's start. Immutable once loaded.
+ */
+final class MessageShapes {
+    // The tags and numbers of google/protobuf/descriptor.proto.
+    private static final int SET_FILE = 1 << 3 | Wire.BYTES;
+    private static final int FILE_PACKAGE = 2 << 3 | Wire.BYTES;
+    private static final int FILE_MESSAGE = 4 << 3 | Wire.BYTES;
+    private static final int FILE_OPTIONS = 8 << 3 | Wire.BYTES;
+    private static final int OPTIONS_JAVA_PACKAGE = 1 << 3 | Wire.BYTES;
+    private static final int MESSAGE_NAME = 1 << 3 | Wire.BYTES;
+    private static final int MESSAGE_FIELD = 2 << 3 | Wire.BYTES;
+    private static final int MESSAGE_NESTED = 3 << 3 | Wire.BYTES;
+    private static final int FIELD_NUMBER = 3 << 3;
+    private static final int FIELD_LABEL = 4 << 3;
+    private static final int FIELD_TYPE = 5 << 3;
+    private static final int FIELD_TYPE_NAME = 6 << 3 | Wire.BYTES;
+    private static final int FIELD_ONEOF = 9 << 3;
+    private static final int FIELD_OPTIONAL = 17 << 3;
+    private static final int LABEL_REPEATED = 3;
+    private static final int TYPE_STRING = 9;
+    private static final int TYPE_MESSAGE = 11;
+
+    private static final MessageShapes ALL = new MessageShapes();
+
+    /** The fields of a message type, indexed by number. */
+    static final class Shape {
+        private @Nullable Field[] fields = new @Nullable Field[0];
+
+        @Nullable
+        Field field(int number) {
+            return number < fields.length ? fields[number] : null;
+        }
+    }
+
+    record Field(
+            int wireType,
+            boolean packable,
+            boolean text,
+            boolean inOneof,
+            @Nullable Shape message) {}
+
+    /** By full name, with a leading dot. A field may name its type before that is read. */
+    private final Map<String, Shape> byName = new HashMap<>();
+
+    private final Map<String, String> packageByJavaPackage = new HashMap<>();
+
+    private MessageShapes() {
+        ProtoReader reader;
+        try (InputStream set = Check.present(MessageShapes.class.getResourceAsStream("messages.binpb"))) {
+            reader = new ProtoReader(Bytes.of(set.readAllBytes()));
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+        while (reader.next() == SET_FILE) readFile(reader);
+    }
+
+    /** The shape of one of etcd's message types, such as {@code etcdserverpb.PutRequest}. */
+    static Shape named(String fullName) {
+        Shape shape = ALL.byName.get("." + fullName);
+        if (shape == null) throw new IllegalArgumentException("not one of etcd's messages: " + fullName);
+        return shape;
+    }
+
+    /** The shape of a generated top-level message class. */
+    static Shape of(Class<?> type) {
+        return named(ALL.packageByJavaPackage.get(type.getPackageName()) + "." + type.getSimpleName());
+    }
+
+    // protoc writes fields in the order of their numbers, so names come before what they name.
+
+    private void readFile(ProtoReader reader) {
+        int outer = reader.enter();
+        String name = "";
+        for (int tag; (tag = reader.next()) != 0; ) {
+            switch (tag) {
+                case FILE_PACKAGE -> name = reader.utf8();
+                case FILE_MESSAGE -> readMessage(reader, "." + name);
+                case FILE_OPTIONS -> {
+                    ProtoReader options = new ProtoReader(reader.bytes());
+                    if (options.next() == OPTIONS_JAVA_PACKAGE) packageByJavaPackage.put(options.utf8(), name);
+                }
+                default -> reader.skip(tag);
+            }
+        }
+        reader.leave(outer);
+    }
+
+    private void readMessage(ProtoReader reader, String scope) {
+        int outer = reader.enter();
+        Check.that(reader.next() == MESSAGE_NAME, "a message type without a name");
+        String name = scope + "." + reader.utf8();
+        Shape shape = shape(name);
+        for (int tag; (tag = reader.next()) != 0; ) {
+            switch (tag) {
+                case MESSAGE_FIELD -> readField(reader, shape);
+                case MESSAGE_NESTED -> readMessage(reader, name);
+                default -> reader.skip(tag);
+            }
+        }
+        reader.leave(outer);
+    }
+
+    private void readField(ProtoReader reader, Shape into) {
+        int outer = reader.enter();
+        int number = 0;
+        int type = 0;
+        boolean repeated = false;
+        boolean inOneof = false;
+        Shape message = null;
+        for (int tag; (tag = reader.next()) != 0; ) {
+            switch (tag) {
+                case FIELD_NUMBER -> number = (int) reader.varint();
+                case FIELD_LABEL -> repeated = reader.varint() == LABEL_REPEATED;
+                case FIELD_TYPE -> type = (int) reader.varint();
+                case FIELD_TYPE_NAME -> {
+                    String name = reader.utf8();
+                    if (type == TYPE_MESSAGE) message = shape(name);
+                }
+                case FIELD_ONEOF -> inOneof = reader.varint() >= 0;
+                case FIELD_OPTIONAL -> inOneof &= !reader.bool(); // protoc gives an optional field a oneof of its own
+                default -> reader.skip(tag);
+            }
+        }
+        reader.leave(outer);
+        int wireType = wireType(type);
+        if (number >= into.fields.length) into.fields = Arrays.copyOf(into.fields, number + 1);
+        into.fields[number] =
+                new Field(wireType, repeated && wireType != Wire.BYTES, type == TYPE_STRING, inOneof, message);
+    }
+
+    private Shape shape(String name) {
+        return byName.computeIfAbsent(name, _ -> new Shape());
+    }
+
+    private static int wireType(int type) {
+        return switch (type) {
+            case 3, 4, 5, 8, 13, 14 -> Wire.VARINT; // int64, uint64, int32, bool, uint32, enum
+            case TYPE_STRING, TYPE_MESSAGE, 12 -> Wire.BYTES;
+            default -> throw new Check.BrokenInvariant("unsupported field type " + type);
+        };
+    }
+}
