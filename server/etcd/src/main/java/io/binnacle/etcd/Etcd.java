@@ -49,12 +49,17 @@ public final class Etcd {
 
     /** Runs until terminated by a signal. */
     public static void main(String[] arguments) throws LogError {
+        launch(Arrays.asList(arguments), System.getenv());
+    }
+
+    /** Takes over the process. Returns once the member serves, and exits if there is none to run. */
+    static void launch(List<String> arguments, Map<String, String> environment) throws LogError {
         Ending ending = Ending.prepared();
         NameCache.disable();
         setUp(LogSettings.BUILT_IN);
         Thread.setDefaultUncaughtExceptionHandler(Threads.handler(LOG::error)); // for the threads of libraries
         Thread.currentThread().setUncaughtExceptionHandler(Threads.handler(Etcd::crashed));
-        int code = run(Arrays.asList(arguments), System.getenv(), ending);
+        int code = run(arguments, environment, ending);
         if (code >= 0) System.exit(code);
     }
 
@@ -69,15 +74,14 @@ public final class Etcd {
 
     /** Starts the member. Returns an exit code, or -1 if it is running. */
     private static int run(List<String> arguments, Map<String, String> environment, Ending ending) {
+        Runnable ready = () -> InitDaemon.ready(environment.get("NOTIFY_SOCKET"));
         if (!arguments.isEmpty() && arguments.getFirst().equals("gateway")) {
             Signal.ignoreStray();
-            return new GatewayCommand(System.out, System.err, () -> InitDaemon.ready(environment.get("NOTIFY_SOCKET")))
-                    .run(arguments);
+            return new GatewayCommand(System.out, System.err, ready).run(arguments);
         }
         if (!arguments.isEmpty() && arguments.getFirst().equals("grpc-proxy")) {
             Signal.ignoreStray();
-            return new ProxyCommand(System.out, System.err, () -> InitDaemon.ready(environment.get("NOTIFY_SOCKET")))
-                    .run(arguments);
+            return new ProxyCommand(System.out, System.err, ready).run(arguments);
         }
         Flags flags;
         try {
@@ -107,7 +111,7 @@ public final class Etcd {
         }
         logArguments(arguments);
         config.network().defaultHost().log();
-        return serve(config, arguments, ending);
+        return serve(config, arguments, ending, ready);
     }
 
     /** Callback that configures logging as soon as the settings are known. */
@@ -260,7 +264,7 @@ public final class Etcd {
         return all;
     }
 
-    private static int serve(ServerConfig config, List<String> arguments, Ending ending) {
+    private static int serve(ServerConfig config, List<String> arguments, Ending ending, Runnable ready) {
         List<String> commandLine = commandLine(arguments);
         if (config.directories().dataDirDefaulted()) {
             LOG.atWarn()
@@ -293,7 +297,7 @@ public final class Etcd {
                         .log("received signal; shutting down"));
                 server.close();
             });
-            return serveWhenReady(server);
+            return serveWhenReady(server, ready);
         } catch (StartError refused) {
             return refused(refused, config.discovery());
         } catch (IOException | UncheckedIOException failed) {
@@ -309,10 +313,10 @@ public final class Etcd {
     }
 
     /** Errors in the client listener setup surface only here, when the member is already running. */
-    private static int serveWhenReady(Server server) throws InterruptedException {
+    private static int serveWhenReady(Server server, Runnable ready) throws InterruptedException {
         try {
             server.serveWhenReady();
-            InitDaemon.ready(System.getenv("NOTIFY_SOCKET"));
+            ready.run();
             return -1;
         } catch (StartError unusable) {
             LOG.atError()

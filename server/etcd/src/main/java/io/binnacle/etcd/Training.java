@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Run by the launcher to train the ahead-of-time cache (ADR 0005). Starts a single member and two TLS clusters in their
- * own directories on free loopback ports, sends {@link TrainingCalls}, then closes them. Runs on the main thread; exits
- * with 0 if every call got a response and throws otherwise.
+ * own directories on free loopback ports, sends {@link TrainingCalls}, then closes them. Last, it starts as the program
+ * does. Runs on the main thread; exits with 0 if every call got a response and throws otherwise.
  */
 final class Training {
     /** Enough for the quick compiler to take every method that runs once in a request. */
@@ -37,6 +37,13 @@ final class Training {
         Path directory = Path.of(arguments[0]);
         train(directory.resolve("alone"), 1, "http", List.of("--snapshot-count=1000"), SocketFactory.getDefault());
         train(directory.resolve("auto"), MEMBERS, "https", List.of("--auto-tls", "--peer-auto-tls"), null);
+        trainCertificates(directory);
+        // This member ends only with the process. The environment is that of a real member, and must not reach it.
+        Etcd.launch(line(directory.resolve("program"), 0, "http", freePeers(1, "http")), Map.of());
+        System.exit(0);
+    }
+
+    private static void trainCertificates(Path directory) throws Exception {
         TrainingTls tls = TrainingTls.make(directory.resolve("tls"));
         if (tls == null) return;
         List<String> flags = new ArrayList<>();
@@ -58,23 +65,12 @@ final class Training {
     private static void train(
             Path directory, int size, String scheme, List<String> flags, @Nullable SocketFactory sockets)
             throws Exception {
-        List<String> peers = new ArrayList<>();
-        for (int number = 0; number < size; number++) peers.add(scheme + "://127.0.0.1:" + freePort());
-        String cluster = IntStream.range(0, size)
-                .mapToObj(number -> "m" + number + "=" + peers.get(number))
-                .collect(Collectors.joining(","));
+        List<String> peers = freePeers(size, scheme);
         List<Server> members = new ArrayList<>();
         try {
             for (int number = 0; number < size; number++) {
                 List<String> line = new ArrayList<>(flags);
-                line.addAll(List.of(
-                        "--name=m" + number,
-                        "--data-dir=" + directory.resolve("m" + number),
-                        "--listen-client-urls=" + scheme + "://127.0.0.1:0",
-                        "--advertise-client-urls=" + scheme + "://127.0.0.1:0",
-                        "--listen-peer-urls=" + peers.get(number),
-                        "--initial-advertise-peer-urls=" + peers.get(number),
-                        "--initial-cluster=" + cluster));
+                line.addAll(line(directory, number, scheme, peers));
                 ServerConfig config = Etcd.configure(
                         Flags.parse(EtcdFlags.all(), line), Map.of(), log -> Logs.setUp(log, JournalSocket.SYSTEM));
                 members.add(Server.start(
@@ -96,6 +92,26 @@ final class Training {
         } finally {
             for (Server member : members) member.close();
         }
+    }
+
+    private static List<String> line(Path directory, int number, String scheme, List<String> peers) {
+        String cluster = IntStream.range(0, peers.size())
+                .mapToObj(each -> "m" + each + "=" + peers.get(each))
+                .collect(Collectors.joining(","));
+        return List.of(
+                "--name=m" + number,
+                "--data-dir=" + directory.resolve("m" + number),
+                "--listen-client-urls=" + scheme + "://127.0.0.1:0",
+                "--advertise-client-urls=" + scheme + "://127.0.0.1:0",
+                "--listen-peer-urls=" + peers.get(number),
+                "--initial-advertise-peer-urls=" + peers.get(number),
+                "--initial-cluster=" + cluster);
+    }
+
+    private static List<String> freePeers(int size, String scheme) throws IOException {
+        List<String> peers = new ArrayList<>();
+        for (int number = 0; number < size; number++) peers.add(scheme + "://127.0.0.1:" + freePort());
+        return peers;
     }
 
     private static int freePort() throws IOException {

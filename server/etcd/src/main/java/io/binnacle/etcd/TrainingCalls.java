@@ -7,6 +7,8 @@ import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
+import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
@@ -33,13 +35,10 @@ final class TrainingCalls {
     /** Opens a watch on some of the keys, and keeps a lease alive. */
     TrainingCalls(TrainingConnection connection) throws IOException {
         this.connection = connection;
-        WatchCreateRequest.Builder watch = WatchCreateRequest.newBuilder()
+        watch(WatchCreateRequest.newBuilder()
                 .setKey(key(KEYS / 2))
                 .setRangeEnd(END)
-                .setPrevKv(true);
-        connection.open(
-                "/etcdserverpb.Watch/Watch",
-                WatchRequest.newBuilder().setCreateRequest(watch).build().toByteArray());
+                .setPrevKv(true));
         once("Lease/LeaseGrant", LeaseGrantRequest.newBuilder().setTTL(3600).setID(LEASE));
         connection.open(
                 "/etcdserverpb.Lease/LeaseKeepAlive",
@@ -60,10 +59,27 @@ final class TrainingCalls {
     /** Sends each of the other common calls once. */
     void occasional() throws IOException {
         once("KV/Range", get(0).setRangeEnd(END).setLimit(50));
+        once("KV/RangeStream", get(0).setRangeEnd(END).setLimit(50));
+        watch(WatchCreateRequest.newBuilder().setKey(key(0)).setRangeEnd(END).setStartRevision(sent));
+        once(
+                "KV/Txn",
+                TxnRequest.newBuilder()
+                        .addSuccess(RequestOp.newBuilder()
+                                .setRequestDeleteRange(
+                                        DeleteRangeRequest.newBuilder().setKey(key(2)))));
+        once("Lease/LeaseTimeToLive", LeaseTimeToLiveRequest.newBuilder().setID(LEASE));
+        once("Lease/LeaseRevoke", LeaseRevokeRequest.newBuilder().setID(LEASE));
+        connection.call("/grpc.health.v1.Health/Check", List.of(new byte[0]));
         once("KV/DeleteRange", DeleteRangeRequest.newBuilder().setKey(key(1)).setPrevKv(true));
         once("KV/Compact", CompactionRequest.newBuilder().setRevision(sent));
         once("Maintenance/Status", StatusRequest.newBuilder());
         once("Cluster/MemberList", MemberListRequest.newBuilder());
+    }
+
+    private void watch(WatchCreateRequest.Builder watch) throws IOException {
+        connection.open(
+                "/etcdserverpb.Watch/Watch",
+                WatchRequest.newBuilder().setCreateRequest(watch).build().toByteArray());
     }
 
     /** The transaction a Kubernetes control plane uses for writes. One in five fails its comparison. */
