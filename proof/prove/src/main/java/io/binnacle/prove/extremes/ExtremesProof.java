@@ -84,28 +84,30 @@ public final class ExtremesProof {
         }
         if (values.seldom(4)) {
             ExtremeHttp.Json request = http.json(targets.size() > 1);
-            return compared(
-                    targets.stream()
-                            .map(target -> target.http(request.bytes(), !request.streams()))
-                            .toList(),
-                    request.streams(),
-                    shown(request.bytes()));
+            List<Target.Heard> heard = targets.stream()
+                    .map(target -> target.http(request.bytes(), !request.streams()))
+                    .toList();
+            return compared(targets, heard, request.streams(), shown(request.bytes()));
         }
         ExtremeCalls.Request request = calls.next();
         List<Target.Heard> heard =
                 targets.stream().map(target -> target.call(request)).toList();
         return compared(
-                heard, request.streams(), request.path() + " " + brief(request.shown()) + " " + request.metadata());
+                targets,
+                heard,
+                request.streams(),
+                request.path() + " " + brief(request.shown()) + " " + request.metadata());
     }
 
     /**
      * For streams only the final status is checked, since the messages that arrive within a short wait depend on
      * timing.
      */
-    private static Optional<String> compared(List<Target.Heard> heard, boolean stream, String request) {
+    private static Optional<String> compared(
+            List<Target> targets, List<Target.Heard> heard, boolean stream, String request) {
         Target.Heard ours = heard.getFirst();
         if (ours.wrong() != null) return Optional.of(ours.wrong() + " to " + request);
-        if (heard.size() > 1 && !stream && heard.get(1).taken() != ours.taken() && !isOldHash(heard, request)) {
+        if (heard.size() > 1 && !stream && heard.get(1).taken() != ours.taken() && !isOldHash(targets, heard)) {
             return Optional.of(
                     "answered " + ours.text() + ", etcd " + heard.get(1).text() + ", to " + request);
         }
@@ -113,10 +115,10 @@ public final class ExtremesProof {
     }
 
     /** Whether a member still has a hash below its compact revision depends on its cache; see docs/compat.md. */
-    private static boolean isOldHash(List<Target.Heard> heard, String request) {
-        return (request.startsWith("/etcdserverpb.Maintenance/HashKV ")
-                        || request.startsWith("POST /v3/maintenance/hashkv "))
-                && heard.stream().anyMatch(one -> one.text().contains("required revision has been compacted"));
+    private static boolean isOldHash(List<Target> targets, List<Target.Heard> heard) {
+        long revision =
+                Math.max(heard.getFirst().hashRevision(), heard.getLast().hashRevision());
+        return revision > 0 && targets.stream().allMatch(target -> target.hasCompacted(revision));
     }
 
     /** Compares the two servers' data, checks the one under test for leaked descriptors and restarts it. */

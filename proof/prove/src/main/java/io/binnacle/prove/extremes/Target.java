@@ -1,15 +1,19 @@
 package io.binnacle.prove.extremes;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmResponse;
 import io.binnacle.api.etcdserverpb.DowngradeRequest;
 import io.binnacle.api.etcdserverpb.DowngradeResponse;
+import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
 import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.prove.client.Answer;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Facts;
@@ -36,6 +40,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A member that receives the unusual requests. Not thread-safe. */
@@ -51,6 +57,7 @@ final class Target implements AutoCloseable {
     private static final int LAST_LINES = 40;
     private static final Duration SILENCE = Duration.ofMillis(100);
     private static final int ANSWER_BYTES_MAX = 1 << 20;
+    private static final Pattern HASH_REVISION = Pattern.compile("\"hash_revision\":\"(\\d+)\"");
     private static final List<String> FLAGS =
             List.of("--warning-apply-duration=1ns", "--warning-unary-request-duration=1ns");
 
@@ -67,8 +74,13 @@ final class Target implements AutoCloseable {
      * @param taken whether the request was executed
      * @param text the response in readable form
      * @param wrong describes a response that no server may give; otherwise null
+     * @param hashRevision the revision that a response to HashKV is about; otherwise 0
      */
-    record Heard(boolean taken, String text, @Nullable String wrong) {}
+    record Heard(boolean taken, String text, @Nullable String wrong, long hashRevision) {
+        Heard(boolean taken, String text, @Nullable String wrong) {
+            this(taken, text, wrong, 0);
+        }
+    }
 
     Target(ServerCommand command, Path data) throws StartFailure {
         this.command = command;
@@ -87,7 +99,9 @@ final class Target implements AutoCloseable {
         if (!request.method().isClientStreaming()) call.halfClose();
         Outcome outcome = request.streams() ? streamed(call) : RawCalls.answer(call, ANSWER_MAX);
         Heard heard = switch (outcome) {
-            case Outcome.Message _ -> new Heard(true, "a message", null);
+            case Outcome.Message(byte[] bytes) ->
+                new Heard(
+                        true, "a message", null, request.method().getName().equals("HashKV") ? hashRevision(bytes) : 0);
             case Outcome.End(int code, String message) ->
                 new Heard(
                         code == 0,
@@ -98,6 +112,24 @@ final class Target implements AutoCloseable {
         };
         if (heard.taken()) undo(request.method().getName());
         return heard;
+    }
+
+    private static long hashRevision(byte[] response) {
+        try {
+            return HashKVResponse.parseFrom(response).getHashRevision();
+        } catch (InvalidProtocolBufferException malformed) {
+            throw new IllegalStateException("a malformed response to HashKV", malformed);
+        }
+    }
+
+    /** Whether a read at this revision is refused as compacted. */
+    boolean hasCompacted(long revision) {
+        RangeRequest read = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("any"))
+                .setRevision(revision)
+                .build();
+        return client.range(read) instanceof Answer.Failed<RangeResponse> refused
+                && refused.message().endsWith("has been compacted");
     }
 
     /**
@@ -214,10 +246,12 @@ final class Target implements AutoCloseable {
         }
         String text = answer.toString(StandardCharsets.UTF_8);
         String status = text.length() > 12 ? text.substring(9, 12) : text;
+        Matcher hashed = HASH_REVISION.matcher(text);
         return new Heard(
                 status.startsWith("2"),
                 ExtremesProof.brief(text),
-                status.equals("500") && text.contains("internal") ? "answered " + ExtremesProof.brief(text) : null);
+                status.equals("500") && text.contains("internal") ? "answered " + ExtremesProof.brief(text) : null,
+                hashed.find() ? Long.parseLong(hashed.group(1)) : 0);
     }
 
     /** Reads the available data and returns whether the connection has closed. */
