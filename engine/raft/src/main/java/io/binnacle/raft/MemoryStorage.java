@@ -224,13 +224,21 @@ public final class MemoryStorage implements Storage {
     }
 
     private void evict() {
-        while (end - start > 1 && (end - start > entriesMax || bytes > bytesMax)) {
-            Entry oldest = slots[start];
-            if (evictedTerms.isEmpty() || evictedTerms.getLast().term() != oldest.term()) {
-                evictedTerms.add(new TermRun(oldest.index(), oldest.term()));
-            }
-            dropOldest();
+        while (end - start > 1 && (end - start > entriesMax || bytes > bytesMax)) evictOldest();
+    }
+
+    /** Evicts entries up to an index, until no more than {@code keptBytes} are in memory. */
+    public void evict(long upTo, long keptBytes) {
+        while (end - start > 1 && memoryFirst <= upTo && bytes > keptBytes) evictOldest();
+        if (droppedBytes > bytes) move(0); // lets go of them, in time proportional to their number
+    }
+
+    private void evictOldest() {
+        Entry oldest = slots[start];
+        if (evictedTerms.isEmpty() || evictedTerms.getLast().term() != oldest.term()) {
+            evictedTerms.add(new TermRun(oldest.index(), oldest.term()));
         }
+        dropOldest();
     }
 
     private void dropOldest() {

@@ -25,7 +25,7 @@ final class MemoryStorageTest {
             long base = 0;
             long term = 1;
             for (int step = 0; step < 200; step++) {
-                switch (random.nextInt(6)) {
+                switch (random.nextInt(7)) {
                     case 0, 1, 2 -> {
                         if (random.nextInt(4) == 0) term++;
                         long last = log.lastIndex();
@@ -54,6 +54,12 @@ final class MemoryStorageTest {
                             }
                         }
                         asked.clear();
+                    }
+                    case 5 -> {
+                        long firstBefore = log.firstInMemory();
+                        long upTo = log.lastIndex() - random.nextInt(5);
+                        log.evict(upTo, random.nextInt(50));
+                        assertThat(log.firstInMemory()).isBetween(firstBefore, Math.max(firstBefore, upTo + 1));
                     }
                     default -> check(log, all, base, random);
                 }

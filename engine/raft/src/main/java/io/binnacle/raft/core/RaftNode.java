@@ -308,6 +308,17 @@ public final class RaftNode {
         return progress == null ? NO_MATCH : progress.match();
     }
 
+    /** The index up to which this node has no entries to send: a leader's lowest match, or else its last index. */
+    public long sentToAll() {
+        long lowest = lastIndex();
+        if (!core.isLeader()) return lowest;
+        ProgressMap all = core.tracker.progress();
+        for (int place = 0; place < all.size(); place++) {
+            lowest = Math.min(lowest, all.at(place).match());
+        }
+        return lowest;
+    }
+
     /**
      * Whether this member is a leader with a transfer in progress. It accepts no proposals until another member takes
      * over or an election timeout passes.

@@ -20,6 +20,12 @@ final class KeptLog {
     /** How long a member may go without progress after receiving its snapshot. */
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    /**
+     * Entries that nobody waits for stay in memory up to this size, for followers that are a little behind after an
+     * election. Keeping all would make every garbage collection copy them.
+     */
+    static final long SPARE_BYTES = 256 << 10;
+
     private final RaftNode raft;
     private final MemoryStorage log;
     private final Clock clock;
@@ -111,6 +117,12 @@ final class KeptLog {
         long keepFrom = raft.applied() - catchupEntries;
         boolean needed = isNeeded(keepFrom); // always checked, since a member that has caught up may fall behind again
         if (!needed && keepFrom > log.firstIndex() + trimEntries) cut(keepFrom);
+        log.evict(Math.min(raft.applied(), raft.sentToAll()), SPARE_BYTES);
+    }
+
+    /** The size of the entries in memory. */
+    long bytesInMemory() {
+        return log.bytesInMemory();
     }
 
     /** Called when entries are no longer in the WAL; members that need them get a snapshot. */

@@ -85,6 +85,38 @@ class KeptLogTest {
         assertThat(away.hash()).isEqualTo(leader.hash());
     }
 
+    @Test
+    void entriesStayInMemoryOnlyWhileAFollowerLacksThem() throws Exception {
+        group.found(setup -> GroupTest.limited(setup, 10_000, 5000, 256 << 20), "m1", "m2", "m3");
+        group.awaitReady();
+        SimGroup.Node leader = group.awaitLeader();
+        List<SimGroup.Node> followers =
+                group.running().stream().filter(node -> node != leader).toList();
+        SimGroup.Node away = followers.getFirst();
+        SimGroup.Node other = followers.getLast();
+        write(leader, 150);
+        group.settle();
+        assertThat(group.running()).allMatch(node -> bytesInMemory(node) <= KeptLog.SPARE_BYTES);
+
+        away.crash(false);
+        write(leader, 150);
+        group.settle();
+        assertThat(bytesInMemory(leader)).isGreaterThan(KeptLog.SPARE_BYTES);
+        assertThat(bytesInMemory(other)).isLessThanOrEqualTo(KeptLog.SPARE_BYTES);
+
+        // The next leader reads them back from its disk.
+        leader.crash(false);
+        away.start();
+        assertThat(group.awaitLeader()).isSameAs(other);
+        group.settle();
+        assertThat(away.hash()).isEqualTo(other.hash());
+        assertThat(group.network.snapshots()).isZero();
+    }
+
+    private static long bytesInMemory(SimGroup.Node node) {
+        return node.member().consensus().kept().bytesInMemory();
+    }
+
     private void write(SimGroup.Node through, int batches) {
         for (int batch = 0; batch < batches; batch++) {
             List<SimGroup.Put> puts = new ArrayList<>();
