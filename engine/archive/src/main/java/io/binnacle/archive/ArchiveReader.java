@@ -6,11 +6,11 @@ import io.binnacle.archive.format.DeltaReader;
 import io.binnacle.archive.format.Keyring;
 import io.binnacle.archive.format.Unpacker;
 import io.binnacle.archive.journal.Item;
+import io.binnacle.io.GradualOutput;
 import io.binnacle.objects.ObjectStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -43,7 +43,7 @@ public final class ArchiveReader {
     }
 
     /**
-     * Writes a base's database to a private file, without its trailer and without syncing.
+     * Writes a base's database to a private file, without its trailer. Its end is not synced.
      *
      * @param progress told the stored size of each block read
      */
@@ -152,9 +152,11 @@ public final class ArchiveReader {
 
     private static OutputStream replace(Path file) throws IOException {
         Files.deleteIfExists(file);
-        return Channels.newOutputStream(FileChannel.open(
-                file,
-                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))));
+        return new GradualOutput(
+                FileChannel.open(
+                        file,
+                        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))),
+                GradualOutput.STEP_BYTES);
     }
 }

@@ -1,6 +1,7 @@
 package io.binnacle.io;
 
 import java.io.IOException;
+import java.nio.file.Path;
 
 /**
  * Returns a file's space to the file system in steps. A file system that issues discards stalls the syncs of all files
@@ -23,6 +24,19 @@ public final class GradualShrink {
         file.truncate(length);
         if (sync) file.sync();
         return length;
+    }
+
+    /** Deletes a file that nothing else uses, if it exists. An interrupted thread frees all its space at once. */
+    public static void delete(Disk disk, Path file) throws IOException {
+        if (!disk.exists(file)) return;
+        if (disk.size(file) <= STEP_BYTES || Thread.currentThread().isInterrupted()) {
+            disk.delete(file);
+            return;
+        }
+        try (DiskFile held = disk.open(file, Disk.Open.WRITE)) {
+            disk.delete(file);
+            drain(held);
+        }
     }
 
     /** Shrinks a deleted file until closing it frees no more than one step. */

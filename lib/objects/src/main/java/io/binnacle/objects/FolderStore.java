@@ -3,6 +3,7 @@ package io.binnacle.objects;
 import io.binnacle.base.Check;
 import io.binnacle.base.FileFault;
 import io.binnacle.io.Disk;
+import io.binnacle.io.GradualOutput;
 import io.binnacle.io.SystemDisk;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -11,7 +12,6 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FolderStore implements ObjectStore {
     private static final int BLOCK_BYTES = 64 << 10;
-    /** Bounds the dirty pages of an upload, which would otherwise delay the syncs of a member on the same disk. */
+    /** More than for scratch files, since a sync of a network folder takes several round trips. */
     private static final int UNSYNCED_BYTES_MAX = 8 << 20;
 
     private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
@@ -95,19 +95,14 @@ public final class FolderStore implements ObjectStore {
     }
 
     private static OutputStream output(FileChannel file, Path target) {
+        OutputStream out = new GradualOutput(file, UNSYNCED_BYTES_MAX);
         return new BulkOutput() {
-            private int unsyncedBytes;
-
             @Override
             protected int writeSome(byte[] bytes, int offset, int length) throws IOException {
                 return explained("write", target, () -> {
-                    int written = file.write(ByteBuffer.wrap(bytes, offset, Math.min(length, BLOCK_BYTES)));
-                    unsyncedBytes += written;
-                    if (unsyncedBytes >= UNSYNCED_BYTES_MAX) {
-                        file.force(false);
-                        unsyncedBytes = 0;
-                    }
-                    return written;
+                    int count = Math.min(length, BLOCK_BYTES);
+                    out.write(bytes, offset, count);
+                    return count;
                 });
             }
         };

@@ -6,6 +6,9 @@ import io.binnacle.archive.journal.LiveHash;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
 import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.io.GradualOutput;
+import io.binnacle.io.GradualShrink;
+import io.binnacle.io.SystemDisk;
 import io.binnacle.restore.Database;
 import io.binnacle.restore.DatabaseFacts;
 import java.io.Closeable;
@@ -43,7 +46,8 @@ final class Base implements Closeable {
         Path path = Files.createTempFile(context.scratch(), "base", ".db");
         try {
             Instant taken;
-            try (FileChannel out = FileChannel.open(path, StandardOpenOption.WRITE)) {
+            try (GradualOutput out =
+                    new GradualOutput(FileChannel.open(path, StandardOpenOption.WRITE), GradualOutput.STEP_BYTES)) {
                 taken = member.snapshot(out, context.settings().baseLimit());
             }
             try (Database database = Database.open(path)) {
@@ -89,6 +93,6 @@ final class Base implements Closeable {
 
     @Override
     public void close() throws IOException {
-        Files.deleteIfExists(file.file());
+        GradualShrink.delete(new SystemDisk(), file.file());
     }
 }

@@ -9,6 +9,8 @@ import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Tip;
 import io.binnacle.base.Bytes;
 import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.io.GradualShrink;
+import io.binnacle.io.SystemDisk;
 import io.binnacle.restore.Database;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -118,7 +120,7 @@ record Continuity(Context context, Member member) {
                 return Digest.of(database, base.last());
             }
         } finally {
-            Files.deleteIfExists(file);
+            GradualShrink.delete(new SystemDisk(), file);
         }
     }
 }

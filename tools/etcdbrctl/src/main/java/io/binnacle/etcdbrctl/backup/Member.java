@@ -22,10 +22,10 @@ import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.etcdbrctl.cluster.Cluster;
+import io.binnacle.io.GradualOutput;
 import io.binnacle.objects.RateLimit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -152,7 +152,7 @@ final class Member implements AutoCloseable {
     }
 
     /** Copies a snapshot, and returns a time by which the state in it existed. */
-    Instant snapshot(FileChannel file, RateLimit limit) throws IOException, InterruptedException {
+    Instant snapshot(GradualOutput file, RateLimit limit) throws IOException, InterruptedException {
         try (Client.Stream<SnapshotRequest, SnapshotResponse> stream =
                 client.stream(Rpc.snapshot(), false, cluster.callNanos(), cluster.snapshotNanos())) {
             stream.send(SnapshotRequest.getDefaultInstance());
@@ -163,7 +163,7 @@ final class Member implements AutoCloseable {
             for (; part != null; part = stream.next()) {
                 ByteBuffer bytes = part.getBlob().asReadOnlyByteBuffer();
                 limit.await(bytes.remaining());
-                while (bytes.hasRemaining()) file.write(bytes);
+                file.write(bytes);
             }
             return taken;
         } catch (RpcFailure e) {

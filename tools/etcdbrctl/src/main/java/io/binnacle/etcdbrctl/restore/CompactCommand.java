@@ -143,7 +143,7 @@ public final class CompactCommand {
     }
 
     private DatabaseFacts fold(Plan plan, Scratch scratch, Path database) throws IOException {
-        Replayer.Mode mode = new Replayer.Mode(settings.fetchers(), settings.skipHashCheck(), false, true);
+        Replayer.Mode mode = new Replayer.Mode(settings.fetchers(), settings.skipHashCheck(), true);
         try (Replayed past =
                 new Replayer(archive, scratch.path(), mode, new RestoreProgress(), log::warn).reach(moment, plan)) {
             // Afterwards the history that the cluster hashed is gone, and a wrong base could never be found out.

@@ -37,14 +37,13 @@ final class Replayer {
      *
      * @param fetchers the number of parallel downloads
      * @param skipHashCheck whether to accept a base with a wrong checksum or none
-     * @param durable whether the directory must be fit to go on from after a power failure
      * @param pinned whether to write a pin into the store
      */
-    record Mode(int fetchers, boolean skipHashCheck, boolean durable, boolean pinned) {
+    record Mode(int fetchers, boolean skipHashCheck, boolean pinned) {
         /** For a look at the past that leaves no trace. */
-        static final Mode LOOK = new Mode(RestoreFlags.FETCHERS, false, false, false);
+        static final Mode LOOK = new Mode(RestoreFlags.FETCHERS, false, false);
         /** For a throwaway database whose objects must not vanish meanwhile. */
-        static final Mode PINNED = new Mode(RestoreFlags.FETCHERS, false, false, true);
+        static final Mode PINNED = new Mode(RestoreFlags.FETCHERS, false, true);
     }
 
     private final Archive archive;
@@ -140,7 +139,7 @@ final class Replayer {
                 progress.add(bytes);
             });
             try (DiskFile written = disk.open(part, Disk.Open.WRITE)) {
-                if (mode.durable()) written.sync();
+                written.sync();
             }
             disk.rename(part, file);
         }
@@ -152,7 +151,8 @@ final class Replayer {
 
     private Replay open(Item base, Path file) throws IOException {
         try {
-            return Replay.open(file, mode.durable());
+            // Synced even if it is thrown away, so that the disk gets the writes in small steps.
+            return Replay.open(file, true);
         } catch (MalformedDatabase e) {
             disk.delete(file);
             throw new DamagedObject(base.path(), Log.describe(e), e);

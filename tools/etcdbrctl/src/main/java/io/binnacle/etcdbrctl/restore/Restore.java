@@ -104,7 +104,7 @@ public final class Restore {
 
     /** A replayer with these settings. One that is not {@code real} leaves the store untouched. */
     Replayer replayer(Path directory, boolean real) {
-        Replayer.Mode mode = new Replayer.Mode(settings.fetchers(), settings.skipHashCheck(), real, real);
+        Replayer.Mode mode = new Replayer.Mode(settings.fetchers(), settings.skipHashCheck(), real);
         return new Replayer(archive, directory, mode, progress, warnings);
     }
 

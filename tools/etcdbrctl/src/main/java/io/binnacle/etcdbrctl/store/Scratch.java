@@ -1,8 +1,11 @@
 package io.binnacle.etcdbrctl.store;
 
+import io.binnacle.io.Disk;
+import io.binnacle.io.GradualShrink;
 import io.binnacle.io.SystemDisk;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -10,8 +13,10 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * A private directory for temporary files. It is removed on closing or, if its process was killed, by the next process
@@ -71,10 +76,23 @@ public final class Scratch implements Closeable {
         return path;
     }
 
+    /** All files but the lock, which must go last. */
+    private List<Path> files() throws IOException {
+        if (!Files.exists(path)) return List.of();
+        try (Stream<Path> files =
+                Files.find(path, Integer.MAX_VALUE, (file, is) -> is.isRegularFile() && !file.endsWith(LOCK))) {
+            return files.toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
     @Override
     public void close() throws IOException {
-        try (lock) {
-            new SystemDisk().deleteTree(path);
+        Disk disk = new SystemDisk();
+        try (lock;
+                Closeable _ = () -> disk.deleteTree(path)) {
+            for (Path file : files()) GradualShrink.delete(disk, file);
         } finally {
             OWN.remove(path.getFileName());
         }
