@@ -6,6 +6,7 @@ import io.binnacle.bench.process.WatchedProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,6 +17,8 @@ final class BackupBed {
     static final String BASE_SAVED = "saved v2/Full-";
     static final String VERIFIED = "verified that revision";
     static final String GENTLE_LIMIT = "--etcd-snapshot-limit=10MB";
+    /** Longer than any run. */
+    static final Duration NEVER = Duration.ofHours(24);
 
     /** 10, as in the systemd units. */
     private static final List<String> NICE = List.of("nice");
@@ -45,22 +48,22 @@ final class BackupBed {
 
     /** Starts a backup with the default settings, except that nothing depends on the time of day. */
     WatchedProcess backUp(ServerProcess server) throws IOException {
-        return backUp(server, NICE, "--etcd-snapshot-limit=0");
+        return backUp(server, false, NEVER);
     }
 
-    /** Starts a backup that gives way to the server wherever it can. */
-    WatchedProcess backUpGently(ServerProcess server) throws IOException {
-        return backUp(server, List.of("chrt", "--idle", "0"), GENTLE_LIMIT);
-    }
-
-    private WatchedProcess backUp(ServerProcess server, List<String> priority, String limit) throws IOException {
+    /**
+     * Starts a backup that takes a base whenever the last one is this old.
+     *
+     * @param gentle whether it gives way to the server wherever it can
+     */
+    WatchedProcess backUp(ServerProcess server, boolean gentle, Duration basePeriod) throws IOException {
         return start(
-                priority,
+                gentle ? List.of("chrt", "--idle", "0") : NICE,
                 "snapshot",
-                limit,
+                gentle ? GENTLE_LIMIT : "--etcd-snapshot-limit=0",
                 "--endpoints=http://127.0.0.1:" + server.clientPort(),
                 "--delta-snapshot-period=" + (bed.scale().isQuick() ? "1s" : "20s"),
-                "--schedule=@every 24h",
+                "--schedule=@every " + basePeriod.toSeconds() + "s",
                 "--verification-schedule=@every 24h",
                 "--defragmentation-schedule=@every 24h");
     }

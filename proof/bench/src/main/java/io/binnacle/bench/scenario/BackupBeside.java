@@ -6,6 +6,7 @@ import io.binnacle.bench.load.Request;
 import io.binnacle.bench.process.ServerProcess;
 import io.binnacle.bench.process.WatchedProcess;
 import java.io.IOException;
+import java.time.Duration;
 
 /**
  * Measures what a backup on the same machine costs the server's clients.
@@ -27,7 +28,7 @@ record BackupBeside(boolean gentle) implements Scenario {
     @Override
     public String about() {
         return "5,000 puts/s of 256 bytes to a store of 100,000 keys of 5 KB: alone, while `bin/etcdbrctl` on the same"
-                + " machine takes a base, verifies it and stores deltas, and alone again"
+                + " machine takes a base, verifies it, stores deltas and does it all again, and alone again"
                 + (gentle ? ". The backup has idle priority and `" + BackupBed.GENTLE_LIMIT + "`" : "");
     }
 
@@ -41,13 +42,21 @@ record BackupBeside(boolean gentle) implements Scenario {
                 PacedLoop puts = new PacedLoop(
                         server.clientPort(), PUT, keys, bed.scale().rate(PUTS_PER_SECOND))) {
             note(figures, "alone", warmPhase(puts, millis));
-            try (WatchedProcess backup = gentle ? backups.backUpGently(server) : backups.backUp(server)) {
+            try (WatchedProcess backup = backups.backUp(server, gentle, BackupBed.NEVER)) {
                 backup.awaitLog(BackupBed.BASE_SAVED);
                 note(figures, "start and base", puts.phase());
                 backup.awaitLog(BackupBed.VERIFIED);
                 note(figures, "verification", puts.phase());
                 note(figures, "deltas", warmPhase(puts, millis));
                 backups.notePeak("backup", backup.awaitLog("saved v2/Incr-"));
+            }
+            // What a schedule repeats: the server has compiled the code, and the backup need not catch up.
+            Duration soon = Duration.ofSeconds(Math.ceilDiv(2 * millis, 1000));
+            try (WatchedProcess backup = backups.backUp(server, gentle, soon)) {
+                backup.awaitLog("taking a full snapshot");
+                var _ = puts.phase();
+                backup.awaitLog(BackupBed.VERIFIED);
+                note(figures, "second base and verification", puts.phase());
             }
             note(figures, "alone again", puts.phases(1, millis).getFirst());
         }
