@@ -15,8 +15,9 @@ import java.nio.file.Path;
 
 /**
  * The Linux calls that Java does not expose: open-file-description locks, {@code flock}, {@code fallocate}, mappings
- * larger than their file, datagrams to local sockets, and signal dispositions. This is the only class that calls native
- * code. Constants are for linux/x86-64 and linux/aarch64, which share the same values. Stateless and thread-safe.
+ * larger than their file, datagrams to local sockets, thread priorities, and signal dispositions. This is the only
+ * class that calls native code. Constants are for linux/x86-64 and linux/aarch64, which share the same values.
+ * Stateless and thread-safe.
  */
 @SuppressWarnings("restricted") // this class exists for native access; the launcher grants it
 final class NativeFiles {
@@ -249,6 +250,28 @@ final class NativeFiles {
                 }
             } finally {
                 close(socket, Path.of("socket"));
+            }
+        } catch (Throwable thrown) {
+            throw rethrown(thrown);
+        }
+    }
+
+    /** Looked up only when a priority is changed. */
+    private static final class Priorities {
+        private static final int PRIO_PROCESS = 0; // on Linux, a single thread
+        private static final MethodHandle GET = function("getpriority");
+        private static final MethodHandle SET = function("setpriority");
+
+        private Priorities() {}
+    }
+
+    /** Sets a thread's nice value to the caller's plus some steps. Linux caps it at 19. */
+    static void makeNicer(int thread, int steps, Path path) throws IOException {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment state = arena.allocate(STATE);
+            int own = (int) call(Priorities.GET, state, Priorities.PRIO_PROCESS, 0, 0, 0);
+            if ((int) call(Priorities.SET, state, Priorities.PRIO_PROCESS, thread, (long) own + steps, 0) != 0) {
+                throw failure("setpriority", path, errno(state));
             }
         } catch (Throwable thrown) {
             throw rethrown(thrown);

@@ -282,6 +282,7 @@ public final class Etcd {
         try {
             Signal.ignoreStray();
             Signal.heedIgnored();
+            CompilerPriority.lower();
             Server server = Server.start(
                     config,
                     Machine.REAL,
