@@ -1,6 +1,7 @@
 package io.binnacle.io;
 
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
@@ -26,16 +27,13 @@ public final class GradualShrink {
         return length;
     }
 
-    /** Deletes a file that nothing else uses, if it exists. An interrupted thread frees all its space at once. */
+    /** Deletes a file, if it exists; a reader that has it open sees it shrink. An interrupted thread skips the steps. */
     public static void delete(Disk disk, Path file) throws IOException {
-        if (!disk.exists(file)) return;
-        if (disk.size(file) <= STEP_BYTES || Thread.currentThread().isInterrupted()) {
-            disk.delete(file);
-            return;
-        }
         try (DiskFile held = disk.open(file, Disk.Open.WRITE)) {
             disk.delete(file);
-            drain(held);
+            if (!Thread.currentThread().isInterrupted()) drain(held);
+        } catch (NoSuchFileException gone) {
+            // Perhaps another thread was first.
         }
     }
 

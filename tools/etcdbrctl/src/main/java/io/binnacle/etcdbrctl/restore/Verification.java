@@ -9,6 +9,7 @@ import io.binnacle.etcdbrctl.store.Scratch;
 import io.binnacle.restore.Database;
 import io.binnacle.restore.DatabaseFacts;
 import io.binnacle.restore.MalformedDatabase;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -33,6 +34,7 @@ public final class Verification {
      */
     public Verdict replay(Plan plan) throws IOException {
         try (Scratch scratch = Scratch.in(scratchParent);
+                Closeable _ = scratch::emptyGradually;
                 Replayed past = new Replayer(
                                 archive, scratch.path(), Replayer.Mode.LOOK, new RestoreProgress(), _ -> {})
                         .exactly(plan)) {

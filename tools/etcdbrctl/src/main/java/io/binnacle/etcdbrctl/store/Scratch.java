@@ -1,6 +1,5 @@
 package io.binnacle.etcdbrctl.store;
 
-import io.binnacle.io.Disk;
 import io.binnacle.io.GradualShrink;
 import io.binnacle.io.SystemDisk;
 import java.io.Closeable;
@@ -13,7 +12,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -76,12 +74,11 @@ public final class Scratch implements Closeable {
         return path;
     }
 
-    /** All files but the lock, which must go last. */
-    private List<Path> files() throws IOException {
-        if (!Files.exists(path)) return List.of();
+    /** Deletes the files in steps that spare a member on the same disk. Nothing may still be reading them. */
+    public void emptyGradually() throws IOException {
         try (Stream<Path> files =
                 Files.find(path, Integer.MAX_VALUE, (file, is) -> is.isRegularFile() && !file.endsWith(LOCK))) {
-            return files.toList();
+            for (Path file : files.toList()) GradualShrink.delete(new SystemDisk(), file);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -89,10 +86,8 @@ public final class Scratch implements Closeable {
 
     @Override
     public void close() throws IOException {
-        Disk disk = new SystemDisk();
-        try (lock;
-                Closeable _ = () -> disk.deleteTree(path)) {
-            for (Path file : files()) GradualShrink.delete(disk, file);
+        try (lock) {
+            new SystemDisk().deleteTree(path);
         } finally {
             OWN.remove(path.getFileName());
         }
