@@ -27,7 +27,7 @@ public final class GradualShrink {
         return length;
     }
 
-    /** Deletes a file, if it exists; a reader that has it open sees it shrink. An interrupted thread skips the steps. */
+    /** Deletes a file, if it exists; its readers see it shrink. An interrupted thread skips the steps. */
     public static void delete(Disk disk, Path file) throws IOException {
         try (DiskFile held = disk.open(file, Disk.Open.WRITE)) {
             disk.delete(file);

@@ -49,6 +49,7 @@ public final class Etcd {
 
     /** Runs until terminated by a signal. */
     public static void main(String[] arguments) throws LogError {
+        Thread.setDefaultUncaughtExceptionHandler(Threads.handler(LOG::error)); // for the threads of libraries
         launch(Arrays.asList(arguments), System.getenv());
     }
 
@@ -57,7 +58,6 @@ public final class Etcd {
         Ending ending = Ending.prepared();
         NameCache.disable();
         setUp(LogSettings.BUILT_IN);
-        Thread.setDefaultUncaughtExceptionHandler(Threads.handler(LOG::error)); // for the threads of libraries
         Thread.currentThread().setUncaughtExceptionHandler(Threads.handler(Etcd::crashed));
         int code = run(arguments, environment, ending);
         if (code >= 0) System.exit(code);
