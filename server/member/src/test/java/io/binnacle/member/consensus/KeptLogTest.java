@@ -94,13 +94,11 @@ class KeptLogTest {
                 group.running().stream().filter(node -> node != leader).toList();
         SimGroup.Node away = followers.getFirst();
         SimGroup.Node other = followers.getLast();
-        write(leader, 150);
-        group.settle();
+        exceedSpareBytes(leader);
         assertThat(group.running()).allMatch(node -> bytesInMemory(node) <= KeptLog.SPARE_BYTES);
 
         away.crash(false);
-        write(leader, 150);
-        group.settle();
+        exceedSpareBytes(leader);
         assertThat(bytesInMemory(leader)).isGreaterThan(KeptLog.SPARE_BYTES);
         assertThat(bytesInMemory(other)).isLessThanOrEqualTo(KeptLog.SPARE_BYTES);
 
@@ -111,6 +109,16 @@ class KeptLogTest {
         group.settle();
         assertThat(away.hash()).isEqualTo(other.hash());
         assertThat(group.network.snapshots()).isZero();
+    }
+
+    private void exceedSpareBytes(SimGroup.Node leader) {
+        write(leader, 150);
+        // Entries go when a later one is applied, once the leader has heard from its followers.
+        for (int last = 0; last < 2; last++) {
+            write(leader, 1);
+            group.settle();
+            group.pass(500);
+        }
     }
 
     private static long bytesInMemory(SimGroup.Node node) {
