@@ -56,6 +56,7 @@ final class MessageShapes {
     /** By full name, with a leading dot. A field may name its type before that is read. */
     private final Map<String, Shape> byName = new HashMap<>();
 
+    /** By the last part of the Java package, since the embedded bundle relocates the rest. */
     private final Map<String, String> packageByJavaPackage = new HashMap<>();
 
     private MessageShapes() {
@@ -77,7 +78,11 @@ final class MessageShapes {
 
     /** The shape of a generated top-level message class. */
     static Shape of(Class<?> type) {
-        return named(ALL.packageByJavaPackage.get(type.getPackageName()) + "." + type.getSimpleName());
+        return named(ALL.packageByJavaPackage.get(lastPart(type.getPackageName())) + "." + type.getSimpleName());
+    }
+
+    private static String lastPart(String javaPackage) {
+        return javaPackage.substring(javaPackage.lastIndexOf('.') + 1);
     }
 
     // protoc writes fields in the order of their numbers, so names come before what they name.
@@ -91,7 +96,9 @@ final class MessageShapes {
                 case FILE_MESSAGE -> readMessage(reader, "." + name);
                 case FILE_OPTIONS -> {
                     ProtoReader options = new ProtoReader(reader.bytes());
-                    if (options.next() == OPTIONS_JAVA_PACKAGE) packageByJavaPackage.put(options.utf8(), name);
+                    if (options.next() == OPTIONS_JAVA_PACKAGE) {
+                        packageByJavaPackage.put(lastPart(options.utf8()), name);
+                    }
                 }
                 default -> reader.skip(tag);
             }
