@@ -82,7 +82,7 @@ final class JsonRoutes {
             RpcMethod method = Check.present(offered.get(TABLE[at + 1]));
             List<RpcObserver.MethodObserver> observers = new ArrayList<>();
             for (int loop = 0; loop < loops; loop++) observers.add(observer.method(method, loop));
-            byPath.put(JsonApi.PREFIX + TABLE[at], new Route(method, List.copyOf(observers)));
+            byPath.put(JsonApi.PREFIX + TABLE[at], new Route(method, TABLE[at + 1], List.copyOf(observers)));
         }
     }
 

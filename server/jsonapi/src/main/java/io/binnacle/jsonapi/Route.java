@@ -1,11 +1,7 @@
 package io.binnacle.jsonapi;
 
-import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
-import com.google.protobuf.Descriptors.ServiceDescriptor;
-import io.binnacle.api.etcdserverpb.RpcProto;
-import io.binnacle.api.v3electionpb.V3electionpbProto;
-import io.binnacle.api.v3lockpb.V3lockpbProto;
+import io.binnacle.api.wire.ApiDescriptors;
 import io.binnacle.base.Check;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.RpcObserver;
@@ -17,39 +13,33 @@ import java.util.Map;
  * The target of a path.
  *
  * @param method the service method
+ * @param fullName the method's name in protobuf's descriptors
  * @param observers one per event loop
  */
-record Route(RpcMethod method, List<RpcObserver.MethodObserver> observers) {
+record Route(RpcMethod method, String fullName, List<RpcObserver.MethodObserver> observers) {
 
     RequestShape request() {
-        return Shapes.of(method).request;
+        return Shapes.of(fullName).request;
     }
 
     AnswerShape answer() {
-        return Shapes.of(method).answer;
+        return Shapes.of(fullName).answer;
     }
 
     /** Made at the first JSON request, since descriptors are slow to load and most members never get one. */
     private record Shapes(RequestShape request, AnswerShape answer) {
         private static final Map<String, Shapes> BY_METHOD = all();
 
-        static Shapes of(RpcMethod method) {
-            return Check.present(BY_METHOD.get(method.service() + "." + method.method()));
+        static Shapes of(String fullName) {
+            return Check.present(BY_METHOD.get(fullName));
         }
 
         private static Map<String, Shapes> all() {
             Map<String, Shapes> all = new HashMap<>();
-            for (FileDescriptor file : List.of(
-                    RpcProto.getDescriptor(), V3lockpbProto.getDescriptor(), V3electionpbProto.getDescriptor())) {
-                for (ServiceDescriptor service : file.getServices()) {
-                    for (MethodDescriptor method : service.getMethods()) {
-                        all.put(
-                                method.getFullName(),
-                                new Shapes(
-                                        RequestShape.of(method.getInputType()),
-                                        AnswerShape.of(method.getOutputType())));
-                    }
-                }
+            for (MethodDescriptor method : ApiDescriptors.methods()) {
+                all.put(
+                        method.getFullName(),
+                        new Shapes(RequestShape.of(method.getInputType()), AnswerShape.of(method.getOutputType())));
             }
             return all;
         }

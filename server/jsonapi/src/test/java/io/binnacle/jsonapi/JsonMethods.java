@@ -1,11 +1,7 @@
 package io.binnacle.jsonapi;
 
-import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
-import com.google.protobuf.Descriptors.ServiceDescriptor;
-import io.binnacle.api.etcdserverpb.RpcProto;
-import io.binnacle.api.v3electionpb.V3electionpbProto;
-import io.binnacle.api.v3lockpb.V3lockpbProto;
+import io.binnacle.api.wire.ApiDescriptors;
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.CallHandler;
 import io.binnacle.rpc.CallKind;
@@ -25,16 +21,12 @@ public final class JsonMethods {
     /** The methods, each with a handler from the given factory. */
     static List<RpcMethod> of(Function<MethodDescriptor, CallHandler> handlers) {
         List<RpcMethod> methods = new ArrayList<>();
-        for (FileDescriptor file :
-                List.of(RpcProto.getDescriptor(), V3lockpbProto.getDescriptor(), V3electionpbProto.getDescriptor())) {
-            for (ServiceDescriptor service : file.getServices()) {
-                for (MethodDescriptor method : service.getMethods()) {
-                    CallKind kind = method.isClientStreaming()
-                            ? CallKind.BIDI
-                            : method.isServerStreaming() ? CallKind.SERVER_STREAM : CallKind.UNARY;
-                    methods.add(new RpcMethod(service.getFullName(), method.getName(), kind, handlers.apply(method)));
-                }
-            }
+        for (MethodDescriptor method : ApiDescriptors.methods()) {
+            CallKind kind = method.isClientStreaming()
+                    ? CallKind.BIDI
+                    : method.isServerStreaming() ? CallKind.SERVER_STREAM : CallKind.UNARY;
+            methods.add(
+                    new RpcMethod(method.getService().getFullName(), method.getName(), kind, handlers.apply(method)));
         }
         return methods;
     }

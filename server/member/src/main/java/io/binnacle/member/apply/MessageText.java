@@ -16,6 +16,7 @@ import io.binnacle.api.kv.Put;
 import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.api.kv.RequestHeader;
 import io.binnacle.api.kv.Txn;
+import io.binnacle.api.wire.ApiDescriptors;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.command.RawText;
 import java.util.Collection;
@@ -70,6 +71,7 @@ public final class MessageText {
     }
 
     private static void other(LineText text, RaftRequest request) {
+        ApiDescriptors.load();
         FieldDescriptor field = InternalRaftRequest.getDescriptor()
                 .findFieldByNumber(request.kind().field());
         Message message = field == null ? null : message(field, request.request());

@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
+import io.binnacle.api.wire.ApiDescriptors;
 import io.binnacle.api.wire.ProtoFormatException;
 import io.binnacle.api.wire.ProtoReader;
 import io.binnacle.api.wire.ProtoWriter;
@@ -38,6 +39,7 @@ final class OddText {
         try {
             return parser.parseFrom(message.array(), message.offset(), message.length());
         } catch (InvalidProtocolBufferException malformed) {
+            ApiDescriptors.load();
             Descriptor type = parser.parseFrom(ByteString.EMPTY).getDescriptorForType();
             @SuppressWarnings("unchecked") // a message's builder builds its type
             T read = (T) withTexts(

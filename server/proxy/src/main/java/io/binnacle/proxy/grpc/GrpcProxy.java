@@ -1,13 +1,8 @@
 package io.binnacle.proxy.grpc;
 
-import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
-import com.google.protobuf.Descriptors.ServiceDescriptor;
-import io.binnacle.api.etcdserverpb.RpcProto;
-import io.binnacle.api.v3electionpb.V3electionpbProto;
-import io.binnacle.api.v3lockpb.V3lockpbProto;
+import io.binnacle.api.wire.ApiDescriptors;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.Check;
 import io.binnacle.rpc.CallHandler;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.Code;
@@ -24,8 +19,6 @@ import java.util.concurrent.Semaphore;
  */
 public final class GrpcProxy implements AutoCloseable {
 
-    private static final List<FileDescriptor> SERVICES =
-            List.of(RpcProto.getDescriptor(), V3lockpbProto.getDescriptor(), V3electionpbProto.getDescriptor());
     /** Maximum concurrent streams, excluding watch streams. */
     private static final int STREAMS_MAX = 1 << 14;
     /** Messages of unary calls may use the heap size divided by this. */
@@ -70,30 +63,21 @@ public final class GrpcProxy implements AutoCloseable {
     public List<RpcMethod> methods() {
         Map<String, CallHandler> special = special();
         List<RpcMethod> methods = new ArrayList<>();
-        for (FileDescriptor file : SERVICES) {
-            for (ServiceDescriptor service : file.getServices()) {
-                for (MethodDescriptor method : service.getMethods()) {
-                    String path = "/" + service.getFullName() + "/" + method.getName();
-                    CallHandler handler = special.get(path);
-                    methods.add(new RpcMethod(
-                            service.getFullName(),
-                            method.getName(),
-                            kindOf(method),
-                            handler != null ? handler : plain(method, path)));
-                }
-            }
+        for (MethodDescriptor method : ApiDescriptors.methods()) {
+            String service = method.getService().getFullName();
+            String path = "/" + service + "/" + method.getName();
+            CallHandler handler = special.get(path);
+            methods.add(new RpcMethod(
+                    service, method.getName(), kindOf(method), handler != null ? handler : plain(method, path)));
         }
         return methods;
     }
 
     /** The descriptor that gives a method's message types. */
     public static MethodDescriptor described(RpcMethod method) {
-        for (FileDescriptor file : SERVICES) {
-            for (ServiceDescriptor service : file.getServices()) {
-                if (service.getFullName().equals(method.service())) {
-                    return Check.present(service.findMethodByName(method.method()));
-                }
-            }
+        String fullName = method.service() + "." + method.method();
+        for (MethodDescriptor described : ApiDescriptors.methods()) {
+            if (described.getFullName().equals(fullName)) return described;
         }
         throw new IllegalArgumentException(method.path());
     }
