@@ -118,7 +118,9 @@ public final class ExtremesProof {
     private static boolean isOldHash(List<Target> targets, List<Target.Heard> heard) {
         long revision =
                 Math.max(heard.getFirst().hashRevision(), heard.getLast().hashRevision());
-        return revision > 0 && targets.stream().allMatch(target -> target.hasCompacted(revision));
+        return revision > 0
+                && heard.stream().anyMatch(one -> one.text().contains("required revision has been compacted"))
+                && targets.stream().allMatch(target -> target.hasCompacted(revision));
     }
 
     /** Compares the two servers' data, checks the one under test for leaked descriptors and restarts it. */
