@@ -11,6 +11,7 @@ import io.binnacle.objects.ObjectStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -51,7 +52,7 @@ public final class ArchiveReader {
         fromEither(base, (reader, item) -> {
             try (Unpacker in = new Unpacker(
                             item.name(), skipHashCheck ? null : item.sha256(), reader.stored(item), progress);
-                    OutputStream out = replace(database)) {
+                    OutputStream out = new GradualOutput(replace(database), GradualOutput.STEP_BYTES)) {
                 BaseStream.unpack(in.decrypt(keys).expand(), skipHashCheck, out);
             }
             return item;
@@ -62,7 +63,7 @@ public final class ArchiveReader {
     public Item fetch(Item delta, Path file) throws IOException {
         return fromEither(delta, (reader, item) -> {
             try (Unpacker in = reader.open(item);
-                    OutputStream out = replace(file)) {
+                    OutputStream out = Channels.newOutputStream(replace(file))) {
                 in.transferTo(out);
             }
             if (item.sha256() == null) drain(openDelta(item, file));
@@ -150,13 +151,11 @@ public final class ArchiveReader {
         if (secondary != null) secondary.archive.close();
     }
 
-    private static OutputStream replace(Path file) throws IOException {
+    private static FileChannel replace(Path file) throws IOException {
         Files.deleteIfExists(file);
-        return new GradualOutput(
-                FileChannel.open(
-                        file,
-                        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))),
-                GradualOutput.STEP_BYTES);
+        return FileChannel.open(
+                file,
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
 }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.util.Objects;
 
 /**
  * Writes a large file and syncs it after every step. Left alone, Linux would write hundreds of megabytes at once, and
@@ -40,7 +39,6 @@ public final class GradualOutput extends OutputStream {
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-        Objects.checkFromIndexSize(offset, length, bytes.length);
         write(ByteBuffer.wrap(bytes, offset, length));
     }
 

@@ -57,10 +57,10 @@ final class Base implements Closeable {
                 digest = Digest.of(database, facts.revision());
             }
         } catch (IOException e) {
-            Files.deleteIfExists(path);
+            GradualShrink.delete(new SystemDisk(), path);
             throw new IOException("fetching a snapshot into " + context.scratch() + ": " + Log.describe(e), e);
         } catch (InterruptedException e) {
-            Files.deleteIfExists(path);
+            GradualShrink.delete(new SystemDisk(), path);
             throw e;
         }
     }
