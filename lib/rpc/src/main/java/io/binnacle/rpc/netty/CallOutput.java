@@ -43,7 +43,7 @@ final class CallOutput {
         Bytes payload = gzip ? Gzip.compress(message) : message;
         int length = payload.length();
         boolean small = length <= COPY_BYTES_MAX;
-        ByteBuf buffer = connection.buffer(5 + (small ? length : 0));
+        ByteBuf buffer = Unpooled.buffer(5 + (small ? length : 0));
         buffer.writeByte(gzip ? 1 : 0).writeInt(length);
         if (small) buffer.writeBytes(payload.array(), payload.offset(), length);
         write(buffer);
@@ -61,7 +61,7 @@ final class CallOutput {
     void begin() {
         // Sent uncompressed: flag 0 is allowed in a gzip call, and the compressed length is unknown until the whole
         // message is available.
-        ByteBuf prefix = connection.buffer(5);
+        ByteBuf prefix = Unpooled.buffer(5);
         prefix.writeByte(0).writeInt((int) bodyLeft);
         write(prefix);
         pull();

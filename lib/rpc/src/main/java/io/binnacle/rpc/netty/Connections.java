@@ -121,9 +121,9 @@ final class Connections {
         }
         // plaintext HTTP/2 is only for gRPC; over TLS every kind of client uses HTTP/2
         HttpHandler others = peer.secure() ? handler : null;
-        ctx.pipeline()
-                .addLast(new GrpcConnection(
-                        Http2Codec.of(config, peer.secure()), config, loop, tables.get(loop.index()), peer, others));
+        Http2Codec codec = Http2Codec.of(config, peer.secure());
+        ctx.pipeline().addLast(codec.batch());
+        ctx.pipeline().addLast(new GrpcConnection(codec, config, loop, tables.get(loop.index()), peer, others));
         ctx.pipeline().addLast(new CloseOnHalfClose());
     }
 

@@ -34,7 +34,6 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
 
     private static final long DRAIN_PING = 0x0106010813060202L; // arbitrary, but distinct from keep-alive pings
     private static final long KEEP_ALIVE_PING = 0;
-    private static final int CALLS_MANY = 1000;
     private static final long LINGER_MILLIS = 1000; // lets the too_many_pings GOAWAY arrive
 
     private final RpcConfig config;
@@ -326,13 +325,6 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     }
 
     // Writes made by calls. None of these methods flush.
-
-    ByteBuf buffer(int bytes) {
-        // Direct memory is too scarce to hold responses that a client is not reading.
-        return connection().numActiveStreams() > CALLS_MANY
-                ? Unpooled.buffer(bytes)
-                : context().alloc().directBuffer(bytes);
-    }
 
     /** Accounts for additional heap bytes held for the client: queued responses, or incomplete or unread requests. */
     void holds(long more) {

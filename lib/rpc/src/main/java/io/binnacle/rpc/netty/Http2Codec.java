@@ -5,11 +5,13 @@ import io.netty.handler.codec.http2.DefaultHttp2ConnectionDecoder;
 import io.netty.handler.codec.http2.DefaultHttp2ConnectionEncoder;
 import io.netty.handler.codec.http2.DefaultHttp2FrameReader;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
+import io.netty.handler.codec.http2.DefaultHttp2HeadersEncoder;
 import io.netty.handler.codec.http2.DefaultHttp2LocalFlowController;
 import io.netty.handler.codec.http2.DefaultHttp2RemoteFlowController;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionDecoder;
 import io.netty.handler.codec.http2.Http2ConnectionEncoder;
+import io.netty.handler.codec.http2.Http2HeadersEncoder;
 import io.netty.handler.codec.http2.Http2PromisedRequestVerifier;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.UniformStreamByteDistributor;
@@ -20,6 +22,7 @@ import io.netty.handler.codec.http2.UniformStreamByteDistributor;
 record Http2Codec(
         Http2ConnectionDecoder decoder,
         Http2ConnectionEncoder encoder,
+        FrameBatch batch,
         Http2Settings settings,
         KeepAlive keepAlive,
         CallLimits limits) {
@@ -39,8 +42,10 @@ record Http2Codec(
                         new DefaultHttp2RemoteFlowController(connection, new UniformStreamByteDistributor(connection)));
         KeepAlive keepAlive = secure ? KeepAlive.patient() : KeepAlive.strict(config.keepAliveMinNanos());
         CallLimits limits = new CallLimits(config);
+        FrameBatch batch = new FrameBatch();
+        Http2HeadersEncoder fields = new DefaultHttp2HeadersEncoder(Http2HeadersEncoder.NEVER_SENSITIVE, false);
         Http2ConnectionEncoder encoder =
-                new DefaultHttp2ConnectionEncoder(connection, new ServerFrames(keepAlive, limits));
+                new DefaultHttp2ConnectionEncoder(connection, new ServerFrames(fields, batch, keepAlive, limits));
         // Validate names but not values: Go accepts leading and trailing whitespace in values, which HTTP/2 forbids.
         DefaultHttp2HeadersDecoder headers = new DefaultHttp2HeadersDecoder(true, false, config.headerBytesMax());
         Http2ConnectionDecoder decoder = new DefaultHttp2ConnectionDecoder(
@@ -53,6 +58,6 @@ record Http2Codec(
                 true);
         Http2Settings settings = new Http2Settings().maxFrameSize(RpcConfig.FRAME_BYTES_MAX);
         if (config.limitsStreams()) settings.maxConcurrentStreams(config.maxConcurrentStreams());
-        return new Http2Codec(decoder, encoder, settings, keepAlive, limits);
+        return new Http2Codec(decoder, encoder, batch, settings, keepAlive, limits);
     }
 }

@@ -5,19 +5,22 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http2.DefaultHttp2FrameWriter;
-import io.netty.handler.codec.http2.DefaultHttp2HeadersEncoder;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2Flags;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2HeadersEncoder;
 import io.netty.handler.codec.http2.Http2Settings;
+import java.util.Map;
 import java.util.Set;
 
 /**
- * Netty's frame writer, but with settings in the order that Go gRPC servers send them: frame size, then streams. Resets
- * ping strikes when a frame is written rather than when it is queued behind flow control; otherwise a client that
- * measures the link with one ping per read would be disconnected in the middle of a long response.
+ * Netty's frame writer, but short frames go into a {@link FrameBatch}, and settings have the order that Go gRPC servers
+ * give them: frame size, then streams. Resets ping strikes when a frame is written rather than when it is queued behind
+ * flow control; otherwise a client that measures the link with one ping per read would be disconnected in the middle of
+ * a long response.
  */
 final class ServerFrames extends DefaultHttp2FrameWriter {
 
@@ -32,11 +35,18 @@ final class ServerFrames extends DefaultHttp2FrameWriter {
             Http2Error.FRAME_SIZE_ERROR.code(),
             Http2Error.COMPRESSION_ERROR.code());
 
+    /** More than HPACK adds to a field's name and value. */
+    private static final int FIELD_OVERHEAD_BYTES = 32;
+
+    private final Http2HeadersEncoder fields;
+    private final FrameBatch batch;
     private final KeepAlive keepAlive;
     private final CallLimits limits;
 
-    ServerFrames(KeepAlive keepAlive, CallLimits limits) {
-        super(new DefaultHttp2HeadersEncoder(Http2HeadersEncoder.NEVER_SENSITIVE, false));
+    ServerFrames(Http2HeadersEncoder fields, FrameBatch batch, KeepAlive keepAlive, CallLimits limits) {
+        super(fields);
+        this.fields = fields;
+        this.batch = batch;
         this.keepAlive = keepAlive;
         this.limits = limits;
     }
@@ -58,7 +68,20 @@ final class ServerFrames extends DefaultHttp2FrameWriter {
             boolean endStream,
             ChannelPromise promise) {
         keepAlive.sent();
-        return super.writeData(ctx, streamId, data, padding, endStream, promise);
+        if (padding != 0 || !batch.takes(data.readableBytes())) {
+            return super.writeData(ctx, streamId, data, padding, endStream, promise);
+        }
+        try {
+            batch.add(
+                    Http2FrameTypes.DATA,
+                    endStream ? Http2Flags.END_STREAM : 0,
+                    streamId,
+                    out -> out.writeBytes(data),
+                    promise);
+        } finally {
+            data.release();
+        }
+        return promise;
     }
 
     @Override
@@ -70,7 +93,29 @@ final class ServerFrames extends DefaultHttp2FrameWriter {
             boolean endStream,
             ChannelPromise promise) {
         keepAlive.sent();
-        return super.writeHeaders(ctx, streamId, headers, padding, endStream, promise);
+        if (padding != 0 || !batch.takes(encodedBytesMax(headers))) {
+            return super.writeHeaders(ctx, streamId, headers, padding, endStream, promise);
+        }
+        int flags = Http2Flags.END_HEADERS | (endStream ? Http2Flags.END_STREAM : 0);
+        try {
+            batch.add(
+                    Http2FrameTypes.HEADERS,
+                    flags,
+                    streamId,
+                    out -> fields.encodeHeaders(streamId, headers, out),
+                    promise);
+        } catch (Http2Exception refused) { // such as a list longer than the client accepts
+            promise.setFailure(refused);
+        }
+        return promise;
+    }
+
+    private static int encodedBytesMax(Http2Headers headers) {
+        int bytes = 0;
+        for (Map.Entry<CharSequence, CharSequence> field : headers) {
+            bytes += field.getKey().length() + field.getValue().length() + FIELD_OVERHEAD_BYTES;
+        }
+        return bytes;
     }
 
     @Override
