@@ -1,5 +1,6 @@
 package io.binnacle.client;
 
+import io.binnacle.client.dns.NameCache;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,7 +20,7 @@ public final class TcpDialer {
      * address.
      */
     public static Socket dial(String host, int port, int millisMax) throws IOException {
-        return dial(host, InetAddress.getAllByName(host), port, millisMax);
+        return dial(host, NameCache.lookUp(host), port, millisMax);
     }
 
     static Socket dial(String host, InetAddress[] addresses, int port, int millisMax) throws IOException {

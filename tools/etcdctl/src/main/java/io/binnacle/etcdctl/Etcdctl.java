@@ -22,7 +22,7 @@ public final class Etcdctl {
 
     /** Runs the program and exits the JVM with its exit code. */
     public static void main(String[] arguments) {
-        NameCache.disable();
+        NameCache.disableWhenNeeded();
         Console console = new Console(
                 System.getenv(),
                 Path.of(""),

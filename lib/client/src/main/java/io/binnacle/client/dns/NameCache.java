@@ -1,9 +1,13 @@
 package io.binnacle.client.dns;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.security.Security;
 
 /** The JVM's cache of host name lookups, which would hide a member's new address for up to 30 seconds. */
 public final class NameCache {
+    private static volatile boolean postponed;
+
     private NameCache() {}
 
     /**
@@ -15,5 +19,31 @@ public final class NameCache {
             Security.setProperty("networkaddress.cache.ttl", "0");
         }
         Security.setProperty("networkaddress.cache.negative.ttl", "0");
+    }
+
+    /**
+     * Leaves {@link #disable}, which takes a tenth of a short command's time, until {@link #lookUp} gets a name rather
+     * than an address. For programs that look up names in no other way.
+     */
+    public static void disableWhenNeeded() {
+        postponed = true;
+    }
+
+    /** The addresses of a host, given by name or by address. */
+    public static InetAddress[] lookUp(String host) throws UnknownHostException {
+        if (postponed && !isAddress(host)) {
+            disable();
+            postponed = false;
+        }
+        return InetAddress.getAllByName(host);
+    }
+
+    private static boolean isAddress(String host) {
+        try {
+            var _ = InetAddress.ofLiteral(host);
+            return true;
+        } catch (IllegalArgumentException name) {
+            return false;
+        }
     }
 }
