@@ -72,6 +72,7 @@ public final class RangeStream {
         Range chunk = chunk();
         KvRefusal refusal = RangeRead.refusal(state, chunk);
         if (refusal != null) return new Failed(refusal);
+        boolean begins = first;
         if (first) {
             headerRevision = state.revision();
             if (request.revision() == 0) readRevision = headerRevision;
@@ -80,9 +81,18 @@ public final class RangeStream {
         RangeRead read =
                 request.countOnly() ? RangeRead.of(state, chunk) : RangeRead.piece(state, chunk, 2 * requestBytesMax);
         sent += read.pairsFound();
+        if (begins && !read.more() && request.sortTarget() != RequestCheck.TARGET_KEY) return sortedWhole(state);
         boolean budgetSpent = request.limit() > 0 && read.pairsFound() >= budget;
         boolean last = request.countOnly() || !read.more() || budgetSpent;
         return new Message(last ? lastBody(state, read) : body(read), last, headerRevision);
+    }
+
+    /** A range that fits into one message is sorted by the request's target, as in etcd. */
+    private Step sortedWhole(ViewReads state) {
+        try (RangeRead read = RangeRead.of(state, request)) {
+            if (!read.fits()) return new Failed(KvRefusal.NO_SORT_MEMORY);
+            return new Message(lastBody(state, read), true, headerRevision);
+        }
     }
 
     /** Estimates in logarithmic time how many keys {@link #next} will visit, to help decide where to run it. */

@@ -218,6 +218,26 @@ class LongAnswerTest {
     }
 
     @Test
+    void aStreamWithASortTargetIsSortedOnlyIfItIsOneMessage() throws Exception {
+        assertThat(streamedByValue(key(3))).containsExactly("k002", "k001", "k000");
+        assertThat(streamedByValue(ALL)).hasSize(KEYS).isSorted();
+    }
+
+    private List<String> streamedByValue(Bytes end) throws Exception {
+        RangeStream stream = new RangeStream(new Range(ALL, end, 0, 0, 0, 4, false, false, false, 0, 0, 0, 0), 1 << 20);
+        RangeResponse.Builder merged = RangeResponse.newBuilder();
+        for (boolean last = false; !last; ) {
+            RangeStream.Message message = (RangeStream.Message) stream.next(view);
+            merged.mergeFrom(message.body().toByteArray());
+            last = message.last();
+        }
+        assertThat(merged.getCount()).isEqualTo(merged.getKvsCount());
+        return merged.getKvsList().stream()
+                .map(pair -> pair.getKey().toStringUtf8())
+                .toList();
+    }
+
+    @Test
     void aPieceOfAStreamIsShortWhateverTheKeysBehindItHold() {
         for (int key = 0; key < KEYS; key++) {
             executor.put(new Put(Bytes.utf8("a%03d".formatted(key)), Bytes.EMPTY, 0, false, false, false));
