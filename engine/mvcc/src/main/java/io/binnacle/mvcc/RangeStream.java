@@ -72,7 +72,6 @@ public final class RangeStream {
         Range chunk = chunk();
         KvRefusal refusal = RangeRead.refusal(state, chunk);
         if (refusal != null) return new Failed(refusal);
-        boolean begins = first;
         if (first) {
             headerRevision = state.revision();
             if (request.revision() == 0) readRevision = headerRevision;
@@ -80,8 +79,9 @@ public final class RangeStream {
         }
         RangeRead read =
                 request.countOnly() ? RangeRead.of(state, chunk) : RangeRead.piece(state, chunk, 2 * requestBytesMax);
+        boolean allPairs = sent == 0 && !read.more() && !request.countOnly();
         sent += read.pairsFound();
-        if (begins && !read.more() && request.sortTarget() != RequestCheck.TARGET_KEY) return sortedWhole(state);
+        if (allPairs && request.sortTarget() != RequestCheck.TARGET_KEY) return sortedWhole(state);
         boolean budgetSpent = request.limit() > 0 && read.pairsFound() >= budget;
         boolean last = request.countOnly() || !read.more() || budgetSpent;
         return new Message(last ? lastBody(state, read) : body(read), last, headerRevision);
