@@ -1,5 +1,6 @@
 package io.binnacle.client.dns;
 
+import io.binnacle.base.pem.HostNames;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.Security;
@@ -31,19 +32,10 @@ public final class NameCache {
 
     /** The addresses of a host, given by name or by address. */
     public static InetAddress[] lookUp(String host) throws UnknownHostException {
-        if (postponed && !isAddress(host)) {
+        if (postponed && HostNames.literal(host) == null) {
             disable();
             postponed = false;
         }
         return InetAddress.getAllByName(host);
-    }
-
-    private static boolean isAddress(String host) {
-        try {
-            var _ = InetAddress.ofLiteral(host);
-            return true;
-        } catch (IllegalArgumentException name) {
-            return false;
-        }
     }
 }
