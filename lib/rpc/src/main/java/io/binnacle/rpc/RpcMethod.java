@@ -10,6 +10,11 @@ package io.binnacle.rpc;
  */
 public record RpcMethod(String service, String method, CallKind kind, CallHandler handler) {
 
+    /** The name in protobuf's descriptors: {@code service.method}. */
+    public String fullName() {
+        return service + "." + method;
+    }
+
     /** The path of the request: {@code /service/method}. */
     public String path() {
         return "/" + service + "/" + method;

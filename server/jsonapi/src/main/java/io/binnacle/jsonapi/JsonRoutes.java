@@ -77,12 +77,12 @@ final class JsonRoutes {
      */
     JsonRoutes(List<RpcMethod> methods, RpcObserver observer, int loops) {
         Map<String, RpcMethod> offered = new HashMap<>();
-        for (RpcMethod method : methods) offered.put(method.service() + "." + method.method(), method);
+        for (RpcMethod method : methods) offered.put(method.fullName(), method);
         for (int at = 0; at < TABLE.length; at += 2) {
             RpcMethod method = Check.present(offered.get(TABLE[at + 1]));
             List<RpcObserver.MethodObserver> observers = new ArrayList<>();
             for (int loop = 0; loop < loops; loop++) observers.add(observer.method(method, loop));
-            byPath.put(JsonApi.PREFIX + TABLE[at], new Route(method, TABLE[at + 1], List.copyOf(observers)));
+            byPath.put(JsonApi.PREFIX + TABLE[at], new Route(method, List.copyOf(observers)));
         }
     }
 

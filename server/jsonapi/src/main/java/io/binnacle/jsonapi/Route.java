@@ -13,25 +13,24 @@ import java.util.Map;
  * The target of a path.
  *
  * @param method the service method
- * @param fullName the method's name in protobuf's descriptors
  * @param observers one per event loop
  */
-record Route(RpcMethod method, String fullName, List<RpcObserver.MethodObserver> observers) {
+record Route(RpcMethod method, List<RpcObserver.MethodObserver> observers) {
 
     RequestShape request() {
-        return Shapes.of(fullName).request;
+        return Shapes.of(method).request;
     }
 
     AnswerShape answer() {
-        return Shapes.of(fullName).answer;
+        return Shapes.of(method).answer;
     }
 
     /** Made at the first JSON request, since descriptors are slow to load and most members never get one. */
     private record Shapes(RequestShape request, AnswerShape answer) {
         private static final Map<String, Shapes> BY_METHOD = all();
 
-        static Shapes of(String fullName) {
-            return Check.present(BY_METHOD.get(fullName));
+        static Shapes of(RpcMethod method) {
+            return Check.present(BY_METHOD.get(method.fullName()));
         }
 
         private static Map<String, Shapes> all() {

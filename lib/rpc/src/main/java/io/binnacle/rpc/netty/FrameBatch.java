@@ -6,6 +6,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.util.concurrent.Future;
 import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
@@ -21,11 +22,10 @@ import org.jspecify.annotations.Nullable;
 final class FrameBatch extends ChannelOutboundHandlerAdapter {
 
     /** Longer payloads are not worth copying. Below the smallest frame size that a client can ask for. */
-    static final int PAYLOAD_BYTES_MAX = 8 * 1024;
+    private static final int PAYLOAD_BYTES_MAX = 8 * 1024;
     /** A batch leaves once it is this long. Until then, the limits on buffered output do not see it. */
     static final int FULL_BYTES = 16 * 1024;
 
-    private static final int HEAD_BYTES = 9;
     private static final int FIRST_BYTES = 256;
 
     private @Nullable ChannelHandlerContext context;
@@ -73,7 +73,7 @@ final class FrameBatch extends ChannelOutboundHandlerAdapter {
         } finally {
             bytes.writerIndex(end);
         }
-        bytes.setInt(start, (end - start - HEAD_BYTES) << 8 | type);
+        bytes.setInt(start, (end - start - Http2CodecUtil.FRAME_HEADER_LENGTH) << 8 | type);
         frames.promises().add(promise);
         if (end >= FULL_BYTES) pass(Check.present(context));
     }

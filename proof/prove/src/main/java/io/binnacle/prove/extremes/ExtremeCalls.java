@@ -3,13 +3,9 @@ package io.binnacle.prove.extremes;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.DynamicMessage;
-import io.binnacle.api.etcdserverpb.RpcProto;
-import io.binnacle.api.health.HealthProto;
-import io.binnacle.api.v3electionpb.V3electionpbProto;
-import io.binnacle.api.v3lockpb.V3lockpbProto;
+import io.binnacle.prove.transcript.Methods;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,11 +16,6 @@ import java.util.Set;
  * lease expires during the run, no id is chosen at random, no call waits for a lock, and new members do not vote.
  */
 final class ExtremeCalls {
-    private static final List<FileDescriptor> FILES = List.of(
-            RpcProto.getDescriptor(),
-            V3lockpbProto.getDescriptor(),
-            V3electionpbProto.getDescriptor(),
-            HealthProto.getDescriptor());
     private static final long TTL_SECONDS_MIN = 100_000;
     /** The maximum number of messages a streaming client sends before it reads. */
     private static final int STREAMED_MAX = 4;
@@ -43,7 +34,6 @@ final class ExtremeCalls {
             Set.of("MemberAdd", "MemberUpdate", "LeaseGrant", "Lock", "Campaign", "Proclaim", "Resign", "Alarm");
 
     private final ExtremeValues values;
-    private final List<MethodDescriptor> methods;
     private int names;
 
     /**
@@ -56,7 +46,7 @@ final class ExtremeCalls {
      */
     record Request(MethodDescriptor method, List<byte[]> messages, String shown, Map<String, String> metadata) {
         String path() {
-            return "/" + method.getService().getFullName() + "/" + method.getName();
+            return Methods.path(method);
         }
 
         boolean streams() {
@@ -66,19 +56,11 @@ final class ExtremeCalls {
 
     ExtremeCalls(ExtremeValues values) {
         this.values = values;
-        this.methods = FILES.stream()
-                .flatMap(file -> file.getServices().stream())
-                .flatMap(service -> service.getMethods().stream())
-                .toList();
-    }
-
-    List<MethodDescriptor> methods() {
-        return methods;
     }
 
     Request next() {
-        MethodDescriptor method = values.any(methods);
-        while (SLOW.contains(method.getName()) && !values.seldom(10)) method = values.any(methods);
+        MethodDescriptor method = values.any(Methods.ALL);
+        while (SLOW.contains(method.getName()) && !values.seldom(10)) method = values.any(Methods.ALL);
         DynamicMessage first = message(method);
         List<byte[]> messages =
                 new ArrayList<>(List.of(isIntact(method) ? first.toByteArray() : values.encoded(first)));

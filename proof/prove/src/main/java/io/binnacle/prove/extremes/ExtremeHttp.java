@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.DynamicMessage;
 import io.binnacle.jsonapi.JsonApi;
 import io.binnacle.prove.transcript.JsonMessages;
+import io.binnacle.prove.transcript.Methods;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -115,7 +116,7 @@ final class ExtremeHttp {
     ExtremeHttp(ExtremeValues values, ExtremeCalls calls) {
         this.values = values;
         this.calls = calls;
-        for (MethodDescriptor method : calls.methods()) methods.put(method.getFullName(), method);
+        for (MethodDescriptor method : Methods.ALL) methods.put(method.getFullName(), method);
     }
 
     /** A request to a client port path that changes no state. */

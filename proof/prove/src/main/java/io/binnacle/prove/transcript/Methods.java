@@ -1,39 +1,30 @@
 package io.binnacle.prove.transcript;
 
-import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
-import com.google.protobuf.Descriptors.ServiceDescriptor;
-import io.binnacle.api.etcdserverpb.RpcProto;
 import io.binnacle.api.health.HealthProto;
-import io.binnacle.api.v3electionpb.V3electionpbProto;
-import io.binnacle.api.v3lockpb.V3lockpbProto;
-import java.util.HashMap;
+import io.binnacle.api.wire.ApiDescriptors;
 import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
-/** The API methods, keyed by wire path. Immutable. */
-final class Methods {
-    private static final List<FileDescriptor> FILES = List.of(
-            RpcProto.getDescriptor(),
-            V3lockpbProto.getDescriptor(),
-            V3electionpbProto.getDescriptor(),
-            HealthProto.getDescriptor());
+/** The methods that a member offers to clients: etcd's and the health service's. */
+public final class Methods {
+    public static final List<MethodDescriptor> ALL = Stream.concat(
+                    ApiDescriptors.methods().stream(),
+                    HealthProto.getDescriptor().getServices().stream()
+                            .flatMap(service -> service.getMethods().stream()))
+            .toList();
 
-    private final Map<String, MethodDescriptor> byPath = new HashMap<>();
+    private Methods() {}
 
-    Methods() {
-        for (FileDescriptor file : FILES) {
-            for (ServiceDescriptor service : file.getServices()) {
-                service.getMethods()
-                        .forEach(method -> byPath.put("/" + service.getFullName() + "/" + method.getName(), method));
-            }
-        }
+    /** The path of a request to this method. */
+    public static String path(MethodDescriptor method) {
+        return "/" + method.getService().getFullName() + "/" + method.getName();
     }
 
-    MethodDescriptor at(String path) {
-        @Nullable MethodDescriptor method = byPath.get(path);
-        if (method == null) throw new IllegalArgumentException("no method " + path);
-        return method;
+    static MethodDescriptor at(String path) {
+        return ALL.stream()
+                .filter(method -> path(method).equals(path))
+                .findAny()
+                .orElseThrow(() -> new IllegalArgumentException("no method " + path));
     }
 }

@@ -32,7 +32,6 @@ final class RpcSteps implements AutoCloseable {
 
     private final RawCalls calls;
     private final Variables variables;
-    private final Methods methods = new Methods();
     private final Map<String, Opened> open = new HashMap<>();
 
     private record Opened(MethodDescriptor method, OpenCall call) {}
@@ -52,7 +51,7 @@ final class RpcSteps implements AutoCloseable {
                 return outcome instanceof Outcome.End end && end.code() == INVALID_ARGUMENT;
             }
             try {
-                JsonNode status = JsonMessages.decode(methods.at(path).getOutputType(), message.bytes());
+                JsonNode status = JsonMessages.decode(Methods.at(path).getOutputType(), message.bytes());
                 return status.has("leader")
                         && status.path("storageVersion").asText(OLDEST).compareTo(OLDEST) > 0;
             } catch (IOException e) {
@@ -106,7 +105,7 @@ final class RpcSteps implements AutoCloseable {
 
     private void open(JsonNode step) {
         String path = step.path("rpc").asText();
-        MethodDescriptor method = methods.at(path);
+        MethodDescriptor method = Methods.at(path);
         OpenCall call = calls.open(path, metadata(step), duration(step, STREAM_MAX));
         if (step.has("request") || step.has("request_hex")) {
             call.send(request(step, method.getInputType()));
@@ -132,7 +131,7 @@ final class RpcSteps implements AutoCloseable {
 
     private List<String> unary(JsonNode step) throws IOException {
         String path = step.path("rpc").asText();
-        MethodDescriptor method = methods.at(path);
+        MethodDescriptor method = Methods.at(path);
         byte[] request = request(step, method.getInputType());
         Outcome outcome = new Outcome.Silence();
         for (int i = 0; i < step.path("times").asInt(1); i++) {

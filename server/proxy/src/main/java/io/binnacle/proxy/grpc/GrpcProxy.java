@@ -75,9 +75,8 @@ public final class GrpcProxy implements AutoCloseable {
 
     /** The descriptor that gives a method's message types. */
     public static MethodDescriptor described(RpcMethod method) {
-        String fullName = method.service() + "." + method.method();
         for (MethodDescriptor described : ApiDescriptors.methods()) {
-            if (described.getFullName().equals(fullName)) return described;
+            if (described.getFullName().equals(method.fullName())) return described;
         }
         throw new IllegalArgumentException(method.path());
     }
