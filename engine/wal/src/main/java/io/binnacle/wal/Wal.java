@@ -31,6 +31,10 @@ public final class Wal implements AutoCloseable {
     /** When reading entries back, gaps up to this size are read through rather than skipped with a seek. */
     private static final long SKIP_BYTES_MAX = 1 << 16;
 
+    private static final int ZERO_STEP_BYTES_MAX = 256 * 1024;
+    /** Writes longer than this part of a step would gain too little from {@link #zeroAhead}. */
+    private static final int SHORT_WRITES_PER_STEP = 16;
+
     private final Disk disk;
     private final Path directory;
     private final WalConfig config;
@@ -199,11 +203,24 @@ public final class Wal implements AutoCloseable {
         if (frames.length() == 0) return;
         try {
             held.getLast().file().write(writtenOffset, frames.encoded());
+            zeroAhead(writtenOffset, writtenOffset + frames.length());
         } catch (IOException why) {
             throw fail(why);
         }
         writtenOffset += frames.length();
         frames.clear();
+    }
+
+    /**
+     * After a short write into a new step of the segment, fills the rest of that step with zeros. The first write to a
+     * preallocated block also changes the file's metadata, which makes its sync several times slower. This way, one
+     * sync pays for the whole step.
+     */
+    private void zeroAhead(long start, long end) throws IOException {
+        long step = Math.min(ZERO_STEP_BYTES_MAX, config.segmentBytes() / 4);
+        if (start / step == end / step || end - start > step / SHORT_WRITES_PER_STEP) return;
+        long length = Math.min(step - end % step, config.segmentBytes() - end);
+        if (length > 0) held.getLast().file().zero(end, (int) length);
     }
 
     private void sync() throws IOException {

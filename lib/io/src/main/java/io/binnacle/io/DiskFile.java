@@ -36,6 +36,11 @@ public interface DiskFile extends AutoCloseable {
     /** Writes the buffer's remaining bytes, growing the file as needed. Not durable until synced. */
     void write(long position, ByteBuffer source) throws IOException;
 
+    /** Writes zeros that are no content, and so do not count as written bytes. */
+    default void zero(long position, int length) throws IOException {
+        write(position, ByteBuffer.allocate(length));
+    }
+
     /**
      * {@code fdatasync}: makes the contents and length durable. A failure is unrecoverable, since the kernel may have
      * dropped pages.

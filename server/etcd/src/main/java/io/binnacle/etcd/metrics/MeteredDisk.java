@@ -93,6 +93,11 @@ public final class MeteredDisk extends ForwardingDisk {
         }
 
         @Override
+        public void zero(long position, int length) throws IOException {
+            super.write(position, ByteBuffer.allocate(length));
+        }
+
+        @Override
         public void datasync() throws IOException {
             long began = clock.nanoTime();
             super.datasync();
