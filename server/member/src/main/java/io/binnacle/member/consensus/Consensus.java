@@ -489,7 +489,7 @@ public final class Consensus implements Agent {
         Leadership now = new Leadership(
                 raft.leader(), raft.role() == Role.LEADER, raft.term(), isSoleVoter() && raft.leadsWithCommit());
         Leadership before = leadership();
-        if (now.equals(before)) return;
+        if (now.sameAs(before)) return;
         if (now.local() && (!before.local() || now.term() != before.term())) proposals.elected();
         if (now.local() != before.local()) heartbeats.forget();
         leader.publish(now, raft.committed());

@@ -17,4 +17,9 @@ public record Leadership(long leader, boolean local, long term, boolean soleVote
     public boolean leadsAlone() {
         return local && soleVoter;
     }
+
+    /** Runs at every commit. A record's own {@code equals} is slow until the optimizing compiler has taken it. */
+    boolean sameAs(Leadership other) {
+        return leader == other.leader && local == other.local && term == other.term && soleVoter == other.soleVoter;
+    }
 }
