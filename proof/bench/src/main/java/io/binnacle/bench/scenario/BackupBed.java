@@ -20,6 +20,7 @@ final class BackupBed {
     /** Longer than any run. */
     static final Duration NEVER = Duration.ofHours(24);
 
+    private static final List<String> IDLE = List.of("chrt", "--idle", "0");
     /** 10, as in the systemd units. */
     private static final List<String> NICE = List.of("nice");
 
@@ -58,7 +59,7 @@ final class BackupBed {
      */
     WatchedProcess backUp(ServerProcess server, boolean gentle, Duration basePeriod) throws IOException {
         return start(
-                gentle ? List.of("chrt", "--idle", "0") : NICE,
+                gentle ? IDLE : NICE,
                 "snapshot",
                 gentle ? GENTLE_LIMIT : "--etcd-snapshot-limit=0",
                 "--endpoints=http://127.0.0.1:" + server.clientPort(),
@@ -66,6 +67,13 @@ final class BackupBed {
                 "--schedule=@every " + basePeriod.toSeconds() + "s",
                 "--verification-schedule=@every 24h",
                 "--defragmentation-schedule=@every 24h");
+    }
+
+    /** Keeps one core busy at idle priority, to show what any neighbour costs. Ends with this process at the latest. */
+    WatchedProcess busyLoop() throws IOException {
+        List<String> line = new ArrayList<>(IDLE);
+        line.addAll(List.of("sh", "-c", "while kill -0 $PPID; do :; done"));
+        return new WatchedProcess(line, directory.resolve("loop.log"));
     }
 
     /** Replaces the stopped server's data with the newest backup, and checks that the server then has this hash. */

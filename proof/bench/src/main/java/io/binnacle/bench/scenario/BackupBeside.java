@@ -28,7 +28,8 @@ record BackupBeside(boolean gentle) implements Scenario {
     @Override
     public String about() {
         return "5,000 puts/s of 256 bytes to a store of 100,000 keys of 5 KB: alone, while `bin/etcdbrctl` on the same"
-                + " machine takes a base, verifies it, stores deltas and does it all again, and alone again"
+            + " machine takes a base, verifies it, stores deltas and does it all again, alone again, and beside a loop"
+            + " that only uses the CPU"
                 + (gentle ? ". The backup has idle priority and `" + BackupBed.GENTLE_LIMIT + "`" : "");
     }
 
@@ -59,6 +60,12 @@ record BackupBeside(boolean gentle) implements Scenario {
                 note(figures, "second base and verification", puts.phase());
             }
             note(figures, "alone again", puts.phases(1, millis).getFirst());
+            try (WatchedProcess _ = backups.busyLoop()) {
+                note(
+                        figures,
+                        "beside an idle-priority loop",
+                        puts.phases(1, millis).getFirst());
+            }
         }
         return figures;
     }

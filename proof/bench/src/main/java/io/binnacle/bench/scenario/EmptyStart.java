@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 /** Starts on an empty directory, restarts on the resulting data, then idles. */
 final class EmptyStart implements Scenario {
 
-    private static final long IDLE_MILLIS = 10_000;
+    private static final long IDLE_MILLIS = 60_000;
 
     @Override
     public String name() {
@@ -17,7 +17,7 @@ final class EmptyStart implements Scenario {
 
     @Override
     public String about() {
-        return "from the start of the process to the first linearizable read on an empty directory; then idle for 10 s";
+        return "from the start of the process to the first linearizable read on an empty directory; then idle for 60 s";
     }
 
     @Override
