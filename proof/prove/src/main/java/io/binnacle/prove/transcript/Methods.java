@@ -4,6 +4,8 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import io.binnacle.api.health.HealthProto;
 import io.binnacle.api.wire.ApiDescriptors;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The methods that a member offers to clients: etcd's and the health service's. */
@@ -14,6 +16,9 @@ public final class Methods {
                             .flatMap(service -> service.getMethods().stream()))
             .toList();
 
+    private static final Map<String, MethodDescriptor> BY_PATH =
+            ALL.stream().collect(Collectors.toUnmodifiableMap(Methods::path, method -> method));
+
     private Methods() {}
 
     /** The path of a request to this method. */
@@ -22,9 +27,8 @@ public final class Methods {
     }
 
     static MethodDescriptor at(String path) {
-        return ALL.stream()
-                .filter(method -> path(method).equals(path))
-                .findAny()
-                .orElseThrow(() -> new IllegalArgumentException("no method " + path));
+        MethodDescriptor method = BY_PATH.get(path);
+        if (method == null) throw new IllegalArgumentException("no method " + path);
+        return method;
     }
 }

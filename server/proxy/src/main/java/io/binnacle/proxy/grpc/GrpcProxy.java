@@ -75,8 +75,9 @@ public final class GrpcProxy implements AutoCloseable {
 
     /** The descriptor that gives a method's message types. */
     public static MethodDescriptor described(RpcMethod method) {
+        String fullName = method.fullName();
         for (MethodDescriptor described : ApiDescriptors.methods()) {
-            if (described.getFullName().equals(method.fullName())) return described;
+            if (described.getFullName().equals(fullName)) return described;
         }
         throw new IllegalArgumentException(method.path());
     }
