@@ -30,5 +30,12 @@
       <artifactId>netty-codec-http2</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-base</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

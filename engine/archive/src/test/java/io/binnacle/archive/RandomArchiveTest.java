@@ -14,6 +14,7 @@ import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.archive.journal.Tip;
 import io.binnacle.base.Check;
+import io.binnacle.base.Seed;
 import io.binnacle.objects.MemoryStore;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,8 +44,8 @@ class RandomArchiveTest {
 
     @Test
     void nothingAcknowledgedIsLostAndNothingFalseIsListed() throws IOException {
-        long first = Long.getLong("test.seed", 1_289_797);
-        for (long seed = first; seed < first + Long.getLong("test.count", 2); seed++) {
+        long first = Seed.value();
+        for (long seed = first; seed < first + Seed.count(2); seed++) {
             System.out.println("RandomArchiveTest: -Dtest.seed=" + seed);
             new Run(seed).run();
         }

@@ -3,6 +3,7 @@ package io.binnacle.backend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Crashes the disk at each write, sync and resize in turn, then reopens the database. */
 class BoltBackendCrashTest {
     private static final int ENTRIES = 45;
-    private static final int HISTORIES = Integer.getInteger("test.count", 1);
+    private static final int HISTORIES = Seed.count(1);
     private static final Path DIRECTORY = Path.of("/data");
     private static final Path DATABASE = DIRECTORY.resolve("db");
 
@@ -102,19 +103,19 @@ class BoltBackendCrashTest {
 
     @Test
     void aPowerLossAtAnyStepLeavesExactlyTheStateOfOneEntry() throws Exception {
-        long seed = Stores.seed("aPowerLossAtAnyStepLeavesExactlyTheStateOfOneEntry");
+        long seed = Seed.value();
         sweep(seed, new DiskFault.PowerLoss(), true);
     }
 
     @Test
     void anErrorAtAnyStepEndsTheBackendOnceAndLosesNothingDurable() throws Exception {
-        long seed = Stores.seed("anErrorAtAnyStepEndsTheBackendOnceAndLosesNothingDurable");
+        long seed = Seed.value();
         sweep(seed, new DiskFault.IoError(), true);
     }
 
     @Test
     void aFullDiskAtAnyStepEndsTheBackendOnceAndLosesNothing() throws Exception {
-        long seed = Stores.seed("aFullDiskAtAnyStepEndsTheBackendOnceAndLosesNothing");
+        long seed = Seed.value();
         sweep(seed, new DiskFault.ShortWrite(700), false);
     }
 

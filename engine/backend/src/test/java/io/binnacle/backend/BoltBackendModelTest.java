@@ -3,6 +3,7 @@ package io.binnacle.backend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
 import io.binnacle.bolt.BoltSnapshot;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BoltBackendModelTest {
-    private static final int ENTRIES = Integer.getInteger("test.count", 700);
+    private static final int ENTRIES = Seed.count(700);
 
     private final Disk disk = new SystemDisk();
     private final ManualClock clock = new ManualClock();
@@ -31,7 +32,7 @@ class BoltBackendModelTest {
 
     @Test
     void aRandomHistoryReadsLikeTheModelInEveryView() throws Exception {
-        long seed = Stores.seed("aRandomHistoryReadsLikeTheModelInEveryView");
+        long seed = Seed.value();
         Random random = new Random(seed);
         History history = new History(seed);
         BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, cause -> {})

@@ -3,6 +3,7 @@ package io.binnacle.backend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import io.binnacle.io.SystemClock;
 import io.binnacle.io.SystemDisk;
 import java.io.IOException;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BoltBackendThreadsTest {
-    private static final int ENTRIES = Integer.getInteger("test.count", 20_000);
+    private static final int ENTRIES = Seed.count(20_000);
 
     private final BlockedSyncDisk disk = new BlockedSyncDisk(new SystemDisk());
     private final Path directory;
@@ -104,7 +105,7 @@ class BoltBackendThreadsTest {
 
     @Test
     void readersSeeWholeEntriesWhileCommitsAndDefragmentationRun() throws Exception {
-        long seed = Stores.seed("readersSeeWholeEntriesWhileCommitsAndDefragmentationRun");
+        long seed = Seed.value();
         BoltBackend backend = open(1 << 20);
         AtomicReference<BackendView> published = new AtomicReference<>(backend.view());
         startCommitter(backend);

@@ -15,14 +15,6 @@ final class Stores {
 
     private Stores() {}
 
-    /** The seed for a randomized test: taken from {@code -Dtest.seed=} or chosen at random. Always printed. */
-    static long seed(String test) {
-        String given = System.getProperty("test.seed", "");
-        long seed = given.isEmpty() ? new Random().nextLong() : Long.parseLong(given);
-        System.out.println(test + ": reproduce with -Dtest.seed=" + seed);
-        return seed;
-    }
-
     /** The contents of a view, excluding the backend's two internal counters. */
     static List<Map.Entry<Bytes, Bytes>> contents(BackendView view, Bucket bucket, Bytes from, @Nullable Bytes to) {
         List<Map.Entry<Bytes, Bytes>> pairs = new ArrayList<>();

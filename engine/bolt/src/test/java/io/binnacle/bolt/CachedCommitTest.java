@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.base.Seed;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.io.sim.SimDisk;
@@ -28,9 +29,9 @@ final class CachedCommitTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void whatIsGoneOnFromIsThereAfterThePowerFailed(boolean syncFails) throws IOException {
-        long first = Seeds.seed("CachedCommitTest");
-        for (long seed = first; seed < first + Seeds.count(60); seed++) {
-            SplittableRandom random = Seeds.random(seed);
+        long first = Seed.value();
+        for (long seed = first; seed < first + Seed.count(60); seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
             SimDisk disk = new SimDisk(random);
             disk.createDirectories(Check.present(DB.getParent()));
             disk.syncDirectory(DB.getRoot());

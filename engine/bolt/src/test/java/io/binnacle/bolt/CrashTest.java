@@ -3,6 +3,7 @@ package io.binnacle.bolt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,12 +33,12 @@ final class CrashTest {
     @ParameterizedTest
     @CsvSource({"1024,false", "1024,true", "4096,false"})
     void afterPowerLossTheLastSyncedStateOrTheNextOneIsThere(int pageSize, boolean freelistSync) {
-        long seed = Seeds.seed("CrashTest " + pageSize + " " + freelistSync);
-        SplittableRandom random = Seeds.random(seed);
+        long seed = Seed.value();
+        SplittableRandom random = new SplittableRandom(seed);
         BoltOptions options = BoltOptions.defaults().withPageSize(pageSize).withFreelistSync(freelistSync);
         byte[] start = history(options, random);
         int images = 0;
-        int tries = Seeds.count(300) / 100;
+        int tries = Seed.count(300) / 100;
         byte[] synced = start;
         int firstUnsynced = 0;
         long certain = 1;

@@ -3,6 +3,7 @@ package io.binnacle.bolt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,11 +30,11 @@ final class ModelTest {
     @ParameterizedTest
     @CsvSource({"1024,false", "1024,true", "4096,false", "4096,true"})
     void everySnapshotShowsTheStateItWasTakenAtAndNothingLeaks(int pageSize, boolean freelistSync) {
-        long seed = Seeds.seed("ModelTest " + pageSize + " " + freelistSync);
-        SplittableRandom random = Seeds.random(seed);
+        long seed = Seed.value();
+        SplittableRandom random = new SplittableRandom(seed);
         BoltOptions options = BoltOptions.defaults().withPageSize(pageSize).withFreelistSync(freelistSync);
         BoltFile file = BoltFile.open(disk, DB, options);
-        int rounds = Seeds.count(300);
+        int rounds = Seed.count(300);
         for (int round = 0; round < rounds; round++) {
             transaction(file, random);
             assertThat(file.checkFreelist())
@@ -114,7 +115,7 @@ final class ModelTest {
     private void release(int count) {
         for (int each = 0; each < count; each++) {
             Held one = held.remove(held.size() / 2);
-            verify(one, Seeds.random(1));
+            verify(one, new SplittableRandom(1));
             one.snapshot().close();
         }
     }

@@ -3,6 +3,7 @@ package io.binnacle.bolt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ final class ReadersTest {
         try (ExecutorService readers = Executors.newFixedThreadPool(2)) {
             List<Future<Integer>> running = new ArrayList<>();
             for (int each = 0; each < 2; each++) running.add(readers.submit(() -> read(file, done)));
-            int rounds = Seeds.count(400);
+            int rounds = Seed.count(400);
             for (int round = 1; round <= rounds; round++) write(file, round);
             done.set(true);
             for (Future<Integer> reader : running) {

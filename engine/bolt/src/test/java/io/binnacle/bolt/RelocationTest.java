@@ -3,6 +3,7 @@ package io.binnacle.bolt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -22,8 +23,8 @@ final class RelocationTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 16, 1000})
     void aFileThatLostMostOfItsKeysShrinksToWhatIsLeft(int pagesPerStep) throws IOException {
-        long seed = Seeds.seed("RelocationTest");
-        SplittableRandom random = Seeds.random(seed);
+        long seed = Seed.value();
+        SplittableRandom random = new SplittableRandom(seed);
         MemoryDisk disk = new MemoryDisk();
         BoltFile file = BoltFile.open(disk, DB, BoltOptions.defaults());
         TreeMap<Bytes, Bytes> model = sparse(file, random);
@@ -57,7 +58,7 @@ final class RelocationTest {
     void theFileIsNotCutWhileASnapshotReachesPastTheNewEnd() {
         MemoryDisk disk = new MemoryDisk();
         BoltFile file = BoltFile.open(disk, DB, BoltOptions.defaults());
-        SplittableRandom random = Seeds.random(5);
+        SplittableRandom random = new SplittableRandom(5);
         TreeMap<Bytes, Bytes> model = sparse(file, random);
         BoltSnapshot pinned = file.snapshot();
         byte[] image = GoldenFilesTest.image(pinned, 1 << 16);

@@ -6,6 +6,7 @@ import io.binnacle.api.kv.DeleteRange;
 import io.binnacle.api.kv.Put;
 import io.binnacle.backend.ModelBackend;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import io.binnacle.io.Agent;
 import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimTime;
@@ -24,7 +25,7 @@ class KvHashTest {
 
     private record Place(long revision, long compactRevision) {}
 
-    private final long seed = Long.getLong("test.seed", System.nanoTime());
+    private final long seed = Seed.value();
     private final SplittableRandom random = new SplittableRandom(seed);
 
     @Test

@@ -14,6 +14,7 @@ import io.binnacle.api.kv.Txn;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.backend.ModelBackend;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.mvcc.model.NaiveStore;
@@ -30,13 +31,12 @@ import org.junit.jupiter.api.Test;
 /** Runs random histories against the store and a naive reference model; all responses must match. */
 class StoreHistoryTest {
 
-    private static final long SEED = Long.getLong("test.seed", 4711);
-    private static final int COUNT = Integer.getInteger("test.count", 2000);
+    private static final long SEED = Seed.value();
+    private static final int COUNT = Seed.count(2000);
     private static final Set<Long> LEASES = Set.of(1L, 2L, -1L);
 
     @Test
     void everyAnswerOfARandomHistoryIsThatOfTheNaiveStore() throws Exception {
-        System.out.println("store histories: seed " + SEED + ", count " + COUNT);
         for (int round = 0; round < COUNT; round++) {
             long seed = SEED + round;
             try {

@@ -3,6 +3,7 @@ package io.binnacle.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Compares the in-memory log with a plain map of all entries. */
 final class MemoryStorageTest {
 
-    private static final long SEED = Long.getLong("test.seed", System.nanoTime());
+    private static final long SEED = Seed.value();
 
     @Test
     void boundedLogAnswersAsIfEverythingWereInMemory() {

@@ -49,12 +49,6 @@ final class History implements LeaseBook {
         this.keys = 1 + random.nextInt(20);
     }
 
-    static Random random(String test) {
-        long seed = Long.getLong("test.seed", System.nanoTime() & 0xFFFFFF);
-        System.out.println(test + ": -Dtest.seed=" + seed);
-        return new Random(seed);
-    }
-
     Step at(long revision) {
         return Check.present(steps.get(revision));
     }

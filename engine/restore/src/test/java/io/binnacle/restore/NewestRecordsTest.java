@@ -3,6 +3,7 @@ package io.binnacle.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class NewestRecordsTest {
     @Test
     void anyMemoryLimitGivesEachKeysNewestRecordInOrderAndLeavesNoFile(@TempDir Path temp) throws IOException {
-        Random random = History.random("NewestRecordsTest");
+        Random random = Seed.random();
         for (long bytesMax : new long[] {1_000, 30_000, NewestRecords.HELD_BYTES_MAX}) {
             Map<Bytes, NewestRecords.Entry> expected = new TreeMap<>();
             try (NewestRecords newest = new NewestRecords(temp, bytesMax)) {

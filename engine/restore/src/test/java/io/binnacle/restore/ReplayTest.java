@@ -8,6 +8,7 @@ import io.binnacle.api.leasepb.Lease;
 import io.binnacle.backend.Bucket;
 import io.binnacle.backend.MetaKeys;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
 import io.binnacle.bolt.BoltWriter;
@@ -40,8 +41,8 @@ final class ReplayTest {
 
     @Test
     void everyRevisionOfARandomHistoryComesBackWithTheStoresHash() throws Exception {
-        Random random = History.random("ReplayTest");
-        for (int round = 0; round < Integer.getInteger("test.count", 3); round++) {
+        Random random = Seed.random();
+        for (int round = 0; round < Seed.count(3); round++) {
             History history = new History(random);
             history.growTo(20);
             Files.delete(base);

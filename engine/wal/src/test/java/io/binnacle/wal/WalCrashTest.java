@@ -7,6 +7,7 @@ import io.binnacle.api.raftpb.Entry;
 import io.binnacle.api.raftpb.HardState;
 import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.io.sim.PowerLost;
@@ -27,8 +28,8 @@ class WalCrashTest {
     private static final WalConfig SMALL = new WalConfig(16_384, 2_000);
     private static final Bytes METADATA = Bytes.utf8("whose log");
 
-    private final long seed = Long.getLong("test.seed", System.nanoTime());
-    private final int operations = Integer.getInteger("test.count", 250);
+    private final long seed = Seed.value();
+    private final int operations = Seed.count(250);
 
     /** The entries submitted to the log, and how many were acknowledged. */
     private static final class History {
@@ -117,7 +118,6 @@ class WalCrashTest {
 
     @Test
     void everyAcknowledgedEntrySurvivesAPowerLossAtEveryOperation() throws IOException {
-        System.out.println("WalCrashTest power loss -Dtest.seed=" + seed);
         Random random = new Random(seed);
         SimDisk disk = disk(random);
         History history = new History();
@@ -179,7 +179,6 @@ class WalCrashTest {
 
     @Test
     void aFailedWriteOrSyncLeavesALogThatOpensWithAllThatWasAcknowledged() throws IOException {
-        System.out.println("WalCrashTest faults -Dtest.seed=" + seed);
         for (int round = 0; round < operations / 4; round++) {
             Random random = new Random(seed + round);
             SimDisk disk = disk(random);
@@ -210,7 +209,6 @@ class WalCrashTest {
 
     @Test
     void aFlippedBitIsReportedByNameAndNeverTakenForAnEnd() throws IOException {
-        System.out.println("WalCrashTest bit flips -Dtest.seed=" + seed);
         Random random = new Random(seed);
         SimDisk disk = disk(random);
         History history = new History();

@@ -6,6 +6,7 @@ import io.binnacle.api.raftpb.Entry;
 import io.binnacle.api.raftpb.HardState;
 import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.SimDisk;
 import java.io.IOException;
@@ -24,7 +25,7 @@ class WalNextProcessTest {
     private static final WalConfig SMALL = new WalConfig(16_384, 4_000);
     private static final int STEPS = 40;
 
-    private final long seed = Long.getLong("test.seed", System.nanoTime());
+    private final long seed = Seed.value();
     private final List<Entry> submitted = new ArrayList<>();
     private int acknowledged;
     private boolean struck;
@@ -36,7 +37,6 @@ class WalNextProcessTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void nothingAcknowledgedIsLost(boolean killed) throws IOException {
-        System.out.println("WalNextProcessTest -Dtest.seed=" + seed);
         DiskFault fault = killed ? new DiskFault.PowerLoss() : new DiskFault.IoError();
         int at = 0;
         struck = true;

@@ -14,7 +14,7 @@ class Crc32cTest {
 
     @Test
     void goesOnFromAStoredValueAsIfItHadReadTheBytes() {
-        long seed = Long.getLong("test.seed", System.nanoTime());
+        long seed = Seed.value();
         Random random = new Random(seed);
         for (int round = 0; round < 2_000; round++) {
             byte[] bytes = new byte[random.nextInt(200)];

@@ -2,6 +2,7 @@ package io.binnacle.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Seed;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -17,18 +18,17 @@ import org.junit.jupiter.api.Test;
 
 /** Header coding is compatible with Netty's, and garbage causes nothing worse than a rejection. */
 final class HeaderFieldsTest {
-    private static final int ROUNDS = Integer.getInteger("test.count", 2_000);
+    private static final int ROUNDS = Seed.count(2_000);
     private static final int HEADERS_BYTES_MAX = 1 << 20; // a block may have several long fields
     private static final String[] NAMES = {
         ":status", "content-type", "grpc-status", "grpc-message", "server", "x-a", "date"
     };
 
-    private final long seed = Long.getLong("test.seed", System.nanoTime());
+    private final long seed = Seed.value();
     private final Random random = new Random(seed);
 
     @Test
     void whatNettyEncodesIsReadBack() throws Exception {
-        System.out.println("reproduce: -Dtest.seed=" + seed);
         for (int round = 0; round < ROUNDS; round++) {
             Map<String, String> fields = fields();
             DefaultHttp2HeadersEncoder encoder = new DefaultHttp2HeadersEncoder();

@@ -3,6 +3,7 @@ package io.binnacle.io;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.base.Seed;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -30,8 +31,7 @@ class PageSourceTest {
     @ParameterizedTest
     @ValueSource(strings = {"mapped", "mapped without reserve", "positional"})
     void showsTheFileAsItWasLastCommittedWhileItGrowsAndShrinks(String name) throws IOException {
-        long seed = Long.getLong("test.seed", System.nanoTime());
-        System.out.println("PageSourceTest " + name + " -Dtest.seed=" + seed);
+        long seed = Seed.value();
         Random random = new Random(seed);
         byte[] model = new byte[0];
         try (DiskFile file = new SystemDisk(access(name)).open(directory.resolve("f"), Disk.Open.CREATE_NEW);

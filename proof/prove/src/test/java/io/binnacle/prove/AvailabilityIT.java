@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Seed;
 import io.binnacle.prove.cluster.LeaderKillProof;
 import io.binnacle.prove.cluster.Namespaces;
 import io.binnacle.prove.cluster.PartitionProof;
@@ -25,7 +26,7 @@ final class AvailabilityIT {
     @Test
     void writesResumeSoonAfterTheLeaderDies(@TempDir Path temp) throws Exception {
         LeaderKillProof proof = new LeaderKillProof(Needs.ourServer(), temp);
-        assertThat(proof.run(Integer.getInteger("test.count", 3))).isEmpty();
+        assertThat(proof.run(Seed.count(3))).isEmpty();
         System.out.println("writes resumed after " + proof.gaps());
     }
 

@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Seed;
 import io.binnacle.prove.extremes.ExtremesProof;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -15,13 +16,12 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class ExtremesIT {
-    private static final int REQUESTS = Integer.getInteger("test.count", 2_000);
+    private static final int REQUESTS = Seed.count(2_000);
 
-    private final long seed = Long.getLong("test.seed", System.nanoTime());
+    private final long seed = Seed.value();
 
     @Test
     void aMemberOutlivesOddRequests(@TempDir Path temp) throws Exception {
-        System.out.println("reproduce: -Dtest.seed=" + seed);
         assertThat(new ExtremesProof(Needs.ourServer(), null, temp, seed).run(REQUESTS))
                 .isEmpty();
     }

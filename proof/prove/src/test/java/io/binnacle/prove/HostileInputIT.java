@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Seed;
 import io.binnacle.base.command.RawText;
 import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.prove.cases.InProcessTool;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class HostileInputIT {
     private static final Duration RUN_MAX = Duration.ofSeconds(60);
-    private static final int ROUNDS = Integer.getInteger("test.count", 60);
+    private static final int ROUNDS = Seed.count(60);
     private static final List<String> GET_FLAGS = List.of(
             "--limit",
             "--rev",
@@ -80,7 +81,7 @@ final class HostileInputIT {
             " ");
     private static final List<String> FORMS = List.of("simple", "json", "fields", "protobuf", "table", "bogus");
 
-    private final long seed = Long.getLong("test.seed", System.nanoTime());
+    private final long seed = Seed.value();
     private final Random random = new Random(seed);
 
     private record Said(int exit, String stdout, String stderr) {}
@@ -127,7 +128,6 @@ final class HostileInputIT {
 
     private void beside(Path temp, Talk talk) throws Exception {
         Needs.longRun();
-        System.out.println("reproduce: -Dtest.seed=" + seed);
         RealEtcd etcd = Needs.etcd37();
         ServerSetup first = ServerSetup.recorded(temp.resolve("a"), List.of());
         ServerSetup second = ServerSetup.recorded(temp.resolve("b"), List.of());

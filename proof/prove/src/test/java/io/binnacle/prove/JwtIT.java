@@ -12,6 +12,7 @@ import io.binnacle.api.etcdserverpb.AuthUserGrantRoleResponse;
 import io.binnacle.api.etcdserverpb.AuthenticateRequest;
 import io.binnacle.api.etcdserverpb.AuthenticateResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.base.Seed;
 import io.binnacle.prove.client.Answer;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.cluster.Cluster;
@@ -37,7 +38,7 @@ final class JwtIT {
     private static final List<String> ALGORITHMS = List.of(
             "ES256", "EdDSA", "PS256", "HS512", "RS256", "HS384", "RS384", "RS512", "PS384", "PS512", "ES384", "ES512",
             "HS256");
-    private static final int COUNT = Integer.getInteger("test.count", 4);
+    private static final int COUNT = Seed.count(4);
 
     @Test
     void membersTakeEachOthersTokens(@TempDir Path temp) throws Exception {

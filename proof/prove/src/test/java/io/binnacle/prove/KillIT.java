@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Seed;
 import io.binnacle.prove.kill.DefragKillProof;
 import io.binnacle.prove.kill.KillProof;
 import io.binnacle.prove.process.ServerCommand;
@@ -14,26 +15,26 @@ final class KillIT {
     @Test
     void realEtcdLosesNothingAcknowledgedWhenKilled(@TempDir Path temp) throws Exception {
         Needs.proofOfTheProof();
-        kills(Needs.etcd37().server(), temp, Integer.getInteger("test.count", 5));
+        kills(Needs.etcd37().server(), temp, Seed.count(5));
     }
 
     @Test
     void ourServerLosesNothingAcknowledgedWhenKilled(@TempDir Path temp) throws Exception {
-        kills(Needs.ourServer(), temp, Integer.getInteger("test.count", 3));
+        kills(Needs.ourServer(), temp, Seed.count(3));
     }
 
     @Test
     void ourServerLosesNothingWhenKilledInADefragmentation(@TempDir Path temp) throws Exception {
         Needs.longRun();
-        long seed = Long.getLong("test.seed", System.nanoTime() >>> 20);
-        int count = Integer.getInteger("test.count", 3);
+        long seed = Seed.value();
+        int count = Seed.count(3);
         assertThat(new DefragKillProof(Needs.ourServer(), Needs.etcd37(), temp, seed).run(count))
                 .as("-Dtest.seed=%d", seed)
                 .isEmpty();
     }
 
     private static void kills(ServerCommand server, Path temp, int count) throws Exception {
-        long seed = Long.getLong("test.seed", System.nanoTime() >>> 20);
+        long seed = Seed.value();
         KillProof proof = new KillProof(server, temp, seed);
         assertThat(proof.run(count)).as("-Dtest.seed=%d", seed).isEmpty();
         System.out.println(server.name() + ": " + count + " kills, " + proof.operations() + " operations");

@@ -9,6 +9,7 @@ import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.base.Seed;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.cluster.MixedProof;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code bin/prove mixed} and {@code peers} run them in full.
  */
 final class MixedClusterIT {
-    private static final long SEED = Long.getLong("test.seed", System.nanoTime() >>> 20);
+    private static final long SEED = Seed.value();
 
     @Test
     void realEtcdsOfTwoVersionsPassTheProofOfMixedClusters(@TempDir Path temp) throws Exception {

@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Seed;
 import io.binnacle.prove.rotation.RotationProof;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -9,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Certificates are replaced under load without a failed put; {@code bin/prove rotation} does it 100 times. */
 final class RotationIT {
-    private static final int COUNT = Integer.getInteger("test.count", 8);
+    private static final int COUNT = Seed.count(8);
 
     @Test
     void certificatesAreReplacedUnderLoadWithoutAFailedPut(@TempDir Path temp) throws Exception {

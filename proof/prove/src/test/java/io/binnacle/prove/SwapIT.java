@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Seed;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.swap.SwapProof;
@@ -18,17 +19,17 @@ final class SwapIT {
     @Test
     void directoriesSurviveSwapsAmongRealVersions(@TempDir Path temp) throws Exception {
         Needs.proofOfTheProof();
-        histories(Needs.etcd37().server(), temp, Integer.getInteger("test.count", 2));
+        histories(Needs.etcd37().server(), temp, Seed.count(2));
     }
 
     @Test
     void directoriesSurviveSwapsBetweenOurServerAndEtcd(@TempDir Path temp) throws Exception {
         Needs.longRun();
-        histories(Needs.ourServer(), temp, Integer.getInteger("test.count", 4));
+        histories(Needs.ourServer(), temp, Seed.count(4));
     }
 
     private static void histories(ServerCommand server, Path temp, int count) throws Exception {
-        long seed = Long.getLong("test.seed", System.nanoTime() >>> 20);
+        long seed = Seed.value();
         for (int i = 0; i < count; i++) {
             Path directory = Files.createDirectory(temp.resolve("history" + i));
             SwapProof proof = new SwapProof(server, Needs.etcd37(), Needs.etcd36(), directory, seed + i);

@@ -11,6 +11,7 @@ import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.SnapshotResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.base.Seed;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.command.Output;
 import io.binnacle.etcdutl.Etcdutl;
@@ -57,8 +58,7 @@ class RestoredClusterTest {
     @ParameterizedTest
     @CsvSource({"1, 0", "1, 1000", "3, 0", "3, 1000", "5, 0"})
     void itHoldsWhatWasSavedAndCarriesOn(int members, long bump, @TempDir Path temp) throws IOException {
-        long seed = Long.getLong("test.seed", System.nanoTime() & 0xFFFFFF);
-        System.out.println("restore: -Dtest.seed=" + seed);
+        long seed = Seed.value();
         SplittableRandom random = new SplittableRandom(seed + members + bump);
         Script old = new Script(seed, 3, 30);
         long acknowledged = fill(old, random);

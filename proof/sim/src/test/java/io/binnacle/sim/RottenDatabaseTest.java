@@ -6,6 +6,7 @@ import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
+import io.binnacle.base.Seed;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
@@ -49,8 +50,8 @@ class RottenDatabaseTest {
     void aMemberWithAnotherBitInItsDatabaseEndsByNameOrIsNamedByTheOthers(boolean received) throws Exception {
         int ended = 0;
         int named = 0;
-        long first = Long.getLong("test.seed", 1);
-        int count = Integer.getInteger("test.count", 12);
+        long first = Seed.value();
+        int count = Seed.count(12);
         // goes on until both outcomes have occurred, wherever the seeds begin
         for (long seed = first; seed - first < (ended == 0 || named == 0 ? SEEDS_MAX : count); seed++) {
             Script script = new Script(seed, 3, received ? KEYS / 4 : 10_000);

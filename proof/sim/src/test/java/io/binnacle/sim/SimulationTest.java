@@ -2,6 +2,7 @@ package io.binnacle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Seed;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,8 +22,7 @@ final class SimulationTest {
 
     @Test
     void clustersOfOneThreeAndFiveKeepAllPromises() {
-        long seed = Long.getLong("test.seed", System.nanoTime() & 0xFFFFFF);
-        System.out.println("simulation: -Dtest.seed=" + seed);
+        long seed = Seed.value();
         for (int members : new int[] {1, 3, 5}) {
             Report report = new Simulation(seed, SECONDS, members, false, null).run();
             System.out.println(report.line());

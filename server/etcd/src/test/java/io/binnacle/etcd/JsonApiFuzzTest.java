@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.flags.EtcdFlags;
 import io.binnacle.etcd.flags.Flags;
@@ -47,8 +48,8 @@ import org.junit.jupiter.api.Test;
 /** Any HTTP request to a client port gets a response, rejections include a body, and the member keeps running. */
 class JsonApiFuzzTest {
 
-    private static final long SEED = Long.getLong("test.seed", System.nanoTime());
-    private static final int REQUESTS = Integer.getInteger("test.count", 4_000);
+    private static final long SEED = Seed.value();
+    private static final int REQUESTS = Seed.count(4_000);
     private static final int TURNS_MAX = 4_000;
     /** Requests to these paths may wait indefinitely. */
     private static final Set<String> PATIENT = Set.of(

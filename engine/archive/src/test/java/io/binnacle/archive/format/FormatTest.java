@@ -7,6 +7,7 @@ import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.History;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.base.Seed;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -62,9 +63,7 @@ class FormatTest {
 
     @Test
     void randomChangesSurviveEveryCodec() throws IOException {
-        long seed = Long.getLong("test.seed", System.nanoTime());
-        System.out.println("FormatTest: -Dtest.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = Seed.random();
         List<Change> changes = new ArrayList<>();
         for (int i = 0; i < 1000; i++) {
             byte[] value = new byte[i == 500 ? 300_000 : random.nextInt(100)];

@@ -3,6 +3,7 @@ package io.binnacle.mvcc.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import io.binnacle.mvcc.index.KeyRange;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,11 +14,10 @@ import org.junit.jupiter.api.Test;
 
 class RangeIndexTest {
 
-    private static final long SEED = Long.getLong("test.seed", 4711);
+    private static final long SEED = Seed.value();
 
     @Test
     void findsExactlyTheRangesThatContainAKeyWhateverWasPutAndRemoved() {
-        System.out.println("range index: seed " + SEED);
         Random random = new Random(SEED);
         RangeIndex<Integer> index = new RangeIndex<>();
         Map<KeyRange, Integer> naive = new HashMap<>();

@@ -6,6 +6,7 @@ import io.binnacle.api.kv.ResponseHeader;
 import io.binnacle.api.kv.WatchRequest;
 import io.binnacle.backend.ModelBackend;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.mvcc.EventBatch;
@@ -27,12 +28,11 @@ import org.junit.jupiter.api.Test;
  */
 class WatchHistoryTest {
 
-    private static final long SEED = Long.getLong("test.seed", 4711);
-    private static final int COUNT = Integer.getInteger("test.count", 300);
+    private static final long SEED = Seed.value();
+    private static final int COUNT = Seed.count(300);
 
     @Test
     void everyWatcherHearsItsEventsInOrderOnceAndCompletely() throws Exception {
-        System.out.println("watch histories: seed " + SEED + ", count " + COUNT);
         long answers = 0;
         long reports = 0;
         long longAnswers = 0;

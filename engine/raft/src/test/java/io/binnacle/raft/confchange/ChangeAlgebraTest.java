@@ -3,6 +3,7 @@ package io.binnacle.raft.confchange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import io.binnacle.raft.ConfState;
 import io.binnacle.raft.EntryType;
 import io.binnacle.raft.tracker.Configuration;
@@ -18,8 +19,8 @@ import org.junit.jupiter.api.Test;
 /** Compares membership changes with a reference implementation on plain sets, and checks their invariants. */
 final class ChangeAlgebraTest {
 
-    private static final long SEED = Long.getLong("test.seed", System.nanoTime());
-    private static final int CASES = Integer.getInteger("test.count", 2_000);
+    private static final long SEED = Seed.value();
+    private static final int CASES = Seed.count(2_000);
 
     /** Voters and learners as plain sets: the effect of a change after leaving any joint configuration. */
     private record Naive(TreeSet<Long> voters, TreeSet<Long> learners) {

@@ -2,13 +2,14 @@ package io.binnacle.raft.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Seed;
 import org.junit.jupiter.api.Test;
 
 /** Groups stay safe under random faults, and make progress once the faults stop. */
 final class RandomClusterTest {
 
-    private static final long SEED = Long.getLong("test.seed", System.nanoTime());
-    private static final int GROUPS = Integer.getInteger("test.count", 20);
+    private static final long SEED = Seed.value();
+    private static final int GROUPS = Seed.count(20);
     private static final int STEPS = 6_000;
 
     @Test

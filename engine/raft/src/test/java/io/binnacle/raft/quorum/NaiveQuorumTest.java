@@ -2,6 +2,7 @@ package io.binnacle.raft.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +13,8 @@ import org.junit.jupiter.api.Test;
 /** Compares quorums with a naive implementation of the definition. */
 final class NaiveQuorumTest {
 
-    private static final long SEED = Long.getLong("test.seed", System.nanoTime());
-    private static final int CASES = Integer.getInteger("test.count", 5_000);
+    private static final long SEED = Seed.value();
+    private static final int CASES = Seed.count(5_000);
 
     @Test
     void committedIndexIsTheHighestThatAMajorityOfEachHalfHas() {

@@ -7,7 +7,6 @@ import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.binnacle.api.RandomEncoding;
-import io.binnacle.api.Seed;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
@@ -24,6 +23,7 @@ import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import io.binnacle.base.command.RawText;
 import java.util.EnumSet;
 import java.util.HexFormat;
@@ -40,8 +40,7 @@ class KvCodecTest {
     private static final List<RaftRequest.Kind> KINDS =
             List.copyOf(EnumSet.complementOf(EnumSet.of(RaftRequest.Kind.NONE, RaftRequest.Kind.LEGACY)));
 
-    private final Seed seed = Seed.of("KvCodecTest");
-    private final RandomGenerator random = seed.random();
+    private final RandomGenerator random = Seed.random();
 
     @Test
     void requestsAreReadAndWrittenAsProtobufDoesIt() throws InvalidProtocolBufferException {

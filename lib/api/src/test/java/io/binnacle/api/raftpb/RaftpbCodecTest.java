@@ -9,8 +9,8 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 import io.binnacle.api.RandomEncoding;
-import io.binnacle.api.Seed;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
@@ -18,8 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /** Checks the records against protobuf-java, and the field presence rules. */
 class RaftpbCodecTest {
-
-    private final Seed seed = Seed.of("RaftpbCodecTest");
 
     @Test
     void everyMessageIsReadAsProtobufDoesItAndNothingIsLostInWriting() throws InvalidProtocolBufferException {
@@ -38,7 +36,7 @@ class RaftpbCodecTest {
 
     private void same(String name, Function<Bytes, Bytes> readAndWrite) throws InvalidProtocolBufferException {
         Descriptor type = Schema.of(name);
-        RandomEncoding encodings = new RandomEncoding(seed.random(), false, 9);
+        RandomEncoding encodings = new RandomEncoding(Seed.random(), false, 9);
         for (int turn = 0; turn < Seed.count(2_000); turn++) {
             Bytes bytes = encodings.of(type);
             Bytes written = readAndWrite.apply(bytes);

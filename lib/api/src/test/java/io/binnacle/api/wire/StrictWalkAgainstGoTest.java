@@ -6,7 +6,6 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.RandomEncoding;
-import io.binnacle.api.Seed;
 import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
@@ -25,6 +24,7 @@ import io.binnacle.api.kv.Range;
 import io.binnacle.api.kv.RequestHeader;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -80,7 +80,7 @@ class StrictWalkAgainstGoTest {
             throws IOException, InterruptedException {
         GoDecoder etcd37 = GoDecoder.build("etcd37");
         GoDecoder etcd36 = GoDecoder.build("etcd36");
-        List<Case> cases = cases(Seed.of("StrictWalkAgainstGoTest").random(), Seed.count(40_000));
+        List<Case> cases = cases(Seed.random(), Seed.count(40_000));
         List<GoDecoder.Question> requests = new ArrayList<>();
         List<GoDecoder.Question> entries = new ArrayList<>();
         for (Case one : cases) {

@@ -3,6 +3,7 @@ package io.binnacle.base.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.base.Seed;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -12,8 +13,7 @@ import org.junit.jupiter.api.Test;
 final class GoFormsTest {
     @Test
     void everySequenceOfBytesComesBackFromItsText() {
-        long seed = Long.getLong("test.seed", System.nanoTime());
-        System.out.println("test.seed=" + seed);
+        long seed = Seed.value();
         RandomGenerator random = new java.util.Random(seed);
         for (int round = 0; round < 20_000; round++) {
             byte[] bytes = new byte[random.nextInt(12)];
@@ -84,7 +84,7 @@ final class GoFormsTest {
         for (Map.Entry<Long, String> each : printed.entrySet()) {
             assertThat(GoDuration.format(each.getKey())).isEqualTo(each.getValue());
         }
-        long seed = Long.getLong("test.seed", System.nanoTime());
+        long seed = Seed.value();
         Random random = new Random(seed);
         for (int each = 0; each < 2000; each++) {
             long nanos = random.nextLong() >> random.nextInt(63);

@@ -3,6 +3,7 @@ package io.binnacle.base.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
@@ -16,7 +17,7 @@ class RawTextTest {
 
     @Test
     void anyBytesComeBack() {
-        long seed = Long.getLong("test.seed", System.nanoTime());
+        long seed = Seed.value();
         SplittableRandom random = new SplittableRandom(seed);
         for (int run = 0; run < 10_000; run++) {
             var bytes = new ByteArrayOutputStream();

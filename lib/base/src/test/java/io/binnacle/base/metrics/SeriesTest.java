@@ -3,6 +3,7 @@ package io.binnacle.base.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Histogram;
+import io.binnacle.base.Seed;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Random;
@@ -41,7 +42,7 @@ class SeriesTest {
 
     @Test
     void everyNumberReadsBackAsItself() {
-        long seed = Long.getLong("test.seed", System.nanoTime());
+        long seed = Seed.value();
         Random random = new Random(seed);
         for (int each = 0; each < 20_000; each++) {
             double value = switch (random.nextInt(3)) {

@@ -3,9 +3,9 @@ package io.binnacle.base.url;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.base.Seed;
 import io.binnacle.base.url.MemberUrl.Invalid;
 import java.util.List;
-import java.util.Random;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
@@ -113,9 +113,7 @@ final class MemberUrlTest {
 
     @Test
     void anyTextIsReadOrRefused() {
-        long seed = Long.getLong("test.seed", System.nanoTime());
-        System.out.println("test.seed=" + seed);
-        RandomGenerator random = new Random(seed);
+        RandomGenerator random = Seed.random();
         List<String> bits = List.of(
                 "http://",
                 "https://",

@@ -3,6 +3,7 @@ package io.binnacle.client.dns;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.base.Seed;
 import io.binnacle.client.dns.Answer.Garbled;
 import io.binnacle.client.dns.FakeNameServer.Asked;
 import java.util.Arrays;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Any name server response is either parsed or rejected as malformed. */
 class AnswerTest {
-    private static final long SEED = Long.getLong("test.seed", 1L);
+    private static final long SEED = Seed.value();
     private static final Question QUESTION = new Question(4_711, "_etcd-client._tcp.example.test.");
     private static final Asked ASKED = new Asked(QUESTION.name(), false, QUESTION.encoded());
 

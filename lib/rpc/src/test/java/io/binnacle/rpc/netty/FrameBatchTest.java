@@ -2,6 +2,7 @@ package io.binnacle.rpc.netty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Seed;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -66,8 +67,7 @@ class FrameBatchTest {
 
     @Test
     void randomFramesMatchThoseOfNettysWriter() {
-        long seed = Long.getLong("test.seed", System.nanoTime());
-        System.out.println("FrameBatchTest: -Dtest.seed=" + seed);
+        long seed = Seed.value();
         assertThat(randomFrames(Wire.batched(), new Random(seed)))
                 .isEqualTo(randomFrames(Wire.plain(), new Random(seed)));
     }

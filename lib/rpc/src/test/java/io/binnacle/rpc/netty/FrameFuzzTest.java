@@ -3,6 +3,7 @@ package io.binnacle.rpc.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
@@ -56,9 +57,8 @@ class FrameFuzzTest {
 
     @Test
     void damagedFramesHarmOnlyTheirConnection() throws IOException {
-        long seed = Long.getLong("test.seed", System.nanoTime());
-        int count = Integer.getInteger("test.count", 20_000);
-        System.out.println("FrameFuzzTest: -Dtest.seed=" + seed + " -Dtest.count=" + count);
+        long seed = Seed.value();
+        int count = Seed.count(20_000);
         assertThat(ResourceLeakDetector.getLevel()).isEqualTo(ResourceLeakDetector.Level.PARANOID);
         Random random = new Random(seed);
         Logger http2 = Logger.getLogger("io.netty.handler.codec.http2");

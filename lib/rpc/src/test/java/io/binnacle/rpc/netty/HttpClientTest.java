@@ -3,6 +3,7 @@ package io.binnacle.rpc.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import io.binnacle.rpc.HttpBody;
 import io.binnacle.rpc.HttpClientCall;
 import io.binnacle.rpc.HttpClientReceiver;
@@ -343,9 +344,8 @@ class HttpClientTest {
 
     @Test
     void whateverIsAnsweredEndsInOneWay() throws IOException {
-        long seed = Long.getLong("test.seed", System.nanoTime());
-        int count = Integer.getInteger("test.count", 100);
-        System.out.println("HttpClientTest: -Dtest.seed=" + seed + " -Dtest.count=" + count);
+        long seed = Seed.value();
+        int count = Seed.count(100);
         SplittableRandom random = new SplittableRandom(seed);
         List<String> samples = List.of(
                 "HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\nhello",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.api.etcdserverpb.AuthUserListRequest;
 import io.binnacle.api.etcdserverpb.AuthUserListResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.base.Seed;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
@@ -140,8 +141,7 @@ final class RestoredClusterIT {
     }
 
     private Past backUp(ServerCommand source) throws StartFailure {
-        long seed = Long.getLong("test.seed", System.nanoTime() >>> 20);
-        System.out.println("RestoredClusterIT: -Dtest.seed=" + seed);
+        long seed = Seed.value();
         ServerSetup setup = ServerSetup.recorded(temp.resolve("member"), FLAGS);
         List<String> once = folder.writerFlags(setup.clientAddress(), "--once");
         try (var _ = ServerProcess.start(source, setup);

@@ -3,6 +3,7 @@ package io.binnacle.prove.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.base.Seed;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.etcdbrctl.backup.Stored;
 import io.binnacle.objects.sim.FaultyStore;
@@ -48,8 +49,7 @@ final class WriterIT {
         setup = ServerSetup.recorded(temp.resolve("member"), QUICK);
         address = setup.clientAddress();
         server = ServerProcess.start(Needs.etcd37().server(), setup);
-        long seed = Long.getLong("test.seed", System.nanoTime() >>> 20);
-        System.out.println("-Dtest.seed=" + seed);
+        long seed = Seed.value();
         history = new RandomHistory(address, seed);
     }
 

@@ -2,6 +2,7 @@ package io.binnacle.prove.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Seed;
 import io.binnacle.prove.history.LinearizabilityChecker.Linearizable;
 import io.binnacle.prove.history.LinearizabilityChecker.NotLinearizable;
 import io.binnacle.prove.history.LinearizabilityChecker.Verdict;
@@ -91,9 +92,9 @@ final class LinearizabilityCheckerTest {
 
     @Test
     void historiesOfARealStorePassAndOneChangedAnswerInThemIsFound() {
-        long seed = Long.getLong("test.seed", System.nanoTime());
+        long seed = Seed.value();
         Random random = new Random(seed);
-        for (int round = 0; round < Integer.getInteger("test.count", 60); round++) {
+        for (int round = 0; round < Seed.count(60); round++) {
             history.clear();
             simulate(random, 120);
             assertThat(verdict()).as("seed %d round %d", seed, round).isInstanceOf(Linearizable.class);

@@ -15,6 +15,7 @@ import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
+import io.binnacle.base.Seed;
 import io.binnacle.client.Call;
 import io.binnacle.etcd.MemberUnderTest;
 import io.binnacle.etcd.proxy.Forwarder;
@@ -144,9 +145,7 @@ class LeasingKvTest {
 
     @Test
     void whoReadsSeesAllThatWasWrittenBeforeThroughAnyProxy() throws Exception {
-        long seed = Long.getLong("test.seed", System.nanoTime());
-        System.out.println("seed " + seed + " (-Dtest.seed=" + seed + ")");
-        SplittableRandom random = new SplittableRandom(seed);
+        SplittableRandom random = new SplittableRandom(Seed.value());
         try (ProxyUnderTest one = proxy();
                 ProxyUnderTest two = proxy();
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {

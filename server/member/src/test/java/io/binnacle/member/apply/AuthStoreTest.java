@@ -19,6 +19,7 @@ import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.binnacle.api.etcdserverpb.AuthUserRevokeRoleRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
@@ -174,8 +175,7 @@ class AuthStoreTest {
      */
     @Test
     void intervalsCoverExactlyWhatANaiveSetOfKeysCovers() {
-        long seed = Long.getLong("test.seed", System.nanoTime());
-        System.out.println("intervals: -Dtest.seed=" + seed);
+        long seed = Seed.value();
         Random random = new Random(seed);
         TreeSet<Bytes> universe = new TreeSet<>();
         for (byte a = 0; a < 5; a++) {
@@ -188,7 +188,7 @@ class AuthStoreTest {
         List<Bytes> keys = new ArrayList<>(universe);
         keys.removeIf(key -> key.length() > 2);
         Bytes beyond = Bytes.of(new byte[] {9});
-        for (int round = 0; round < Integer.getInteger("test.count", 3000); round++) {
+        for (int round = 0; round < Seed.count(3000); round++) {
             KeyIntervals.Builder builder = new KeyIntervals.Builder();
             TreeSet<Bytes> granted = new TreeSet<>();
             boolean open = false;

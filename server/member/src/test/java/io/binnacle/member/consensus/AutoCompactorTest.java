@@ -9,6 +9,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.base.Seed;
 import io.binnacle.io.Agent;
 import io.binnacle.member.cluster.AutoCompactor;
 import io.binnacle.member.cluster.CompactionPolicy;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /** Members auto-compact on etcd's schedule. Runs on virtual time. */
 class AutoCompactorTest {
 
-    private static final long SEED = Long.getLong("test.seed", 20_261_121L);
+    private static final long SEED = Seed.value();
     private static final long STEP_MILLIS = TimeUnit.MINUTES.toMillis(6);
 
     private final SimGroup group = new SimGroup(SEED);

@@ -10,6 +10,7 @@ import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.membershippb.DowngradeInfoSetRequest;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.MemberIds;
+import io.binnacle.base.Seed;
 import io.binnacle.io.Agent;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Member;
@@ -37,7 +38,7 @@ import org.slf4j.LoggerFactory;
 /** Three members agree on a version and detect which of them has corrupted keys. */
 class ClusterDutiesTest {
 
-    private static final long SEED = Long.getLong("test.seed", 20_261_121L);
+    private static final long SEED = Seed.value();
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final SimGroup group = new SimGroup(SEED);

@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.io.sim.SimDisk;
@@ -159,8 +160,7 @@ class DamagedLogTest {
         byte[] content = content(segment());
         int end = content.length;
         while (content[end - 1] == 0) end--;
-        long seed = Long.getLong("test.seed", System.nanoTime() & 0xFFFFFF);
-        System.out.println("bits of a log: -Dtest.seed=" + seed);
+        long seed = Seed.value();
         Random random = new Random(seed);
         int named = 0;
         for (int round = 0; round < 60; round++) {

@@ -8,6 +8,7 @@ import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.kv.Compaction;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Refusal;
@@ -20,15 +21,11 @@ import org.junit.jupiter.api.Test;
 /** Each call gets exactly one response, whatever its outcome, and leaves no state behind. */
 class EveryCallTest {
 
-    private static final int ROUNDS = Integer.getInteger("test.count", 40);
+    private static final int ROUNDS = Seed.count(40);
 
-    private final long seed = Long.getLong("test.seed", System.nanoTime() & 0xFFFFFF);
+    private final long seed = Seed.value();
     private final SimGroup group = new SimGroup(seed);
     private final List<Called> calls = new ArrayList<>();
-
-    EveryCallTest() {
-        System.out.println("every call: -Dtest.seed=" + seed);
-    }
 
     private static final class Called implements LinearizableRead {
         final String what;

@@ -2,6 +2,7 @@ package io.binnacle.member.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Seed;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.raft.confchange.ConfChangeType;
@@ -12,8 +13,8 @@ import org.junit.jupiter.api.Test;
 /** Tests how long a cluster stays leaderless after its leader dies, and how soon a member is back. */
 class FailoverTest {
 
-    private static final long SEED = Long.getLong("test.seed", 20_261_220L);
-    private static final int KILLS = Integer.getInteger("test.count", 500);
+    private static final long SEED = Seed.value();
+    private static final int KILLS = Seed.count(500);
     /** 1.5 times the one-second election timeout. */
     private static final long MOST_NANOS = TimeUnit.MILLISECONDS.toNanos(1500);
 

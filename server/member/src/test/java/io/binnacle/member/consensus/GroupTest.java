@@ -7,6 +7,7 @@ import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.base.Seed;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.member.apply.Lease;
 import io.binnacle.member.apply.Member;
@@ -23,12 +24,8 @@ import org.junit.jupiter.api.Test;
 /** A group's members, complete except for sockets, stay in agreement under any fault. */
 class GroupTest {
 
-    private final long seed = Long.getLong("test.seed", System.nanoTime() & 0xFFFFFF);
+    private final long seed = Seed.value();
     private final SimGroup group = new SimGroup(seed);
-
-    GroupTest() {
-        System.out.println("group: -Dtest.seed=" + seed);
-    }
 
     @Test
     void threeFoundersElectALeaderAndReplicate() throws Exception {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.Check;
+import io.binnacle.base.Seed;
 import io.binnacle.mvcc.StoreLimits;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;
@@ -16,12 +17,7 @@ import org.junit.jupiter.api.Test;
 /** The leader's log retains the entries that follow a snapshot sent to a member. */
 class KeptLogTest {
 
-    private final long seed = Long.getLong("test.seed", System.nanoTime() & 0xFFFFFF);
-    private final SimGroup group = new SimGroup(seed);
-
-    KeptLogTest() {
-        System.out.println("kept log: -Dtest.seed=" + seed);
-    }
+    private final SimGroup group = new SimGroup(Seed.value());
 
     @Test
     void oneSnapshotIsEnoughHoweverMuchIsWrittenWhileItIsOnItsWay() throws Exception {

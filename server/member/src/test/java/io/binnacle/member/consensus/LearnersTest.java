@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.raft.confchange.ConfChangeType;
@@ -17,12 +18,8 @@ class LearnersTest {
     private static final long ID = 0x4444;
     private static final Bytes PROMOTION = Bytes.utf8("{\"id\":" + ID + ",\"peerURLs\":null,\"isPromote\":true}");
 
-    private final long seed = Long.getLong("test.seed", System.nanoTime() & 0xFFFFFF);
+    private final long seed = Seed.value();
     private final SimGroup group = new SimGroup(seed);
-
-    LearnersTest() {
-        System.out.println("learners: -Dtest.seed=" + seed);
-    }
 
     private static Member learner(String url) {
         return new Member(ID, List.of(url), true, "", List.of());

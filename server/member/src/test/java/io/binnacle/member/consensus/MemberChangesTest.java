@@ -2,6 +2,7 @@ package io.binnacle.member.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Seed;
 import io.binnacle.member.apply.Completion;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Outcome;
@@ -19,13 +20,8 @@ class MemberChangesTest {
     /** How long a caller without a deadline waits. */
     private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
 
-    private final long seed = Long.getLong("test.seed", System.nanoTime() & 0xFFFFFF);
-    private final SimGroup group = new SimGroup(seed);
+    private final SimGroup group = new SimGroup(Seed.value());
     private final List<Outcome> outcomes = new ArrayList<>();
-
-    MemberChangesTest() {
-        System.out.println("member changes: -Dtest.seed=" + seed);
-    }
 
     @Test
     void allOfManyAtATimeAreMadeWhicheverMemberIsAsked() throws Exception {

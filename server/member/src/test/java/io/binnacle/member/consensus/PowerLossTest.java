@@ -10,6 +10,7 @@ import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.io.sim.SimDisk;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Test;
 /** A member that loses power or runs out of disk space at any moment retains everything it acknowledged. */
 class PowerLossTest {
 
-    private static final int WORLDS = Integer.getInteger("test.count", 12);
+    private static final int WORLDS = Seed.count(12);
     private static final int LIVES = 12;
 
     /** An acknowledged change to a key; a null value means a deletion. */
@@ -201,8 +202,7 @@ class PowerLossTest {
 
     @Test
     void everyAcknowledgedChangeSurvivesPowerLossAtAnyDiskOperationAndNoRevisionIsGivenTwice() throws Exception {
-        long first = Long.getLong("test.seed", System.nanoTime() & 0xFFFFFF);
-        System.out.println("power losses: -Dtest.seed=" + first);
+        long first = Seed.value();
         int acknowledged = 0;
         int powerLosses = 0;
         for (long seed = first; seed < first + WORLDS; seed++) {
@@ -224,8 +224,7 @@ class PowerLossTest {
 
     @Test
     void aFullDiskEndsTheMemberByNameAndEveryAcknowledgedChangeIsThereOnceThereIsSpace() throws Exception {
-        long first = Long.getLong("test.seed", System.nanoTime() & 0xFFFFFF);
-        System.out.println("full disks: -Dtest.seed=" + first);
+        long first = Seed.value();
         int acknowledged = 0;
         int ends = 0;
         for (long seed = first; seed < first + WORLDS; seed++) {

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
 import io.binnacle.member.apply.Identity;
@@ -25,7 +26,7 @@ class SlowDatabaseTest {
     private static final int UNCOMMITTED_BYTES_MAX = 1 << 20; // as SimMember configures it
     private static final int WRITERS = 16;
 
-    private final Random random = new Random(Long.getLong("test.seed", 7));
+    private final Random random = Seed.random();
     private final SimTime time = new SimTime();
     private final SimMember life = new SimMember(random, time);
     private int waiting;

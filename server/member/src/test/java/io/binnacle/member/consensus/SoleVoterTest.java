@@ -3,6 +3,7 @@ package io.binnacle.member.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import io.binnacle.io.Agent;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Outcome;
@@ -15,12 +16,8 @@ import org.junit.jupiter.api.Test;
 /** A sole voter serves reads locally, but another current or former member may already have acknowledged a write. */
 class SoleVoterTest {
 
-    private final long seed = Long.getLong("test.seed", System.nanoTime() & 0xFFFFFF);
+    private final long seed = Seed.value();
     private final SimGroup group = new SimGroup(seed);
-
-    SoleVoterTest() {
-        System.out.println("sole voter: -Dtest.seed=" + seed);
-    }
 
     @Test
     void whoIsLeftOfTwoReadsWhatTheOtherHadAcknowledged() throws Exception {

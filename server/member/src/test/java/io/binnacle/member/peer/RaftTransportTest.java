@@ -3,6 +3,7 @@ package io.binnacle.member.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.consensus.Transport;
 import io.binnacle.raft.Entry;
@@ -37,7 +38,7 @@ class RaftTransportTest {
         this.folder = folder;
     }
 
-    private final long seed = Long.getLong("test.seed", System.nanoTime());
+    private final long seed = Seed.value();
 
     /** A message that carries its sequence number in the commit index. */
     private static Message numbered(SplittableRandom random, TestMember from, TestMember to, long number) {
@@ -51,7 +52,6 @@ class RaftTransportTest {
 
     @Test
     void threeMembersExchangeMessagesInOrderOnEachChannel() throws Exception {
-        System.out.println("seed " + seed);
         SplittableRandom random = new SplittableRandom(seed);
         try (TestMember a = TestMember.start(1, folder);
                 TestMember b = TestMember.start(2, folder);
@@ -143,7 +143,6 @@ class RaftTransportTest {
 
     @Test
     void brokenConnectionsLoseMessagesButNeverBendThem() throws Exception {
-        System.out.println("seed " + seed);
         SplittableRandom random = new SplittableRandom(seed);
         try (TestMember a = TestMember.start(1, folder);
                 TestMember b = TestMember.start(2, folder);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.base.Seed;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.Message;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** Tests both stream encodings and the snapshot envelope against recorded traffic, random messages and random bytes. */
 class StreamCodecTest {
 
-    private final long seed = Long.getLong("test.seed", System.nanoTime());
+    private final long seed = Seed.value();
     private final SplittableRandom random = new SplittableRandom(seed);
 
     private static List<Message> decode(StreamKind kind, long local, long remote, List<Bytes> pieces) throws BadFrame {
@@ -141,7 +142,6 @@ class StreamCodecTest {
 
     @Test
     void whatWasWrittenIsReadHoweverItIsCut() throws BadFrame {
-        System.out.println("seed " + seed);
         for (int round = 0; round < 300; round++) {
             List<Message> sent = new ArrayList<>();
             long term = 1;
@@ -181,7 +181,6 @@ class StreamCodecTest {
 
     @Test
     void randomBytesAreRefusedOrReadAndNeverCostMoreMemoryThanArrived() throws IOException {
-        System.out.println("seed " + seed);
         int refused = 0;
         List<Bytes> samples = RecordedStream.all().stream()
                 .map(stream -> joined(stream.frames()))

@@ -11,6 +11,7 @@ import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
 import io.binnacle.client.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
@@ -35,7 +36,7 @@ class FragmentsTest {
     private static final long LAST = 300;
 
     private final SplittableRandom random;
-    private final long seed = Long.getLong("test.seed", System.nanoTime());
+    private final long seed = Seed.value();
     /** The event history: up to four events per revision. */
     private final List<Event> history = new ArrayList<>();
 

@@ -8,6 +8,7 @@ import io.binnacle.api.etcdserverpb.WatchProgressRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
+import io.binnacle.base.Seed;
 import io.binnacle.client.Call;
 import io.binnacle.client.Channel;
 import io.binnacle.rpc.Code;
@@ -81,7 +82,7 @@ class WatchSharingTest {
 
     @Test
     void watchersFromAnywhereSeeEachEventOnceInOrderWhileStreamsBreak() throws Exception {
-        long seed = System.nanoTime();
+        long seed = Seed.value();
         SplittableRandom random = new SplittableRandom(seed);
         History history = new History();
         for (int at = 0; at < 50; at++) history.put("k", ByteString.EMPTY);
