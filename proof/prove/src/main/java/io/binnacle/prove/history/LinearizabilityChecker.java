@@ -117,7 +117,7 @@ public final class LinearizabilityChecker {
         for (long steps = 0; head.next != null; steps++) {
             if (steps > stepsMax) return new Undecided(steps);
             if (at != null && at.call) {
-                Optional<Store> after = state.step(operations.get(at.operation));
+                Optional<Store> after = step(state, operations.get(at.operation));
                 done.set(at.operation);
                 if (after.isPresent() && refuted.add(Seen.of(done, after.get()))) {
                     chosen.push(new Choice(at, state));
@@ -146,6 +146,26 @@ public final class LinearizabilityChecker {
             at = undone.call().next;
         }
         return new Linearizable();
+    }
+
+    /**
+     * An unknown outcome fits every state and stays pending for ever, so each would multiply the search. It is taken
+     * only where it can help: where it changes the store, and does not pass the revision of a waiting response.
+     */
+    private Optional<Store> step(Store state, Operation operation) {
+        Optional<Store> after = state.step(operation);
+        if (operation.output() != null) return after;
+        return after.filter(next -> next.revision() > state.revision() && next.revision() <= lowestWaitingRevision());
+    }
+
+    /** The lowest revision among the responses of the operations that could be chosen next. */
+    private long lowestWaitingRevision() {
+        long lowest = Long.MAX_VALUE;
+        for (Event event = head.next; event != null && event.call; event = event.next) {
+            Operation.Output output = operations.get(event.operation).output();
+            if (output != null) lowest = Math.min(lowest, output.revision());
+        }
+        return lowest;
     }
 
     private static void lift(Event call) {

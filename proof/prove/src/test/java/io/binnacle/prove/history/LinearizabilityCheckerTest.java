@@ -61,6 +61,18 @@ final class LinearizabilityCheckerTest {
     }
 
     @Test
+    void manyUnansweredOperationsDoNotHideAStaleRead() {
+        for (int client = 2; client < 32; client++) {
+            add(client, new Get("a"), null, 0, 0);
+            add(client + 30, new Put("k" + client, "lost"), null, 0, 0);
+        }
+        add(1, new Put("a", "1"), written(2), 5, 10);
+        add(1, new Get("a"), read(1, null, 0), 11, 20);
+
+        assertThat(verdict()).isInstanceOf(NotLinearizable.class);
+    }
+
+    @Test
     void aRevisionGivenTwiceIsRefused() {
         add(1, new Put("a", "1"), written(2), 0, 10);
         add(2, new Put("b", "2"), written(2), 5, 15);
