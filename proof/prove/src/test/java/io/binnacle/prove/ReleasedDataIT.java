@@ -19,11 +19,15 @@ import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.mvccpb.KeyValue;
+import io.binnacle.etcdbrctl.Etcdbrctl;
+import io.binnacle.prove.cases.InProcessTool;
+import io.binnacle.prove.cases.RunningTool;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,12 +36,14 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Data stored by earlier releases opens intact, with no manual steps. */
@@ -53,11 +59,19 @@ final class ReleasedDataIT {
         }
     }
 
+    /** Each store of the releases that could write backups. */
+    static Stream<Arguments> stores() throws IOException {
+        return releases().stream()
+                .map(release -> release.resolve("backup"))
+                .filter(Files::isDirectory)
+                .flatMap(recorded -> Stream.of(Arguments.of(recorded, "plain"), Arguments.of(recorded, "sealed")));
+    }
+
     @ParameterizedTest
     @MethodSource("releases")
     void aMemberServesWhatItsReleaseStored(Path release, @TempDir Path temp) throws Exception {
         Path recorded = release.resolve("single");
-        unpack(recorded, temp);
+        unpack(recorded.resolve("data.tar.gz"), temp);
         ServerSetup setup = ServerSetup.continuing(temp, "s", "http://localhost:2380", List.of());
 
         try (ServerProcess server = ServerProcess.start(Needs.ourServer(), setup)) {
@@ -66,12 +80,13 @@ final class ReleasedDataIT {
         }
     }
 
-    /** The members find each other at their recorded ports. */
+    /** The members find each other at their recorded ports, which are the same in every release. */
+    @Execution(ExecutionMode.SAME_THREAD)
     @ParameterizedTest
     @MethodSource("releases")
     void aClusterServesWhatItsReleaseStored(Path release, @TempDir Path temp) throws Exception {
         Path recorded = release.resolve("three");
-        unpack(recorded, temp);
+        unpack(recorded.resolve("data.tar.gz"), temp);
         List<ServerProcess> servers = new ArrayList<>();
         try {
             for (int number = 0; number < 3; number++) {
@@ -83,6 +98,35 @@ final class ReleasedDataIT {
             }
         } finally {
             servers.forEach(ServerProcess::close);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("stores")
+    void everyMomentOfAReleasesBackupsRestores(Path recorded, String store, @TempDir Path temp) throws Exception {
+        unpack(recorded.resolve("stores.tar.gz"), temp);
+        JsonNode moments = facts(recorded);
+        assertThat(moments).isNotEmpty();
+        for (JsonNode moment : moments) {
+            long revision = moment.path("revision").asLong();
+            Path data = temp.resolve("at-" + revision);
+            List<String> line = new ArrayList<>(List.of(
+                    "restore",
+                    "--store-folder=" + store,
+                    "--data-dir=" + data,
+                    "--timeline=" + moment.path("timeline").asInt(),
+                    "--to-revision=" + revision));
+            if (store.equals("sealed")) line.add("--encryption-key-file=test-key");
+            RunningTool restore = new InProcessTool(Etcdbrctl::run).start(line, Map.of(), temp, new byte[0], false);
+            assertThat(restore.await(READY_MAX))
+                    .as(new String(restore.stderr(), StandardCharsets.UTF_8))
+                    .isZero();
+
+            ServerSetup setup = ServerSetup.recorded(data, List.of());
+            try (var _ = ServerProcess.start(Needs.ourServer(), setup);
+                    EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
+                assertKeys(moment, client, ReleasedDataIT::withRoundedLease);
+            }
         }
     }
 
@@ -98,8 +142,8 @@ final class ReleasedDataIT {
         return new ServerSetup(data.resolve(name), ServerSetup.LOOPBACK, clientPort, peerPort, identity, List.of());
     }
 
-    private static void unpack(Path recorded, Path to) {
-        ToolRun.of(List.of("tar", "-xzSf", recorded.resolve("data.tar.gz").toString(), "-C", to.toString()))
+    private static void unpack(Path archive, Path to) {
+        ToolRun.of(List.of("tar", "-xzSf", archive.toString(), "-C", to.toString()))
                 .output();
     }
 
@@ -107,15 +151,26 @@ final class ReleasedDataIT {
         return new ObjectMapper().readTree(Files.readAllBytes(recorded.resolve("facts.json")));
     }
 
+    /** The facts of backups were written by a tool that keeps numbers as doubles, so their lease ids are rounded. */
+    private static KeyValue withRoundedLease(KeyValue pair) {
+        return pair.toBuilder().setLease((long) (double) pair.getLease()).build();
+    }
+
+    private static void assertKeys(JsonNode facts, EtcdClient client, UnaryOperator<KeyValue> compared) {
+        client.awaitReads();
+        RangeResponse all = client.everything();
+        assertThat(all.getHeader().getRevision())
+                .isEqualTo(facts.path("revision").asLong());
+        assertThat(all.getKvsList().stream().map(compared))
+                .containsExactlyElementsOf(elements(facts, "kvs")
+                        .map(ReleasedDataIT::pair)
+                        .map(compared)
+                        .toList());
+    }
+
     private static void assertServed(JsonNode facts, String address) {
         try (EtcdClient client = new EtcdClient(address, token(facts, address))) {
-            client.awaitReads();
-            RangeResponse all = client.everything();
-            assertThat(all.getHeader().getRevision())
-                    .isEqualTo(facts.path("revision").asLong());
-            assertThat(all.getKvsList())
-                    .containsExactlyElementsOf(
-                            elements(facts, "kvs").map(ReleasedDataIT::pair).toList());
+            assertKeys(facts, client, UnaryOperator.identity());
             Map<Long, Long> hashes = new TreeMap<>();
             Map<Long, Long> expected = new TreeMap<>();
             facts.path("hashkv").properties().forEach(hash -> {
