@@ -1,6 +1,6 @@
 package io.binnacle.io;
 
-/** Runs slow or blocking work (password hashing, DNS lookups, reading a whole database) off the agent threads. */
+/** Runs slow or blocking work (password hashing, reading a whole database) off the agent threads. */
 @FunctionalInterface
 public interface Offload {
 

@@ -169,11 +169,11 @@ final class ClientSide {
     }
 
     /** Prepares TLS for the client listeners, with etcd's log lines and warnings. */
-    static TlsSide tls(ServerConfig config, SecureRandom secrets, Offload offload) throws StartError {
+    static TlsSide tls(ServerConfig config, SecureRandom secrets) throws StartError {
         List<String> urls = config.network().listenClientUrls();
         LOG.atInfo().addKeyValue("listen-client-urls", urls).log("configuring client listeners");
         TlsSide tls = TlsSide.of(
-                "client", config.clientTls(), urls, config.directories().dataDir(), secrets, offload);
+                "client", config.clientTls(), urls, config.directories().dataDir(), secrets);
         tls.warnOfPlain(urls, "http or unix", "client-cert-auth");
         return tls;
     }

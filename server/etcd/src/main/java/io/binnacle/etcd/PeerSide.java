@@ -83,7 +83,7 @@ final class PeerSide {
         this.clock = machine.clock();
         this.disk = disk;
         this.offload = offload;
-        this.http = machine.peers(new NettyHttpClient(loops, offload::run, tls.dialling(), from));
+        this.http = machine.peers(new NettyHttpClient(loops, tls.dialling(), from));
         this.requests = new PeerRequests(http, List.copyOf(loops.loops()));
     }
 
@@ -149,7 +149,7 @@ final class PeerSide {
     }
 
     /** Prepares TLS for the peer listeners, with etcd's log lines and warnings. */
-    static TlsSide tls(ServerConfig config, SecureRandom secrets, Offload offload) throws StartError {
+    static TlsSide tls(ServerConfig config, SecureRandom secrets) throws StartError {
         List<String> urls = config.network().listenPeerUrls();
         if (config.network().socketReuseAddress() || config.network().socketReusePort()) {
             LOG.atInfo()
@@ -159,7 +159,7 @@ final class PeerSide {
         }
         LOG.atInfo().addKeyValue("listen-peer-urls", urls).log("configuring peer listeners");
         TlsSide tls =
-                TlsSide.of("peer", config.peerTls(), urls, config.directories().dataDir(), secrets, offload);
+                TlsSide.of("peer", config.peerTls(), urls, config.directories().dataDir(), secrets);
         tls.announce();
         tls.warnOfPlain(urls, "HTTP", "peer-client-cert-auth");
         try {

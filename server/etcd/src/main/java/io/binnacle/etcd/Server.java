@@ -86,8 +86,8 @@ public final class Server implements AutoCloseable {
         try {
             SecureRandom secrets = new SecureRandom();
             Offload offload = threads.offload();
-            TlsSide peerTls = PeerSide.tls(config, secrets, offload);
-            TlsSide clientTls = ClientSide.tls(config, secrets, offload);
+            TlsSide peerTls = PeerSide.tls(config, secrets);
+            TlsSide clientTls = ClientSide.tls(config, secrets);
             PortTrial.run(config, loops);
             this.tracing = config.ops().tracing().start();
             boolean restarted = new DataDirectory(disk, directories.dataDir(), directories.walDir()).hasLog();

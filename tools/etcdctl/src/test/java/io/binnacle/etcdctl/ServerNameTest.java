@@ -7,6 +7,7 @@ import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.command.Output;
+import io.binnacle.base.url.Lookups;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.client.etcd.Credentials;
@@ -119,7 +120,8 @@ class ServerNameTest {
                         CallKind.UNARY,
                         (call, _) -> call.reply(
                                 Bytes.of(RangeResponse.getDefaultInstance().toByteArray())))))
-                .encryption(new TlsEncryption(tls, Thread::startVirtualThread, (_, _, _, _) -> {}))
+                .encryption(
+                        new TlsEncryption(tls, new Lookups<>(_ -> Lookups.Found.none("no names")), (_, _, _, _) -> {}))
                 .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))) {
             server.serve();
             ClientConfig config = new ClientConfig(
@@ -214,7 +216,8 @@ class ServerNameTest {
         try (RpcServer server = RpcServer.builder(loops)
                 .http(exchange -> exchange.respond(
                         200, Metadata.EMPTY, Bytes.utf8("a 1\nprocess_resident_memory_bytes 1.5e+06\n")))
-                .encryption(new TlsEncryption(tls, Thread::startVirtualThread, (_, _, _, _) -> {}))
+                .encryption(
+                        new TlsEncryption(tls, new Lookups<>(_ -> Lookups.Found.none("no names")), (_, _, _, _) -> {}))
                 .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))) {
             server.serve();
             io.binnacle.client.etcd.TlsSettings shown =

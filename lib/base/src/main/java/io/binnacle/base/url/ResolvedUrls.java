@@ -23,7 +23,9 @@ public final class ResolvedUrls {
 
     private static String of(MemberUrl url) throws UnknownHostException {
         if (url.socketFile() || url.hasAddress() || url.host().equals("localhost")) return url.text();
-        String address = InetAddress.getByName(url.host()).getHostAddress();
+        List<InetAddress> found = Lookups.ADDRESSES.find(url.host()).join().values();
+        if (found.isEmpty()) throw new UnknownHostException(url.host());
+        String address = found.getFirst().getHostAddress();
         return url.scheme() + "://" + (address.indexOf(':') < 0 ? address : "[" + address + "]") + ":" + url.port();
     }
 }

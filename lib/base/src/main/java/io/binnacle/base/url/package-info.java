@@ -2,8 +2,8 @@
  * Validates, parses and formats member URLs as etcd does. The server, its flags and the tools all use this package, so
  * they agree.
  *
- * <p>Entry point: {@link io.binnacle.base.url.MemberUrl}. Nothing here owns a thread, and only
- * {@link io.binnacle.base.url.ResolvedUrls} resolves names.
+ * <p>Entry point: {@link io.binnacle.base.url.MemberUrl}. Only {@link io.binnacle.base.url.ResolvedUrls} and
+ * {@link io.binnacle.base.url.Lookups} resolve names, and only the latter starts threads.
  */
 @NullMarked
 package io.binnacle.base.url;

@@ -12,8 +12,10 @@ import java.util.List;
  * @param code the response code; 0 for success
  * @param lame whether this is a lame referral: the server neither knows the name nor recurses
  * @param records the SRV records in the answer section
+ * @param names the names that its PTR records point to, each with a trailing dot
+ * @param lifeSeconds the shortest time to live in that section
  */
-record Answer(int code, boolean lame, List<SrvRecord> records) {
+record Answer(int code, boolean lame, List<SrvRecord> records, List<String> names, long lifeSeconds) {
     static final int NO_SUCH_NAME = 3;
 
     private static final int IS_ANSWER = 0x8000;
@@ -46,7 +48,7 @@ record Answer(int code, boolean lame, List<SrvRecord> records) {
                     && (flags & IS_ANSWER) != 0
                     && questions == 1
                     && name(in).equalsIgnoreCase(question.name())
-                    && unsigned(in) == Question.SRV
+                    && unsigned(in) == question.type()
                     && unsigned(in) == Question.INTERNET;
         } catch (Garbled | BufferUnderflowException | IllegalArgumentException _) {
             return false;
@@ -71,26 +73,31 @@ record Answer(int code, boolean lame, List<SrvRecord> records) {
             var _ = name(in);
             in.position(in.position() + 4);
             List<SrvRecord> records = new ArrayList<>();
-            for (int left = answers; left > 0; left--) record(in, records);
+            List<String> names = new ArrayList<>();
+            long life = Integer.MAX_VALUE;
+            for (int left = answers; left > 0; left--) life = Math.min(life, record(in, records, names));
             int known = AUTHORITATIVE | RECURSION_AVAILABLE;
-            return new Answer(flags & CODE, (flags & known) == 0 && answers == 0 && others == 0, records);
+            return new Answer(flags & CODE, (flags & known) == 0 && answers == 0 && others == 0, records, names, life);
         } catch (BufferUnderflowException | IllegalArgumentException cut) {
             throw new Garbled("truncated response: " + cut);
         }
     }
 
-    /** Consumes one record, keeping it if it is an SRV record. */
-    private static void record(ByteBuffer in, List<SrvRecord> records) throws Garbled {
+    /** Consumes one record, keeping it if it is an SRV or PTR record. Returns its time to live in seconds. */
+    private static int record(ByteBuffer in, List<SrvRecord> records, List<String> names) throws Garbled {
         var _ = name(in);
         int type = unsigned(in);
-        in.position(in.position() + 6); // class and TTL
+        in.position(in.position() + 2); // class
+        int life = Math.max(0, in.getInt()); // RFC 2181 §8
         int length = unsigned(in);
         int end = in.position() + length;
-        if (type == Question.SRV) {
-            records.add(new SrvRecord(unsigned(in), unsigned(in), unsigned(in), name(in)));
-            if (in.position() != end) throw new Garbled("record length does not match its fields");
+        switch (type) {
+            case Question.SRV -> records.add(new SrvRecord(unsigned(in), unsigned(in), unsigned(in), name(in)));
+            case Question.PTR -> names.add(name(in));
+            default -> in.position(end);
         }
-        in.position(end);
+        if (in.position() != end) throw new Garbled("record length does not match its fields");
+        return life;
     }
 
     private static int unsigned(ByteBuffer in) {

@@ -1,9 +1,11 @@
 package io.binnacle.client.dns;
 
 import io.binnacle.base.pem.HostNames;
+import io.binnacle.base.url.Lookups;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.Security;
+import java.util.List;
 
 /** The JVM's cache of host name lookups, which would hide a member's new address for up to 30 seconds. */
 public final class NameCache {
@@ -30,12 +32,19 @@ public final class NameCache {
         postponed = true;
     }
 
-    /** The addresses of a host, given by name or by address. */
+    /**
+     * The addresses of a host, given by name or by address. A virtual thread waits for a shared lookup, so that a slow
+     * name server does not hold up the other threads of its carrier.
+     */
     public static InetAddress[] lookUp(String host) throws UnknownHostException {
-        if (postponed && HostNames.literal(host) == null) {
+        if (HostNames.literal(host) != null) return InetAddress.getAllByName(host);
+        if (postponed) {
             disable();
             postponed = false;
         }
-        return InetAddress.getAllByName(host);
+        if (!Thread.currentThread().isVirtual()) return InetAddress.getAllByName(host);
+        List<InetAddress> found = Lookups.ADDRESSES.find(host).join().values();
+        if (found.isEmpty()) throw new UnknownHostException(host);
+        return found.toArray(new InetAddress[0]);
     }
 }

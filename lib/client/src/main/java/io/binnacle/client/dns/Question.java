@@ -4,15 +4,17 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A DNS query (RFC 1035) for the SRV records of one name.
+ * A DNS query (RFC 1035) for the records of one name and type.
  *
  * @param id used to match the response
  * @param name a valid name with a trailing dot
+ * @param type {@link #SRV} or {@link #PTR}
  */
-record Question(int id, String name) {
+record Question(int id, String name, int type) {
     /** The largest datagram that avoids fragmentation on any network. */
     static final int DATAGRAM_BYTES_MAX = 1_232;
 
+    static final int PTR = 12;
     static final int SRV = 33;
     static final int INTERNET = 1;
     private static final int RECURSION_DESIRED = 0x0100;
@@ -26,7 +28,7 @@ record Question(int id, String name) {
         for (String label : name.split("\\.", -1)) { // the empty last label terminates the name
             out.put((byte) label.length()).put(label.getBytes(StandardCharsets.US_ASCII));
         }
-        out.putShort((short) SRV).putShort((short) INTERNET);
+        out.putShort((short) type).putShort((short) INTERNET);
         out.put((byte) 0)
                 .putShort((short) SETTINGS)
                 .putShort((short) DATAGRAM_BYTES_MAX)

@@ -39,12 +39,12 @@ public record ResolverSettings(
 
     /** This machine's settings. */
     public static ResolverSettings ofSystem() {
-        return of(lines(Path.of("/etc/resolv.conf")), String.join("", lines(Path.of("/proc/sys/kernel/hostname"))));
+        return of(lines("/etc/resolv.conf"), String.join("", lines("/proc/sys/kernel/hostname")));
     }
 
-    private static List<String> lines(Path file) {
+    static List<String> lines(String file) {
         try {
-            return Files.readAllLines(file, StandardCharsets.ISO_8859_1);
+            return Files.readAllLines(Path.of(file), StandardCharsets.ISO_8859_1);
         } catch (IOException _) {
             return List.of(); // use the C library's defaults
         }
@@ -99,7 +99,7 @@ public record ResolverSettings(
                 List.copyOf(servers), search, dotsMin, seconds * 1_000, attempts, rotate, streamOnly);
     }
 
-    private static List<String> words(String line) {
+    static List<String> words(String line) {
         StringTokenizer words = new StringTokenizer(line, " \t\r\n");
         List<String> all = new ArrayList<>();
         while (words.hasMoreTokens()) all.add(words.nextToken());

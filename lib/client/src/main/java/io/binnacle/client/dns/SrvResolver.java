@@ -1,8 +1,5 @@
 package io.binnacle.client.dns;
 
-import io.binnacle.client.dns.Answer.Garbled;
-import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,11 +13,10 @@ import java.util.random.RandomGenerator;
  */
 public final class SrvResolver implements SrvRecords {
     private static final long LOOKUP_NANOS_MAX = TimeUnit.MINUTES.toNanos(2);
-    private static final int IDS = 1 << 16;
 
     private final ResolverSettings settings;
     private final RandomGenerator random;
-    private int turn;
+    private final NameServers servers;
 
     /**
      * Creates a resolver with the given settings.
@@ -30,6 +26,7 @@ public final class SrvResolver implements SrvRecords {
     public SrvResolver(ResolverSettings settings, RandomGenerator random) {
         this.settings = settings;
         this.random = random;
+        this.servers = new NameServers(settings, random);
     }
 
     /** Creates a resolver configured by this machine's {@code /etc/resolv.conf}. */
@@ -43,10 +40,11 @@ public final class SrvResolver implements SrvRecords {
         String failure = "lookup " + name + ": no such host";
         long end = System.nanoTime() + LOOKUP_NANOS_MAX;
         for (String candidate : DomainName.isValid(name) ? settings.candidates(name) : List.<String>of()) {
-            Outcome outcome = ask(candidate, end);
-            if (outcome.trouble().isEmpty()) {
-                if (outcome.records().stream().allMatch(record -> DomainName.isValid(record.target()))) {
-                    return ordered(outcome.records());
+            NameServers.Outcome outcome = servers.ask(candidate, Question.SRV, end);
+            Answer answer = outcome.answer();
+            if (answer != null) {
+                if (answer.records().stream().allMatch(record -> DomainName.isValid(record.target()))) {
+                    return ordered(answer.records());
                 }
                 throw new LookupFailure(
                         "lookup " + domain + ": DNS response contained records which contain invalid names");
@@ -54,40 +52,6 @@ public final class SrvResolver implements SrvRecords {
             failure = "lookup " + name + outcome.trouble();
         }
         throw new LookupFailure(failure);
-    }
-
-    /**
-     * The result of looking up one name.
-     *
-     * @param trouble the error; empty if records were found
-     */
-    private record Outcome(List<SrvRecord> records, String trouble) {}
-
-    /** Queries the servers in turn until one gives a definitive answer. */
-    private Outcome ask(String name, long end) {
-        List<InetSocketAddress> servers = settings.servers();
-        int first = settings.rotate() ? turn++ : 0;
-        String trouble = ": i/o timeout";
-        for (int at = 0; at < settings.attempts() * servers.size() && System.nanoTime() - end < 0; at++) {
-            InetSocketAddress server = servers.get(Math.floorMod(first + at, servers.size()));
-            String said = " on " + Exchange.address(server.getAddress(), server.getPort()) + ": ";
-            try {
-                byte[] message = new Exchange(server, settings.timeoutMillis())
-                        .ask(new Question(random.nextInt(IDS), name), settings.streamOnly());
-                Answer answer = Answer.of(message);
-                if (answer.code() == Answer.NO_SUCH_NAME
-                        || (answer.code() == 0 && answer.records().isEmpty() && !answer.lame())) {
-                    return new Outcome(List.of(), said + "no such host"); // other servers would say the same
-                }
-                if (answer.code() == 0 && !answer.lame()) return new Outcome(answer.records(), "");
-                trouble = said + (answer.lame() && answer.code() == 0 ? "lame referral" : "server misbehaving");
-            } catch (Garbled _) {
-                trouble = said + "cannot unmarshal DNS message";
-            } catch (IOException unanswered) {
-                trouble = said + unanswered.getMessage();
-            }
-        }
-        return new Outcome(List.of(), trouble);
     }
 
     /** Orders records by priority, then by weighted random selection within each priority. */

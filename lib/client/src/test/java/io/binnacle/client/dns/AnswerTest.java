@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Any name server response is either parsed or rejected as malformed. */
 class AnswerTest {
     private static final long SEED = Seed.value();
-    private static final Question QUESTION = new Question(4_711, "_etcd-client._tcp.example.test.");
+    private static final Question QUESTION = new Question(4_711, "_etcd-client._tcp.example.test.", Question.SRV);
     private static final Asked ASKED = new Asked(QUESTION.name(), false, QUESTION.encoded());
 
     @Test

@@ -23,6 +23,7 @@ final class FakeNameServer implements AutoCloseable {
     static final int NO_SUCH_NAME = 3;
 
     private static final int HEADER_BYTES = 12;
+    private static final int PTR = 12;
     private static final int SRV = 33;
     private static final int ANSWER = 0x8180; // recursion desired and available
     private static final int TRUNCATED = 0x0200;
@@ -67,6 +68,19 @@ final class FakeNameServer implements AutoCloseable {
                         .putShort((short) record.priority())
                         .putShort((short) record.weight());
                 out.putShort((short) record.port()).put(target);
+            }
+            return bytes(out);
+        }
+
+        /** A response with PTR records for these names. */
+        byte[] pointers(int lifeSeconds, String... names) {
+            ByteBuffer out = answer(ANSWER, names.length);
+            for (String each : names) {
+                byte[] target = wire(each);
+                out.putShort((short) (0xc000 | HEADER_BYTES))
+                        .putShort((short) PTR)
+                        .putShort((short) 1);
+                out.putInt(lifeSeconds).putShort((short) target.length).put(target);
             }
             return bytes(out);
         }

@@ -1,64 +1,67 @@
 package io.binnacle.rpc.netty;
 
 import io.binnacle.base.pem.HostNames;
+import io.binnacle.base.url.Lookups;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
- * Checks that a client's certificate is valid for its source address, either directly or through a forward or reverse
- * DNS lookup. The methods are pure apart from those lookups.
+ * Checks that a client's certificate is valid for its source address: it lists the address, a name of the address, or
+ * a name that resolves to the address. Never blocks. Thread-safe.
+ *
+ * @param addresses finds the addresses of a name
+ * @param names finds the names of an address
  */
-final class AddressCheck {
+record AddressCheck(Lookups<String, InetAddress> addresses, Lookups<InetAddress, String> names) {
 
-    private AddressCheck() {}
-
-    /** Whether the check requires a DNS lookup. */
-    static boolean needsLookup(X509Certificate own, InetAddress address) {
-        return !HostNames.dnsNames(own).isEmpty() && !HostNames.addresses(own).contains(HostNames.text(address));
-    }
-
-    /** Returns etcd's error message, or an empty string if the check passes. Blocks on DNS if {@link #needsLookup}. */
-    static String flaw(X509Certificate own, InetAddress address) {
+    /**
+     * Gives etcd's error message, or an empty string if the check passes. All lookups run at once, and the first match
+     * decides. The future never fails, and may complete on any thread.
+     */
+    CompletableFuture<String> flaw(X509Certificate own, InetAddress address) {
         String host = HostNames.text(address);
-        List<String> names = HostNames.dnsNames(own);
-        List<String> addresses = HostNames.addresses(own);
-        if (names.isEmpty() && addresses.isEmpty()) return "";
-        if (addresses.contains(host)) return "";
-        return names.isEmpty() ? HostNames.mismatch(own, host) : lookedUp(names, address, host);
-    }
-
-    private static String lookedUp(List<String> names, InetAddress address, String host) {
-        String reverse = nameOf(address);
-        if (names.stream().anyMatch(name -> leadsTo(name, reverse))) return "";
-        String problem = reverse.isEmpty() ? " (lookup " + host + ": no such host)" : "";
-        List<String> quoted = new ArrayList<>();
-        for (String name : names) {
-            quoted.add('"' + name + '"');
-            if (name.startsWith("*.")) continue;
-            try {
-                if (List.of(InetAddress.getAllByName(name)).contains(address)) return "";
-            } catch (UnknownHostException unknown) {
-                problem = " (lookup " + name + ": no such host)";
-            }
+        List<String> claimed = HostNames.dnsNames(own);
+        List<String> listed = HostNames.addresses(own);
+        if (listed.contains(host)) return CompletableFuture.completedFuture("");
+        if (claimed.isEmpty()) {
+            return CompletableFuture.completedFuture(listed.isEmpty() ? "" : HostNames.mismatch(own, host));
         }
-        return "tls: \"" + host + "\" does not match any of DNSNames [" + String.join(" ", quoted) + "]" + problem;
-    }
-
-    private static boolean leadsTo(String name, String reverse) {
-        return name.startsWith("*.") ? reverse.endsWith(name.substring(1)) : !reverse.isEmpty() && name.equals(reverse);
-    }
-
-    /** The reverse DNS name of an address, or an empty string. */
-    private static String nameOf(InetAddress address) {
-        try {
-            String name = InetAddress.getByAddress(address.getAddress()).getCanonicalHostName();
-            if (name.equals(address.getHostAddress())) return "";
-            return name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
-        } catch (UnknownHostException impossible) {
-            throw new IllegalStateException(impossible); // 4 or 16 bytes
+        CompletableFuture<String> flaw = new CompletableFuture<>();
+        List<CompletableFuture<String>> failures = new ArrayList<>();
+        failures.add(search(names, address, name -> claimed.stream().anyMatch(each -> covers(each, name)), flaw));
+        for (String name : claimed) {
+            if (!flaw.isDone() && !name.startsWith("*.")) failures.add(search(addresses, name, address::equals, flaw));
         }
+        var _ = CompletableFuture.allOf(failures.toArray(CompletableFuture[]::new))
+                .thenRun(() -> flaw.complete(mismatch(host, claimed, failures)));
+        return flaw;
+    }
+
+    /** Passes the check if the lookup finds a match. Gives the lookup's error, if any. */
+    private static <K, V> CompletableFuture<String> search(
+            Lookups<K, V> lookups, K key, Predicate<V> matches, CompletableFuture<String> flaw) {
+        return lookups.find(key).thenApply(found -> {
+            if (found.values().stream().anyMatch(matches)) flaw.complete("");
+            return found.failure();
+        });
+    }
+
+    /** As in etcd, a wildcard stands for any number of labels. */
+    private static boolean covers(String claimed, String name) {
+        return claimed.startsWith("*.") ? name.endsWith(claimed.substring(1)) : name.equals(claimed);
+    }
+
+    private static String mismatch(String host, List<String> claimed, List<CompletableFuture<String>> failures) {
+        String last = "";
+        for (CompletableFuture<String> failure : failures) {
+            if (!failure.join().isEmpty()) last = " (" + failure.join() + ")";
+        }
+        return "tls: \"" + host + "\" does not match any of DNSNames "
+                + claimed.stream().collect(Collectors.joining("\" \"", "[\"", "\"]")) + last;
     }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.rpc.netty;
 
+import io.binnacle.base.url.Lookups;
 import io.binnacle.rpc.HttpTarget;
 import io.binnacle.rpc.Loop;
 import io.netty.bootstrap.Bootstrap;
@@ -27,12 +28,10 @@ import java.net.UnixDomainSocketAddress;
 import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The client connections of one loop. Opens connections and briefly pools a few idle ones. Owned by the loop. */
@@ -49,31 +48,22 @@ final class ClientConnections {
 
     private final NettyLoop loop;
     private final RpcLoops loops;
-    private final Consumer<Runnable> lookups;
     private final NettyHttpClient.@Nullable Encryption encryption;
     private final @Nullable SocketAddress from;
-    private final Names names;
+    private final Lookups<String, InetAddress> lookups;
     private final Map<HttpTarget, ArrayDeque<ClientConnection>> idle = new HashMap<>();
-
-    /** Resolves a name to its addresses, in the order they should be tried. May block. */
-    @FunctionalInterface
-    interface Names {
-        InetAddress[] addresses(String name) throws UnknownHostException;
-    }
 
     ClientConnections(
             NettyLoop loop,
             RpcLoops loops,
-            Consumer<Runnable> lookups,
             NettyHttpClient.@Nullable Encryption encryption,
             @Nullable SocketAddress from,
-            Names names) {
+            Lookups<String, InetAddress> lookups) {
         this.loop = loop;
         this.loops = loops;
         this.lookups = lookups;
         this.encryption = encryption;
         this.from = from;
-        this.names = names;
     }
 
     NettyLoop loop() {
@@ -128,20 +118,29 @@ final class ClientConnections {
                     .next();
             return;
         }
-        long deadlineNanos = loop.nanoTime() + connectNanos;
+        lookUp(target, connectNanos, call);
+    }
+
+    /**
+     * The lookup and the connection each get the whole timeout. A lookup that takes longer goes on, and its result
+     * serves the next attempt.
+     */
+    private void lookUp(HttpTarget target, long connectNanos, NettyClientCall call) {
         Loop calls = new CallLoop(loop, thrown -> broken(call, thrown));
-        lookups.accept(calls.elsewhere(() -> {
-            SocketAddress[] found = lookUp(target);
-            calls.execute(() -> {
-                if (found.length == 0) {
-                    call.fail("dial tcp: lookup " + target.host() + ": no such host");
-                } else if (deadlineNanos - loop.nanoTime() <= 0) {
-                    call.fail("dial tcp: lookup " + target.host() + ": i/o timeout");
-                } else {
-                    new Dial(target, call, deadlineNanos, found).next();
-                }
-            });
-        }));
+        Loop.Timer timer =
+                calls.schedule(() -> call.fail("dial tcp: lookup " + target.host() + ": i/o timeout"), connectNanos);
+        lookups.find(target.host())
+                .thenAccept(found -> calls.execute(() -> {
+                    timer.cancel();
+                    SocketAddress[] addresses = found.values().stream()
+                            .map(each -> new InetSocketAddress(each, target.port()))
+                            .toArray(SocketAddress[]::new);
+                    if (addresses.length == 0) {
+                        call.fail("dial tcp: " + found.failure());
+                    } else {
+                        new Dial(target, call, loop.nanoTime() + connectNanos, addresses).next();
+                    }
+                }));
     }
 
     private @Nullable ClientConnection takeIdle(HttpTarget target) {
@@ -157,16 +156,6 @@ final class ClientConnections {
             return InetAddress.getByAddress(host, literal);
         } catch (UnknownHostException impossible) {
             throw new IllegalStateException(impossible); // a parsed literal is always 4 or 16 bytes
-        }
-    }
-
-    private SocketAddress[] lookUp(HttpTarget target) {
-        try {
-            return Arrays.stream(names.addresses(target.host()))
-                    .map(each -> new InetSocketAddress(each, target.port()))
-                    .toArray(SocketAddress[]::new);
-        } catch (UnknownHostException unknown) {
-            return new SocketAddress[0]; // reported to the call
         }
     }
 

@@ -1,5 +1,6 @@
 package io.binnacle.rpc.netty;
 
+import io.binnacle.base.url.Lookups;
 import io.binnacle.rpc.HttpClient;
 import io.binnacle.rpc.HttpClientCall;
 import io.binnacle.rpc.HttpClientReceiver;
@@ -21,7 +22,6 @@ import java.net.SocketAddress;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,32 +48,29 @@ public final class NettyHttpClient implements HttpClient {
     /**
      * Creates a client on the given loops.
      *
-     * @param lookups runs a potentially blocking DNS lookup on another thread
      * @param encryption used for secure targets; if null, they are rejected
      */
-    public NettyHttpClient(RpcLoops loops, Consumer<Runnable> lookups, @Nullable Encryption encryption) {
-        this(loops, lookups, encryption, null);
+    public NettyHttpClient(RpcLoops loops, @Nullable Encryption encryption) {
+        this(loops, encryption, null);
     }
 
     /**
-     * Like {@link #NettyHttpClient(RpcLoops, Consumer, Encryption)}, but binds connections to the given source address,
+     * Like {@link #NettyHttpClient(RpcLoops, Encryption)}, but binds connections to the given source address,
      * if any.
      */
-    public NettyHttpClient(
-            RpcLoops loops, Consumer<Runnable> lookups, @Nullable Encryption encryption, @Nullable InetAddress from) {
-        this(loops, lookups, encryption, from, InetAddress::getAllByName);
+    public NettyHttpClient(RpcLoops loops, @Nullable Encryption encryption, @Nullable InetAddress from) {
+        this(loops, encryption, from, Lookups.ADDRESSES);
     }
 
     NettyHttpClient(
             RpcLoops loops,
-            Consumer<Runnable> lookups,
             @Nullable Encryption encryption,
             @Nullable InetAddress from,
-            ClientConnections.Names names) {
+            Lookups<String, InetAddress> lookups) {
         SocketAddress local = from == null ? null : new InetSocketAddress(from, 0);
         this.loops = loops;
         for (int index = 0; index < loops.count(); index++) {
-            connections.add(new ClientConnections(loops.at(index), loops, lookups, encryption, local, names));
+            connections.add(new ClientConnections(loops.at(index), loops, encryption, local, lookups));
         }
     }
 

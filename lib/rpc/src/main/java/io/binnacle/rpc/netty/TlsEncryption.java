@@ -1,6 +1,7 @@
 package io.binnacle.rpc.netty;
 
 import io.binnacle.base.pem.CertifiedKey;
+import io.binnacle.base.url.Lookups;
 import io.binnacle.rpc.TlsSettings;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
@@ -16,13 +17,13 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +60,7 @@ public final class TlsEncryption implements RpcServer.Encryption {
     }
 
     private final TlsSettings settings;
-    private final Consumer<Runnable> lookups;
+    private final AddressCheck addresses;
     private final Refusals refusals;
     private final AllowedNames names;
     private final @Nullable ChainCheck chains; // set if client certificates are required
@@ -68,15 +69,15 @@ public final class TlsEncryption implements RpcServer.Encryption {
     /**
      * Sets up encryption, loading the files once to validate them.
      *
-     * @param lookups runs a potentially blocking DNS lookup on another thread
+     * @param lookups finds the names of a client's address
      * @throws GeneralSecurityException if the files are unusable, or a cipher suite or version is unknown; the message
      *     gives the reason
      * @throws IOException if a file cannot be read
      */
-    public TlsEncryption(TlsSettings settings, Consumer<Runnable> lookups, Refusals refusals)
+    public TlsEncryption(TlsSettings settings, Lookups<InetAddress, String> lookups, Refusals refusals)
             throws GeneralSecurityException, IOException {
         this.settings = settings;
-        this.lookups = lookups;
+        this.addresses = new AddressCheck(Lookups.ADDRESSES, lookups);
         this.refusals = refusals;
         this.names = new AllowedNames(settings.clientHosts(), settings.clientNames());
         this.chains = settings.clientsShown() ? new ChainCheck(settings.authorities(), ChainCheck.CLIENT_USAGE) : null;
@@ -100,7 +101,7 @@ public final class TlsEncryption implements RpcServer.Encryption {
 
     /** Puts TLS at the head of a pipeline. */
     private void begin(ChannelPipeline pipeline) {
-        TlsGuard guard = new TlsGuard(settings, lookups, refusals);
+        TlsGuard guard = new TlsGuard(settings, addresses, refusals);
         pipeline.addFirst(guard);
         ChannelHandlerContext its = pipeline.context(guard);
         try {

@@ -7,13 +7,12 @@ import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLException;
 
 /**
@@ -24,16 +23,16 @@ import javax.net.ssl.SSLException;
 final class TlsGuard extends ChannelInboundHandlerAdapter {
 
     private final TlsSettings settings;
-    private final Consumer<Runnable> lookups;
+    private final AddressCheck addresses;
     private final TlsEncryption.Refusals refusals;
     private final ArrayDeque<Object> held = new ArrayDeque<>(); // data already read, held during a DNS lookup
     private ClientHello hello = ClientHello.NONE;
     private boolean waiting;
     private boolean refused;
 
-    TlsGuard(TlsSettings settings, Consumer<Runnable> lookups, TlsEncryption.Refusals refusals) {
+    TlsGuard(TlsSettings settings, AddressCheck addresses, TlsEncryption.Refusals refusals) {
         this.settings = settings;
-        this.lookups = lookups;
+        this.addresses = addresses;
         this.refusals = refusals;
     }
 
@@ -93,23 +92,15 @@ final class TlsGuard extends ChannelInboundHandlerAdapter {
         if (shown.isEmpty()) return;
         if (!settings.addressChecked() || !(ctx.channel().remoteAddress() instanceof InetSocketAddress remote)) {
             checkRevocations(ctx, shown);
-        } else if (AddressCheck.needsLookup(shown.getFirst(), remote.getAddress())) {
+            return;
+        }
+        CompletableFuture<String> flaw = addresses.flaw(shown.getFirst(), remote.getAddress());
+        if (flaw.isDone()) {
+            addressChecked(ctx, shown, flaw.join());
+        } else {
             waiting = true;
             ctx.channel().config().setAutoRead(false);
-            lookups.accept(() -> {
-                String flaw = looked(shown.getFirst(), remote.getAddress());
-                ctx.channel().eventLoop().execute(() -> lookedUp(ctx, shown, flaw));
-            });
-        } else {
-            addressChecked(ctx, shown, AddressCheck.flaw(shown.getFirst(), remote.getAddress()));
-        }
-    }
-
-    private static String looked(X509Certificate own, InetAddress address) {
-        try {
-            return AddressCheck.flaw(own, address);
-        } catch (RuntimeException | Error thrown) { // rejects only this client
-            return "tls: looking up the client's names: " + thrown;
+            flaw.thenAccept(why -> ctx.executor().execute(() -> lookedUp(ctx, shown, why)));
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
+import io.binnacle.base.url.Lookups;
 import io.binnacle.rpc.HttpBody;
 import io.binnacle.rpc.HttpClientCall;
 import io.binnacle.rpc.HttpClientReceiver;
@@ -128,7 +129,7 @@ class HttpClientTest {
     }
 
     private static NettyHttpClient client(TestServer server) {
-        return new NettyHttpClient(server.loops, work -> Thread.ofVirtual().start(work), null);
+        return new NettyHttpClient(server.loops, null);
     }
 
     private static Collected get(NettyHttpClient client, TestServer server, HttpTarget target, String path) {
@@ -154,14 +155,32 @@ class HttpClientTest {
     }
 
     @Test
-    void namesAreLookedUpElsewhere() throws IOException {
+    void aNameServerSlowerThanTheTimeoutFailsOneAttemptAndServesTheNext() throws IOException {
+        CompletableFuture<Lookups.Found<InetAddress>> answer = new CompletableFuture<>();
+        AtomicInteger asked = new AtomicInteger();
+        Lookups<String, InetAddress> lookups = new Lookups<>(_ -> {
+            asked.incrementAndGet();
+            return answer.join();
+        });
         try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
-            List<Thread> lookups = new ArrayList<>();
-            NettyHttpClient client = new NettyHttpClient(
-                    server.loops, work -> lookups.add(Thread.ofVirtual().start(work)), null);
+            NettyHttpClient client = new NettyHttpClient(server.loops, null, null, lookups);
+            HttpTarget target = new HttpTarget(false, "member", server.port());
+            Collected first = new Collected();
+            client.open(server.loops.at(0), target, "GET", "/hello", Metadata.EMPTY, 0, SECOND / 20, first);
+            assertThat(first.await().failure).isEqualTo("dial tcp: lookup member: i/o timeout");
+
+            answer.complete(Lookups.Found.of(List.of(InetAddress.getLoopbackAddress())));
+            assertThat(get(client, server, target, "/hello").status).isEqualTo(200);
+            assertThat(asked).hasValue(1);
+        }
+    }
+
+    @Test
+    void namesAreLookedUpByTheSystem() throws IOException {
+        try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
+            NettyHttpClient client = client(server);
             assertThat(get(client, server, new HttpTarget(false, "localhost", server.port()), "/hello").status)
                     .isEqualTo(200);
-            assertThat(lookups).hasSize(1);
             assertThat(get(client, server, new HttpTarget(false, "no-such-host.invalid", 1), "/").failure)
                     .isEqualTo("dial tcp: lookup no-such-host.invalid: no such host");
         }
@@ -393,7 +412,7 @@ class HttpClientTest {
     }
 
     @Test
-    void aNameIsAskedForEachConnectionAndTriedAtEachAddress() throws IOException {
+    void anExpiredNameIsAskedAgainAndTriedAtEachAddress() throws IOException {
         InetAddress nobody = InetAddress.getByAddress(new byte[] {127, 0, 0, 2});
         InetAddress somebody = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
         List<InetAddress[]> known = new ArrayList<>();
@@ -401,7 +420,10 @@ class HttpClientTest {
         known.add(new InetAddress[] {nobody, somebody});
         try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
             NettyHttpClient client = new NettyHttpClient(
-                    server.loops, work -> Thread.ofVirtual().start(work), null, null, _ -> known.removeFirst());
+                    server.loops,
+                    null,
+                    null,
+                    new Lookups<>(_ -> new Lookups.Found<>(List.of(known.removeFirst()), "", 0)));
             HttpTarget target = new HttpTarget(false, "member", server.port());
             assertThat(get(client, server, target, "/hello").failure)
                     .isEqualTo("dial tcp member:" + server.port() + ": connect: connection refused");

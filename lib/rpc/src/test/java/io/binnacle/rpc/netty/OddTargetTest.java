@@ -3,6 +3,7 @@ package io.binnacle.rpc.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.url.Lookups;
 import io.binnacle.rpc.HttpClientReceiver;
 import io.binnacle.rpc.HttpTarget;
 import io.binnacle.rpc.Metadata;
@@ -35,8 +36,8 @@ class OddTargetTest {
     }
 
     private String get(HttpTarget target) throws Exception {
-        NettyHttpClient client =
-                new NettyHttpClient(loops, lookUp -> failures.add(new AssertionError("a name is looked up")), null);
+        NettyHttpClient client = new NettyHttpClient(
+                loops, null, null, new Lookups<>(name -> Lookups.Found.none(name + " was looked up")));
         CompletableFuture<String> outcome = new CompletableFuture<>();
         client.open(
                 loops.at(0),

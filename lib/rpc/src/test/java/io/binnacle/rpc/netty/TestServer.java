@@ -1,6 +1,7 @@
 package io.binnacle.rpc.netty;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.url.Lookups;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallHandler;
 import io.binnacle.rpc.CallReceiver;
@@ -16,6 +17,8 @@ import java.util.function.BiConsumer;
 
 /** A server on a free loopback port that records the exceptions its services throw. */
 final class TestServer implements AutoCloseable {
+
+    static final Lookups<InetAddress, String> NO_NAMES = new Lookups<>(_ -> Lookups.Found.none("no names"));
 
     final ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
     final RpcLoops loops = RpcLoops.start(1, "test-loop", failures::add);

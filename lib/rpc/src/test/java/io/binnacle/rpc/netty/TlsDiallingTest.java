@@ -106,7 +106,7 @@ class TlsDiallingTest {
                         Metadata.EMPTY,
                         Bytes.utf8(exchange.peerCertificates().size() + " shown")))
                 .encryption(new TlsEncryption(
-                        settings, Thread::startVirtualThread, (remote, asked, shown, why) -> refused.add(why)))
+                        settings, TestServer.NO_NAMES, (remote, asked, shown, why) -> refused.add(why)))
                 .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
         server = started;
         started.serve();
@@ -128,7 +128,7 @@ class TlsDiallingTest {
 
     /** Returns the response, or the error message if the request failed. */
     private String get(TlsDialSettings settings, int port) throws Exception {
-        NettyHttpClient client = new NettyHttpClient(loops, Thread::startVirtualThread, new TlsDialling(settings));
+        NettyHttpClient client = new NettyHttpClient(loops, new TlsDialling(settings));
         CompletableFuture<String> outcome = new CompletableFuture<>();
         HttpClientReceiver receiver = new HttpClientReceiver() {
             private String text = "";

@@ -137,7 +137,7 @@ class TlsTest {
         RpcServer started = RpcServer.builder(loops)
                 .http(answer)
                 .encryption(new TlsEncryption(
-                        settings, Thread::startVirtualThread, (remote, name, shown, why) -> refused.add(why)))
+                        settings, TestServer.NO_NAMES, (remote, name, shown, why) -> refused.add(why)))
                 .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
         server = started;
         started.serve();
@@ -449,7 +449,7 @@ class TlsTest {
     void whoDoesNotEndItsHandshakeIsClosedAfterTenSeconds() throws Exception {
         certify("localhost");
         TlsEncryption tls = new TlsEncryption(
-                settings(false, null, List.of()), Thread::startVirtualThread, (_, _, _, why) -> refused.add(why));
+                settings(false, null, List.of()), TestServer.NO_NAMES, (_, _, _, why) -> refused.add(why));
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.freezeTime();
         tls.encrypt(channel.pipeline());

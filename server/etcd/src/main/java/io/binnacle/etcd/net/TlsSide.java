@@ -4,8 +4,9 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.pem.CertifiedKey;
 import io.binnacle.base.pem.HostNames;
 import io.binnacle.base.pem.PemFile;
+import io.binnacle.base.url.Lookups;
+import io.binnacle.client.dns.ReverseResolver;
 import io.binnacle.etcd.config.TlsFlags;
-import io.binnacle.io.Offload;
 import io.binnacle.member.consensus.StartError;
 import io.binnacle.rpc.CertificateMaker;
 import io.binnacle.rpc.CertificateMaker.Made;
@@ -15,6 +16,7 @@ import io.binnacle.rpc.TlsSettings;
 import io.binnacle.rpc.netty.TlsDialling;
 import io.binnacle.rpc.netty.TlsEncryption;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -40,6 +42,7 @@ import org.slf4j.spi.LoggingEventBuilder;
 public final class TlsSide {
 
     private static final Logger LOG = LoggerFactory.getLogger(TlsSide.class);
+    private static final Lookups<InetAddress, String> NAMES = new Lookups<>(ReverseResolver::namesOf);
     private static final Duration YEAR = Duration.ofDays(365);
     /** etcd uses P-521, which costs the JDK most of a second at each start. */
     private static final String CURVE = "secp256r1";
@@ -51,17 +54,15 @@ public final class TlsSide {
 
     private final String name;
     private final TlsFlags flags;
-    private final Offload offload;
     private final boolean selfMade;
     /** The contexts built so far, by whether their port also serves plaintext. */
     private final Map<Boolean, TlsEncryption> encryptions = new HashMap<>();
 
     private boolean pairsChecked;
 
-    private TlsSide(String name, TlsFlags flags, Offload offload, boolean selfMade) {
+    private TlsSide(String name, TlsFlags flags, boolean selfMade) {
         this.name = name;
         this.flags = flags;
-        this.offload = offload;
         this.selfMade = selfMade;
     }
 
@@ -70,19 +71,17 @@ public final class TlsSide {
      *
      * @param name {@code client} or {@code peer}
      * @param urls the listen URLs
-     * @param offload runs DNS lookups
      * @throws StartError if a cipher suite is unknown or the certificate cannot be generated
      */
-    public static TlsSide of(
-            String name, TlsFlags flags, List<String> urls, Path dataDir, SecureRandom random, Offload offload)
+    public static TlsSide of(String name, TlsFlags flags, List<String> urls, Path dataDir, SecureRandom random)
             throws StartError {
         if (!flags.unknownSuite().isEmpty()) {
             throw new StartError("unexpected TLS cipher suite \"" + flags.unknownSuite() + "\"");
         }
-        if (!flags.auto()) return new TlsSide(name, flags, offload, false);
+        if (!flags.auto()) return new TlsSide(name, flags, false);
         if (flags.filesGiven()) {
             LOG.warn("ignoring {} auto TLS since certs given", name);
-            return new TlsSide(name, flags, offload, false);
+            return new TlsSide(name, flags, false);
         }
         if (flags.autoYears() == 0) {
             String why = "selfSignedCertValidity is invalid,it should be greater than 0";
@@ -99,7 +98,7 @@ public final class TlsSide {
         } catch (GeneralSecurityException | IOException failed) {
             throw new StartError(String.valueOf(failed.getMessage()), failed);
         }
-        return new TlsSide(name, flags.selfMade(certificate.toString(), key.toString()), offload, true);
+        return new TlsSide(name, flags.selfMade(certificate.toString(), key.toString()), true);
     }
 
     private static void make(
@@ -213,7 +212,7 @@ public final class TlsSide {
                             flags.versions(),
                             PROTOCOLS,
                             plainToo),
-                    offload::run,
+                    NAMES,
                     this::refused);
         } catch (GeneralSecurityException | IOException unusable) {
             throw new StartError(String.valueOf(unusable.getMessage()), unusable);

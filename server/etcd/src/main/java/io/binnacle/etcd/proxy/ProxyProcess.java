@@ -113,7 +113,7 @@ final class ProxyProcess implements AutoCloseable {
         boolean secure = flags.bool("auto-tls")
                 || !(flags.string("cert-file") + flags.string("key-file") + flags.string("trusted-ca-file")).isEmpty();
         String url = url(secure, listen);
-        TlsSide tls = tls(url, offload);
+        TlsSide tls = tls(url);
         List<String> endpoints = endpoints();
         ClientFiles files = memberFiles();
         boolean said = !(files.certificate() + files.authorities()).isEmpty() || files.unchecked();
@@ -129,7 +129,7 @@ final class ProxyProcess implements AutoCloseable {
         endings.add(self::close);
         ProxySeries series = new ProxySeries(proxy, unexpected);
         MemberMetrics metrics = new MemberMetrics(
-                new NettyHttpClient(loops, offload::run, new TlsDialling(files.dialSettings())),
+                new NettyHttpClient(loops, new TlsDialling(files.dialSettings())),
                 endpoints.stream().map(Endpoint::of).toList(),
                 said);
         HttpRoutes routes = new ProxyHttp(upstream, self, series, metrics).routes(offload);
@@ -208,7 +208,7 @@ final class ProxyProcess implements AutoCloseable {
         return (secure ? "https://" : "http://") + (colon == 0 ? "0.0.0.0" : "") + address;
     }
 
-    private TlsSide tls(String url, Offload offload) throws StartError, ConfigError {
+    private TlsSide tls(String url) throws StartError, ConfigError {
         TlsFlags given = new TlsFlags(
                 flags.string("cert-file"),
                 flags.string("key-file"),
@@ -224,7 +224,7 @@ final class ProxyProcess implements AutoCloseable {
                 TlsFlags.versions(flags.string("tls-min-version"), flags.string("tls-max-version")),
                 flags.bool("auto-tls"),
                 flags.number("self-signed-cert-validity"));
-        return TlsSide.of("proxy", given, List.of(url), Path.of(flags.string("data-dir")), new SecureRandom(), offload);
+        return TlsSide.of("proxy", given, List.of(url), Path.of(flags.string("data-dir")), new SecureRandom());
     }
 
     private RpcConfig limits() {

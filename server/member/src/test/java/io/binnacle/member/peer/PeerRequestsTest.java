@@ -25,8 +25,7 @@ class PeerRequestsTest {
 
     private final ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
     private final RpcLoops loops = RpcLoops.start(2, "requests", failures::add);
-    private final PeerRequests requests = new PeerRequests(
-            new NettyHttpClient(loops, work -> Thread.ofVirtual().start(work), null), loops.loops());
+    private final PeerRequests requests = new PeerRequests(new NettyHttpClient(loops, null), loops.loops());
     private RpcServer server;
 
     @BeforeEach

@@ -76,7 +76,7 @@ final class TestMember implements AutoCloseable {
         this.self = self;
         loops = RpcLoops.start(1, "member-" + Long.toHexString(self.id()), failures::add);
         VirtualThreadOffload offload = new VirtualThreadOffload("offload", failures::add);
-        NettyHttpClient http = new NettyHttpClient(loops, offload::run, null);
+        NettyHttpClient http = new NettyHttpClient(loops, null);
         transport = new RaftTransport(self, loops.loops(), http, new SystemClock(), offload, events(), LIMITS);
         transport.connect(inbox());
         routes = new PeerRoutes(transport, new SnapshotFolder(new SystemDisk(), folder, disk == null ? offload : disk));

@@ -1,0 +1,57 @@
+package io.binnacle.client.dns;
+
+import io.binnacle.client.dns.Answer.Garbled;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the configured name servers in turn until one gives a definitive answer. Blocking and not thread-safe. */
+final class NameServers {
+    private static final int IDS = 1 << 16;
+
+    private final ResolverSettings settings;
+    private final RandomGenerator random;
+    private int turn;
+
+    /**
+     * The result of looking up one name.
+     *
+     * @param answer null unless records were found
+     * @param trouble otherwise the end of the error message, which follows the name
+     */
+    record Outcome(@Nullable Answer answer, String trouble) {}
+
+    NameServers(ResolverSettings settings, RandomGenerator random) {
+        this.settings = settings;
+        this.random = random;
+    }
+
+    /** Asks for a name's records of one type. No query is sent after {@code endNanos}. */
+    Outcome ask(String name, int type, long endNanos) {
+        List<InetSocketAddress> servers = settings.servers();
+        int first = settings.rotate() ? turn++ : 0;
+        String trouble = ": i/o timeout";
+        for (int at = 0; at < settings.attempts() * servers.size() && System.nanoTime() - endNanos < 0; at++) {
+            InetSocketAddress server = servers.get(Math.floorMod(first + at, servers.size()));
+            String said = " on " + Exchange.address(server.getAddress(), server.getPort()) + ": ";
+            try {
+                byte[] message = new Exchange(server, settings.timeoutMillis())
+                        .ask(new Question(random.nextInt(IDS), name, type), settings.streamOnly());
+                Answer answer = Answer.of(message);
+                boolean empty = (type == Question.SRV ? answer.records() : answer.names()).isEmpty();
+                if (answer.code() == Answer.NO_SUCH_NAME || (answer.code() == 0 && empty && !answer.lame())) {
+                    return new Outcome(null, said + "no such host"); // other servers would say the same
+                }
+                if (answer.code() == 0 && !answer.lame()) return new Outcome(answer, "");
+                trouble = said + (answer.lame() && answer.code() == 0 ? "lame referral" : "server misbehaving");
+            } catch (Garbled _) {
+                trouble = said + "cannot unmarshal DNS message";
+            } catch (IOException unanswered) {
+                trouble = said + unanswered.getMessage();
+            }
+        }
+        return new Outcome(null, trouble);
+    }
+}

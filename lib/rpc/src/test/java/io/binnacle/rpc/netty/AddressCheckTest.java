@@ -1,0 +1,66 @@
+package io.binnacle.rpc.netty;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.base.url.Lookups;
+import io.binnacle.base.url.Lookups.Found;
+import io.binnacle.rpc.CertificateMaker;
+import java.net.InetAddress;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class AddressCheckTest {
+
+    private static final InetAddress PEER = InetAddress.ofLiteral("10.0.0.1");
+
+    private static Found<InetAddress> addresses(String name) {
+        return switch (name) {
+            case "here.test" -> Found.of(List.of(InetAddress.ofLiteral("10.0.0.2"), PEER));
+            case "elsewhere.test" -> Found.of(List.of(InetAddress.ofLiteral("10.0.0.2")));
+            default -> Found.none("lookup " + name + ": no such host");
+        };
+    }
+
+    private static String flaw(Supplier<Found<String>> names, String... hosts) throws GeneralSecurityException {
+        CertificateMaker.Made made = CertificateMaker.make(
+                new CertificateMaker.Subject("", "peer", List.of(hosts), false, List.of()),
+                "secp256r1",
+                Instant.EPOCH,
+                Instant.EPOCH.plusSeconds(1),
+                null,
+                new SecureRandom());
+        return new AddressCheck(new Lookups<>(AddressCheckTest::addresses), new Lookups<>(_ -> names.get()))
+                .flaw(made.certificate(), PEER)
+                .join();
+    }
+
+    @Test
+    void anyNameOfTheAddressMayMatch() throws GeneralSecurityException {
+        Supplier<Found<String>> names = () -> Found.of(List.of("n1", "n1.clients.test", "n1.peers.test"));
+        assertThat(flaw(names, "*.peers.test")).isEmpty();
+        assertThat(flaw(names, "n1.peers.test")).isEmpty();
+        assertThat(flaw(names, "*.eers.test", "elsewhere.test"))
+                .isEqualTo("tls: \"10.0.0.1\" does not match any of DNSNames [\"*.eers.test\" \"elsewhere.test\"]");
+    }
+
+    @Test
+    void aNameThatResolvesToTheAddressDoesNotWaitForTheReverseLookup() throws GeneralSecurityException {
+        CompletableFuture<Found<String>> late = new CompletableFuture<>();
+        assertThat(flaw(late::join, "unknown.test", "here.test")).isEmpty();
+        late.complete(Found.none("late"));
+    }
+
+    @Test
+    void aRefusalNamesTheLastLookupThatFailed() throws GeneralSecurityException {
+        Supplier<Found<String>> names = () -> Found.none("no names");
+        assertThat(flaw(names, "*.peers.test")).endsWith("] (no names)");
+        assertThat(flaw(names, "unknown.test", "elsewhere.test")).endsWith("] (lookup unknown.test: no such host)");
+    }
+}
