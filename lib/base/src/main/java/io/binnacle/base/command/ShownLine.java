@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  */
 public final class ShownLine {
     private static final String HIDDEN = "***";
-    private static final Pattern SECRET = Pattern.compile("passw|secret|credential");
+    private static final Pattern SECRET = Pattern.compile("passw|secret|credential|key-command");
     /** Matches the password before a URL's host. */
     private static final Pattern OF_URL = Pattern.compile("(?<=://)([^/?#@,:]*):[^/?#,]*@");
 

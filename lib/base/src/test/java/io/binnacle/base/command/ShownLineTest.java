@@ -60,4 +60,11 @@ class ShownLineTest {
         assertThat(ShownLine.value("ETCD_INITIAL_CLUSTER_TOKEN", "etcd-cluster"))
                 .isEqualTo("etcd-cluster");
     }
+
+    @Test
+    void aCommandThatPrintsKeysIsHidden() {
+        assertThat(ShownLine.of(
+                        List.of("--encryption-key-command", "echo k", "--source-encryption-key-command=echo k")))
+                .containsExactly("--encryption-key-command", "***", "--source-encryption-key-command=***");
+    }
 }

@@ -1,9 +1,13 @@
 package io.binnacle.etcdbrctl.cli;
 
 import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Flag;
 import io.binnacle.base.command.FlagValues;
+import io.binnacle.base.command.GoNumbers;
 import io.binnacle.base.command.GoQuote;
+import io.binnacle.base.command.Invocation;
 import io.binnacle.objects.RateLimit;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,5 +34,27 @@ public final class Options {
         int power = rate.group(2) == null ? 0 : 1 + "KMG".indexOf(rate.group(2).toUpperCase(Locale.ROOT));
         double unit = Math.pow("i".equals(rate.group(3)) ? 1024 : 1000, power);
         return new RateLimit((long) (Double.parseDouble(rate.group(1)) * unit));
+    }
+
+    /** Reads a flag that takes one of its candidates. If it is not given, a variable may stand in for it. */
+    public static String choice(Invocation call, Flag flag, String variable) throws CommandFailure {
+        String word = call.flags().string(flag.name());
+        if (!call.flags().given(flag.name())) {
+            word = call.console().environment().getOrDefault(variable, word);
+        }
+        if (flag.candidates().contains(word)) return word;
+        List<String> others = flag.candidates().subList(0, flag.candidates().size() - 1);
+        throw invalid("--" + flag.name() + " and " + variable + " take " + String.join(", ", others) + " or "
+                + flag.candidates().getLast() + ", not " + GoQuote.quote(word));
+    }
+
+    /** Reads a boolean flag. If it is not given, a variable may stand in for it. */
+    public static boolean isOn(Invocation call, String name, String variable) throws CommandFailure {
+        if (call.flags().given(name)) return call.flags().bool(name);
+        try {
+            return GoNumbers.parseBool(call.console().environment().getOrDefault(variable, "false"));
+        } catch (GoNumbers.Malformed e) {
+            throw invalid(variable + " must be true or false");
+        }
     }
 }

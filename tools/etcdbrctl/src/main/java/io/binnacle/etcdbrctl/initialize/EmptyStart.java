@@ -3,7 +3,6 @@ package io.binnacle.etcdbrctl.initialize;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Flag;
 import io.binnacle.base.command.FlagType;
-import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.etcdbrctl.cli.Options;
 import java.util.Locale;
@@ -28,13 +27,7 @@ enum EmptyStart {
             .offering("auto", "never", "always");
 
     static EmptyStart read(Invocation call) throws CommandFailure {
-        String word = call.flags().string(FLAG.name());
-        if (!call.flags().given(FLAG.name())) {
-            word = call.console().environment().getOrDefault(VARIABLE, word);
-        }
-        if (FLAG.candidates().contains(word)) return valueOf(word.toUpperCase(Locale.ROOT));
-        throw Options.invalid(
-                "--empty-start and " + VARIABLE + " take auto, never or always, not " + GoQuote.quote(word));
+        return valueOf(Options.choice(call, FLAG, VARIABLE).toUpperCase(Locale.ROOT));
     }
 
     boolean allows(boolean hadData) {

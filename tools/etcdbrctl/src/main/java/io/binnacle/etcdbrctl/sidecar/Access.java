@@ -7,7 +7,6 @@ import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Flag;
 import io.binnacle.base.command.FlagType;
 import io.binnacle.base.command.FlagValues;
-import io.binnacle.base.command.GoNumbers;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.cli.Options;
@@ -19,10 +18,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides who may call the API. A caller on this host, which in Kubernetes means in this pod, may always start its
+ * Decides who may call the API. A caller on this host, which in Kubernetes means in this pod, may start its
  * member, because etcd-wrapper cannot log in. It may do the rest as long as no way to log in is configured. Everyone
  * else needs the token or a client certificate, and must use POST for actions. Thread-safe.
  */
@@ -32,6 +32,20 @@ final class Access {
     private static final String TOKEN = "server-token-file";
     private static final String OPEN = "insecure-open-api";
     private static final String VARIABLE = "ETCDBRCTL_INSECURE_OPEN_API";
+    private static final String LOCAL_VARIABLE = "ETCDBRCTL_SERVER_LOCAL_CALLERS";
+    private static final Flag LOCAL = Flag.of(
+                    FlagType.STRING,
+                    "server-local-callers",
+                    "host",
+                    "who counts as local: host, loopback (behind a mesh's proxy) or none; also " + LOCAL_VARIABLE)
+            .offering("host", "loopback", "none");
+
+    /** Which callers count as local. The proxy of a service mesh makes foreign calls look like the pod's own. */
+    private enum Local {
+        HOST,
+        LOOPBACK,
+        NONE
+    }
 
     /** What a path is for. */
     enum Purpose {
@@ -54,18 +68,16 @@ final class Access {
     private final @Nullable Path tokenFile;
     private final boolean hasLogin;
     private final boolean open;
+    private final Local local;
 
     Access(Invocation call) throws CommandFailure {
         FlagValues flags = call.flags();
         tokenFile = flags.string(TOKEN).isEmpty() ? null : call.console().file(flags.string(TOKEN));
         hasLogin = tokenFile != null || !flags.string(CLIENT_CA).isEmpty();
+        open = Options.isOn(call, OPEN, VARIABLE);
+        local = Local.valueOf(Options.choice(call, LOCAL, LOCAL_VARIABLE).toUpperCase(Locale.ROOT));
         try {
-            open = flags.given(OPEN)
-                    ? flags.bool(OPEN)
-                    : GoNumbers.parseBool(call.console().environment().getOrDefault(VARIABLE, "false"));
             authorization();
-        } catch (GoNumbers.Malformed e) {
-            throw Options.invalid(VARIABLE + " must be true or false");
         } catch (IOException e) {
             throw Options.invalid("--" + TOKEN + ": " + Log.describe(e));
         }
@@ -78,6 +90,7 @@ final class Access {
         return new Flag[] {
             Flag.of(FlagType.STRING, TOKEN, "", "file with the bearer token that callers of the API log in with"),
             Flag.of(FlagType.STRING, CLIENT_CA, "", "file with the CAs whose client certificates log callers in"),
+            LOCAL,
             Flag.bool(OPEN, "serve every caller and method without a login; also " + VARIABLE)
         };
     }
@@ -101,9 +114,14 @@ final class Access {
     }
 
     /** Not every loopback address counts: service meshes pass on foreign calls from those. Nor does a web page. */
-    private static boolean isLocal(Request request) {
-        boolean here = request.from().equals(request.to().getAddress())
-                || request.from().equals(InetAddress.getLoopbackAddress());
+    private boolean isLocal(Request request) {
+        InetAddress to = request.to().getAddress();
+        boolean onHost = request.from().equals(to) || request.from().equals(InetAddress.getLoopbackAddress());
+        boolean here = switch (local) {
+            case HOST -> onHost;
+            case LOOPBACK -> onHost && to.isLoopbackAddress();
+            case NONE -> false;
+        };
         return here
                 && request.header("Origin").isEmpty()
                 && request.header("Sec-Fetch-Site").matches("|none");

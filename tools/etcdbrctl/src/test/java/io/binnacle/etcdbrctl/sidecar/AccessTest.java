@@ -36,7 +36,8 @@ class AccessTest {
                 Access.flags(),
                 environment,
                 "--server-token-file=" + (mode.contains("token") ? token : ""),
-                "--server-client-ca=" + (mode.equals("ca") ? "ca.crt" : "")));
+                "--server-client-ca=" + (mode.equals("ca") ? "ca.crt" : ""),
+                "--server-local-callers=" + (mode.matches("loopback|none") ? mode : "host")));
     }
 
     /** The request is only a value; nothing is sent. */
@@ -53,7 +54,7 @@ class AccessTest {
                 HttpHeaders.of(headers, (_, _) -> true),
                 Bytes.EMPTY,
                 InetAddress.ofLiteral(from),
-                new InetSocketAddress("192.0.2.1", 8080),
+                new InetSocketAddress(from.equals("127.0.0.1") ? from : "192.0.2.1", 8080),
                 proof.equals("certificate"));
         return access.guard(purpose, _ -> Response.empty(200)).handle(request).status();
     }
@@ -74,6 +75,10 @@ class AccessTest {
         token,   QUERY,          192.0.2.2, GET,  righ,        401
         ca,      ACTION,         192.0.2.2, POST, certificate, 200
         ca,      ACTION,         127.0.0.1, POST, nothing,     401
+        loopback, STARTUP_QUERY, 192.0.2.1, GET,  nothing,     401
+        loopback, STARTUP_QUERY, 127.0.0.1, GET,  nothing,     200
+        none,    STARTUP_QUERY,  127.0.0.1, GET,  nothing,     401
+        none,    STARTUP_QUERY,  127.0.0.1, GET,  certificate, 200
         open,    ACTION,         192.0.2.2, GET,  nothing,     200
         """)
     void aCallerIsJudgedByPlaceLoginAndMethod(
