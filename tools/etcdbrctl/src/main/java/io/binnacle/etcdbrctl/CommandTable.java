@@ -32,6 +32,7 @@ final class CommandTable {
     static Command root() {
         return new Command(PROGRAM, "Backs up an etcd cluster continuously and restores any moment of it.")
                 .flags(Flag.bool("version", "print the version").letter('v'))
+                .takingDays()
                 .persistentFlags(Log.FLAG, OutputFormat.FLAG)
                 .runs(CommandTable::version)
                 .children(commands().toArray(Command[]::new));

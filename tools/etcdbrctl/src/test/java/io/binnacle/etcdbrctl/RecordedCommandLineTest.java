@@ -26,6 +26,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -107,6 +108,14 @@ class RecordedCommandLineTest {
         }
     }
 
+    @Test
+    void aDurationMayHaveDaysAndAMistakeInOneIsOneLine() throws Exception {
+        List<String> line = List.of("prune", "--keep-window=1w1.5d", "--store-timeout=2x");
+        assertThat(run(line, Map.of(), Path.of("")).err.lines())
+                .containsExactly("Error: invalid argument \"2x\" for \"--store-timeout\" flag: time: unknown unit \"x\""
+                        + " in duration \"2x\" (see etcdbrctl prune --help)");
+    }
+
     @TestFactory
     Stream<DynamicTest> everyCommandLineEndsAsRecorded(@TempDir Path temp) throws IOException {
         Path home = temp.resolve("home");
@@ -163,7 +172,9 @@ class RecordedCommandLineTest {
     /** The recorded words, without the chain of Go's callers in front of them and without the usage text. */
     private static String complaint(JsonNode row) {
         String err = row.get("stderr").asText();
-        if (err.startsWith("Error: ")) return err.replaceFirst("\\{usage of (\\w+)}\n", "Usage:\n  etcdbrctl $1");
+        if (err.startsWith("Error: ")) {
+            return err.replaceFirst("\n\\{usage of (\\w+)}\n+", " (see etcdbrctl $1 --help)\n");
+        }
         Matcher fatal = FATAL.matcher(err);
         return fatal.find() ? fatal.group(1).replaceFirst("^([Ff]ailed [^:]*: )+", "") : "";
     }

@@ -32,6 +32,7 @@ public final class Command {
     private int exactly = -1;
     private boolean hidden;
     private boolean knowsHelp;
+    private boolean takesDays;
     private @Nullable Command parent;
     private @Nullable Action action;
 
@@ -117,6 +118,12 @@ public final class Command {
         return this;
     }
 
+    /** Lets the duration flags of this command and its subcommands take days and weeks, which Go's do not. */
+    public Command takingDays() {
+        takesDays = true;
+        return this;
+    }
+
     /** Adds subcommands. */
     public Command children(Command... commands) {
         for (Command command : commands) {
@@ -175,6 +182,10 @@ public final class Command {
 
     boolean knowsHelp() {
         return knowsHelp;
+    }
+
+    boolean takesDays() {
+        return takesDays || (parent != null && parent.takesDays());
     }
 
     boolean hidden() {

@@ -18,7 +18,7 @@ public final class FlagParser {
     FlagParser(Command command, List<String> words) {
         this.command = command;
         this.words = words;
-        this.values = new FlagValues(command.allFlags());
+        this.values = new FlagValues(command);
     }
 
     FlagValues values() {

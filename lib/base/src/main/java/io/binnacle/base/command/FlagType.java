@@ -33,7 +33,7 @@ public enum FlagType {
         return shown;
     }
 
-    Object parse(String text) throws GoNumbers.Malformed {
+    Object parse(String text, boolean days) throws GoNumbers.Malformed {
         return switch (this) {
             case BOOL -> GoNumbers.parseBool(text);
             case STRING -> text;
@@ -41,7 +41,7 @@ public enum FlagType {
             case INT -> GoNumbers.parseInt(text, 0);
             case UINT -> GoNumbers.parseUint(text, 0);
             case UINT32 -> GoNumbers.parseUint32(text, 0);
-            case DURATION -> GoDuration.parse(text);
+            case DURATION -> days ? GoDuration.parseWithDays(text) : GoDuration.parse(text);
         };
     }
 

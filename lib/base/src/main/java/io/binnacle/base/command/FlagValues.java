@@ -11,10 +11,12 @@ public final class FlagValues {
     private final Map<String, Flag> flags = new LinkedHashMap<>();
     private final Map<String, Object> values = new LinkedHashMap<>();
     private final Set<String> given = new HashSet<>();
+    private final boolean days;
     private boolean environmentTaken;
 
-    FlagValues(List<Flag> known) {
-        for (Flag flag : known) {
+    FlagValues(Command command) {
+        days = command.takesDays();
+        for (Flag flag : command.allFlags()) {
             flags.put(flag.name(), flag);
             reset(flag.name());
         }
@@ -25,7 +27,9 @@ public final class FlagValues {
         Flag flag = known(name);
         given.remove(name);
         try {
-            values.put(flag.name(), flag.type().parse(flag.initial().isEmpty() ? empty(flag.type()) : flag.initial()));
+            values.put(
+                    flag.name(),
+                    flag.type().parse(flag.initial().isEmpty() ? empty(flag.type()) : flag.initial(), days));
         } catch (GoNumbers.Malformed e) {
             throw new IllegalArgumentException("initial value of --" + flag.name(), e);
         }
@@ -42,7 +46,7 @@ public final class FlagValues {
     /** Parses and sets a flag's value and marks it as given. A list flag appends to previously given values. */
     public void set(String name, String text) throws GoNumbers.Malformed {
         Flag flag = known(name);
-        Object value = flag.type().parse(text);
+        Object value = flag.type().parse(text, days);
         if (flag.type() == FlagType.STRINGS && given.contains(name)) {
             List<String> more = FlagType.strings(value);
             value = java.util.stream.Stream.concat(strings(name).stream(), more.stream())

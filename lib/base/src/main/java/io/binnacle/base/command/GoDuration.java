@@ -25,10 +25,21 @@ public final class GoDuration {
             "h",
             3_600_000_000_000L);
 
+    private static final Map<String, Long> LONG_UNITS = Map.of("d", 86_400_000_000_000L, "w", 604_800_000_000_000L);
+
     private GoDuration() {}
 
     /** Parses a duration such as {@code 1h2m3.5s}, {@code 300ms}, {@code -1s} or {@code 0}. */
     public static long parse(String text) throws GoNumbers.Malformed {
+        return parse(text, Map.of());
+    }
+
+    /** Like {@link #parse}, but also takes days of 24 hours and weeks, as in {@code 1d12h} or {@code 2w}. */
+    public static long parseWithDays(String text) throws GoNumbers.Malformed {
+        return parse(text, LONG_UNITS);
+    }
+
+    private static long parse(String text, Map<String, Long> moreUnits) throws GoNumbers.Malformed {
         boolean negative = text.startsWith("-");
         String rest = negative || text.startsWith("+") ? text.substring(1) : text;
         if (rest.equals("0")) return 0;
@@ -43,7 +54,7 @@ public final class GoDuration {
             int end = span(rest, number, false);
             String unit = rest.substring(number, end);
             if (unit.isEmpty()) throw malformed("missing unit in duration", text);
-            Long factor = UNITS.get(unit);
+            Long factor = UNITS.containsKey(unit) ? UNITS.get(unit) : moreUnits.get(unit);
             if (factor == null) {
                 throw new GoNumbers.Malformed(
                         "time: unknown unit " + GoQuote.quote(unit) + " in duration " + GoQuote.quote(text));

@@ -30,7 +30,7 @@ public final class Program {
                 .runs(this::help));
     }
 
-    /** Hands the messages of failed commands to a log. Syntax errors are still printed with the usage. */
+    /** Hands the messages of failed commands to a log. A syntax error is one line that points to the help. */
     public Program reportingFailures(Consumer<String> log) {
         failures = log;
         return this;
@@ -122,13 +122,15 @@ public final class Program {
         if (message != null) {
             String error = "Error: " + message + "\n";
             console.out().flush(); // preserves order if both streams share a destination
-            if (failures == null || failure.showsUsage()) {
+            if (failures == null) {
                 console.err().print(error);
+                if (failure.showsUsage()) {
+                    console.err().print(help.usage(command, true) + "\n" + (style.errorsTwice() ? error : ""));
+                }
+            } else if (failure.showsUsage()) {
+                console.err().line("Error: " + message + " (see " + command.path() + " --help)");
             } else {
                 failures.accept(message);
-            }
-            if (failure.showsUsage()) {
-                console.err().print(help.usage(command, true) + "\n" + (style.errorsTwice() ? error : ""));
             }
         }
         return failure.exit();

@@ -115,4 +115,10 @@ final class GoFormsTest {
         assertThat(GoDuration.parse("-9223372036854775808ns")).isEqualTo(Long.MIN_VALUE);
         assertThatThrownBy(() -> GoDuration.parse("9223372036854775808ns")).hasMessageContaining("invalid duration");
     }
+
+    @Test
+    void daysAndWeeksCountOnlyWhereTheyAreAskedFor() throws GoNumbers.Malformed {
+        assertThat(GoDuration.format(GoDuration.parseWithDays("1w1.5d30m"))).isEqualTo("204h30m0s");
+        assertThatThrownBy(() -> GoDuration.parse("1d")).hasMessage("time: unknown unit \"d\" in duration \"1d\"");
+    }
 }

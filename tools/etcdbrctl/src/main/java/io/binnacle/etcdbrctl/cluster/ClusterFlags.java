@@ -27,6 +27,8 @@ public final class ClusterFlags {
             Flag.of(FlagType.STRING, "etcd-username", "", "user to log in as; backups need the root role"),
             Flag.of(FlagType.STRING, "etcd-password", "", "that user's password, visible in the process list"),
             Flag.of(FlagType.STRING, "etcd-password-file", "", "file with that user's password"),
+            Flag.of(FlagType.STRING, "user", "", "--etcd-username as etcdctl spells it: NAME or NAME:PASSWORD"),
+            Flag.of(FlagType.STRING, "password", "", "--etcd-password as etcdctl spells it"),
             Flag.of(FlagType.STRING, "cert", "", "file with the client certificate to present to the members"),
             Flag.of(FlagType.STRING, "key", "", "file with the key of the client certificate"),
             Flag.of(FlagType.STRING, "cacert", "", "file with the CAs that signed the members' certificates"),

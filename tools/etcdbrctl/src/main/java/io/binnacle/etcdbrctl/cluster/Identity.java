@@ -24,8 +24,11 @@ public final class Identity {
     Identity(Invocation call, TlsSettings tls) throws CommandFailure {
         this.console = call.console();
         this.tls = tls;
-        this.user = call.flags().string("etcd-username");
-        this.password = call.flags().string("etcd-password");
+        String named = call.flags().string("user");
+        String secret = call.flags().string("password");
+        int colon = secret.isEmpty() ? named.indexOf(':') : -1; // as in etcdctl, --password lets a name have a colon
+        this.user = either(call, "etcd-username", "user", colon < 0 ? named : named.substring(0, colon));
+        this.password = either(call, "etcd-password", "password", colon < 0 ? secret : named.substring(colon + 1));
         this.passwordFile = call.flags().string("etcd-password-file");
         if (!password.isEmpty() && !passwordFile.isEmpty()) {
             throw CommandFailure.of(1, "give either --etcd-password or --etcd-password-file");
@@ -42,6 +45,14 @@ public final class Identity {
         } catch (RpcFailure e) {
             throw CommandFailure.of(1, e.description());
         }
+    }
+
+    private static String either(Invocation call, String flag, String otherFlag, String asInEtcdctl)
+            throws CommandFailure {
+        String own = call.flags().string(flag);
+        if (own.isEmpty()) return asInEtcdctl;
+        if (asInEtcdctl.isEmpty() || asInEtcdctl.equals(own)) return own;
+        throw CommandFailure.of(1, "--" + flag + " and --" + otherFlag + " differ: give only one");
     }
 
     TlsSettings tls() {

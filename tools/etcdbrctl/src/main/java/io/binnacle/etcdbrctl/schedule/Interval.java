@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 record Interval(long seconds) implements Schedule {
     static Interval parse(String text) throws CommandFailure {
         try {
-            long nanos = GoDuration.parse(text);
+            long nanos = GoDuration.parseWithDays(text);
             if (nanos <= 0) throw CommandFailure.of(1, "the interval must be positive");
             return new Interval(Math.max(1, TimeUnit.NANOSECONDS.toSeconds(nanos)));
         } catch (GoNumbers.Malformed e) {

@@ -33,6 +33,6 @@ public final class Invocations {
 
     /** Parses words for a command with these flags. */
     public static Invocation of(Flag[] flags, Map<String, String> environment, String... words) throws CommandFailure {
-        return Program.parse(new Command("test", "").flags(flags), List.of(words), console(environment));
+        return Program.parse(new Command("test", "").takingDays().flags(flags), List.of(words), console(environment));
     }
 }
