@@ -29,13 +29,16 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Objects as private files in a local or network folder. A file is written under a temporary name, synced, and then
  * linked to its own name, which fails if that is taken. Only creating an object creates folders, so a read-only mount
- * can be read. Thread-safe, also between processes.
+ * can be read. What root creates goes to the folder's owner.
+ * Thread-safe, also between processes.
  */
 public final class FolderStore implements ObjectStore {
     private static final int BLOCK_BYTES = 64 << 10;
@@ -59,17 +62,24 @@ public final class FolderStore implements ObjectStore {
     }
 
     private final Disk disk = new SystemDisk();
+    private final Path container;
     private final Path root;
     private final Path uploads;
     private final Linker linker;
 
     /** A store in this folder, which need not exist yet. */
     public FolderStore(Path root) {
-        this(root, Files::createLink);
+        this(root, "");
     }
 
-    FolderStore(Path root, Linker linker) {
-        this.root = root.toAbsolutePath();
+    /** A store under a prefix of a folder that several stores may share. */
+    public FolderStore(Path container, String prefix) {
+        this(container, prefix, Files::createLink);
+    }
+
+    FolderStore(Path container, String prefix, Linker linker) {
+        this.container = container.toAbsolutePath();
+        this.root = Path.of(this.container.toString(), prefix);
         this.uploads = this.root.resolve(ObjectNames.UPLOADS);
         this.linker = linker;
     }
@@ -112,6 +122,7 @@ public final class FolderStore implements ObjectStore {
     private Path newTemporary() throws IOException {
         createFolder(uploads);
         Path temporary = Files.createTempFile(uploads, "", UNFINISHED);
+        giveToOwnerOf(root, temporary);
         Instant limit = Files.getLastModifiedTime(temporary).toInstant().minus(ABANDONED_AFTER);
         for (Path file : entries(uploads)) {
             BasicFileAttributes found = file.toString().endsWith(UNFINISHED) ? attributes(file) : null;
@@ -125,7 +136,21 @@ public final class FolderStore implements ObjectStore {
         Path parent = Check.present(folder.getParent());
         createFolder(parent);
         disk.createDirectories(folder);
+        if (parent.startsWith(container)) giveToOwnerOf(parent, folder);
         disk.syncDirectory(parent);
+    }
+
+    /** One private file of root's would shut out the service whose store this is. */
+    private static void giveToOwnerOf(Path folder, Path created) throws IOException {
+        if (!Files.getAttribute(created, "unix:uid", LinkOption.NOFOLLOW_LINKS).equals(0)) return;
+        Map<String, Object> owner = Files.readAttributes(folder, "unix:uid,gid");
+        if (Objects.equals(owner.get("uid"), 0)) return;
+        try {
+            Files.setAttribute(created, "unix:gid", owner.get("gid"), LinkOption.NOFOLLOW_LINKS);
+            Files.setAttribute(created, "unix:uid", owner.get("uid"), LinkOption.NOFOLLOW_LINKS);
+        } catch (FileSystemException notAllowed) {
+            // A root without that capability is a container's own user, so the files are rightly its own.
+        }
     }
 
     private boolean publish(Path temporary, Path target) throws IOException {
@@ -157,6 +182,7 @@ public final class FolderStore implements ObjectStore {
         Path lockFile = uploads.resolve("lock");
         synchronized (RENAMING) {
             try (FileChannel lock = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                giveToOwnerOf(root, lockFile);
                 for (int attempt = 1; lock.tryLock() == null; attempt++) {
                     if (attempt == LOCK_ATTEMPTS) {
                         throw new IOException("another process keeps " + lockFile + " locked");
@@ -244,7 +270,13 @@ public final class FolderStore implements ObjectStore {
             throw switch (e) {
                 case InterruptedIOException _ -> e;
                 case NoSuchFileException _ -> new NoSuchFileException(null, null, message);
-                case AccessDeniedException _ -> new AccessDeniedException(null, null, message);
+                case AccessDeniedException _ ->
+                    new AccessDeniedException(
+                            null,
+                            null,
+                            message
+                                    + "; run as the store's owner, and see that all its files are that user's (chown"
+                                    + " -R)");
                 default -> new IOException(message, e);
             };
         }

@@ -47,7 +47,7 @@ public interface ObjectStore extends Closeable {
     /**
      * Deletes an object if it exists.
      *
-     * @return false if the store's retention policy still protects it
+     * @return false if the store still protects it, as by a retention policy or a hold
      */
     boolean delete(String name) throws IOException;
 

@@ -2,6 +2,7 @@ package io.binnacle.objects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -13,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -24,14 +26,14 @@ final class FolderStoreTest extends StoreContract {
 
     @Override
     protected ObjectStore open(String prefix) {
-        return new FolderStore(folder.resolve(prefix));
+        return new FolderStore(folder, prefix);
     }
 
     @Nested
     final class WithoutHardLinks extends StoreContract {
         @Override
         protected ObjectStore open(String prefix) {
-            return new FolderStore(folder.resolve(prefix), (link, _) -> {
+            return new FolderStore(folder, prefix, (link, _) -> {
                 throw new FileSystemException(link.toString(), null, "Operation not permitted");
             });
         }
@@ -72,5 +74,21 @@ final class FolderStoreTest extends StoreContract {
         Path file = Files.createFile(folder.resolve("p"));
         assertThatThrownBy(() -> open("p").list("", "")).hasMessage("cannot list " + file + ": not a directory");
         assertThatThrownBy(() -> put(open("p"), "a", "x")).hasMessageStartingWith("cannot write " + file);
+    }
+
+    @Test
+    void whatRootCreatesBelongsToTheOwnerOfTheFolderButNotOfItsParent() throws IOException {
+        assumeTrue(Files.getAttribute(folder, "unix:uid").equals(0), "only root can give files away");
+        Files.setAttribute(folder, "unix:gid", 4711);
+        Files.setAttribute(folder, "unix:uid", 4712);
+        put(open("new/prefix"), "journal/1", "x");
+        put(new WithoutHardLinks().open("new/prefix"), "v2/a", "x");
+        try (Stream<Path> all = Files.walk(folder)) {
+            assertThat(all)
+                    .allSatisfy(path -> assertThat(Files.readAttributes(path, "unix:uid,gid"))
+                            .isEqualTo(Map.of("uid", 4712, "gid", 4711)));
+        }
+        put(new FolderStore(folder.resolve("roots")), "a", "x");
+        assertThat(Files.getAttribute(folder.resolve("roots/a"), "unix:uid")).isEqualTo(0);
     }
 }
