@@ -6,7 +6,7 @@ import sys
 from swift.common.utils import Timestamp
 from swift.container.backend import ContainerBroker
 
-row = {"created_at": Timestamp.now().internal, "size": 0, "content_type": "text/plain", "etag": "", "deleted": 0}
+row = {"created_at": Timestamp.now().internal, "size": 1, "content_type": "text/plain", "etag": "", "deleted": 0}
 for file in glob.glob(sys.argv[1] + "/disk/containers/**/*.db", recursive=True):
     database = ContainerBroker(file)
     if database.get_info()["container"] == sys.argv[2]:

@@ -3,6 +3,7 @@ package io.binnacle.cloud;
 import io.binnacle.base.Check;
 import io.binnacle.base.command.GoQuote;
 import io.binnacle.cloud.bucket.CloudSettings;
+import io.binnacle.cloud.http.Refusal;
 import io.binnacle.cloud.http.Retries;
 import io.binnacle.objects.BulkOutput;
 import io.binnacle.objects.ObjectNames;
@@ -23,7 +24,7 @@ public final class CloudStore implements ObjectStore {
     private final Retries retries;
     private final String root;
 
-    CloudStore(Provider provider, CloudSettings settings, Pause pause, InstantSource clock) throws IOException {
+    private CloudStore(Provider provider, CloudSettings settings, Pause pause, InstantSource clock) throws IOException {
         String container = settings.container();
         if (container.isEmpty()) throw new IOException("storage container name not specified");
         if (!ObjectNames.isValid(container) || container.contains("/")) {
@@ -41,7 +42,15 @@ public final class CloudStore implements ObjectStore {
 
     /** Reads and checks the credentials. Sends no request. */
     public static ObjectStore open(Provider provider, CloudSettings settings) throws IOException {
-        return new CloudStore(provider, settings, Pause.REAL, InstantSource.system());
+        return open(provider, settings, Pause.REAL, InstantSource.system());
+    }
+
+    static ObjectStore open(Provider provider, CloudSettings settings, Pause pause, InstantSource clock)
+            throws IOException {
+        var store = new CloudStore(provider, settings, pause, clock);
+        if (!settings.prefix().startsWith("/")) return store;
+        return new LeadingSlash(
+                store, new CloudStore(provider, settings.under(settings.prefix().substring(1)), pause, clock));
     }
 
     @Override
@@ -80,6 +89,20 @@ public final class CloudStore implements ObjectStore {
                         .filter(object -> object.name().compareTo(after) > 0 && ObjectNames.isValid(object.name()))
                         .sorted(Comparator.comparing(StoredObject::name))
                         .toList();
+    }
+
+    /** Whether any key begins with the prefix. None does if the store rejects the prefix as malformed. */
+    boolean hasKeys() throws IOException {
+        String prefix = settings.keyPrefix();
+        return new Operation("list", root).run(() -> {
+            try {
+                return connector.bucket().list(prefix, null).stream()
+                        .anyMatch(object -> object.name().startsWith(prefix));
+            } catch (Refusal e) {
+                if (e.is(400)) return false;
+                throw e;
+            }
+        });
     }
 
     @Override

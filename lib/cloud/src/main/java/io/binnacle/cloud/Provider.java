@@ -13,31 +13,30 @@ import java.util.Optional;
 /** The kinds of cloud store. */
 public enum Provider {
     /** Amazon S3, or any store that speaks its protocol. */
-    S3("S3"),
+    S3,
     /** Dell ECS. */
-    ECS("ECS"),
+    ECS,
     /** OpenShift Container Storage. */
-    OCS("OCS"),
+    OCS,
     /** Alibaba Cloud's Object Storage Service. */
-    OSS("OSS"),
+    OSS,
     /** Google Cloud Storage. */
-    GCS("GCS"),
+    GCS,
     /** Azure Blob Storage. */
-    ABS("ABS"),
+    ABS,
     /** OpenStack Swift. */
-    SWIFT("Swift");
+    SWIFT;
 
-    private final String spelling;
-
-    Provider(String spelling) {
-        this.spelling = spelling;
-    }
-
-    /** The provider that operators know by exactly this name. */
+    /** The provider of this name, in any case. */
     public static Optional<Provider> named(String name) {
         return Arrays.stream(values())
-                .filter(provider -> provider.spelling.equals(name))
+                .filter(provider -> provider.name().equalsIgnoreCase(name))
                 .findFirst();
+    }
+
+    /** Whether its protocol is that of S3. */
+    public boolean speaksS3() {
+        return this == S3 || this == ECS || this == OCS || this == OSS;
     }
 
     boolean hasMachineLogin() {

@@ -57,7 +57,7 @@ final class StoreSetup implements Closeable {
     }
 
     ObjectStore open(Provider provider, String endpoint, String prefix) throws IOException {
-        return closedLater(new CloudStore(provider, settings(endpoint, prefix), pausesNanos::add, now::get));
+        return closedLater(CloudStore.open(provider, settings(endpoint, prefix), pausesNanos::add, now::get));
     }
 
     Access access(Provider provider, String endpoint) throws IOException, GeneralSecurityException {

@@ -236,7 +236,8 @@ public final class AzureBucket implements Bucket {
             retries.unless(AzureBucket::isMissing, () -> blob(key).deleteWithResponse(null, null, null, Context.NONE));
             return true;
         } catch (Refusal e) {
-            if (isRetained(e)) return false;
+            // A snapshot or a lease is somebody's wish to keep the blob.
+            if (isRetained(e) || e.is("SnapshotsPresent") || e.is("LeaseIdMissing")) return false;
             throw e;
         }
     }

@@ -44,7 +44,7 @@ public interface Bucket {
     /** The objects whose keys start with the prefix, in any order. Those up to {@code after} may be left out. */
     List<StoredObject> list(String prefix, @Nullable String after) throws IOException;
 
-    /** Deletes an object if it exists. False if a retention policy protects it. */
+    /** Deletes an object if it exists. False if the store protects it. */
     boolean delete(String key) throws IOException;
 
     /** Whether an operator has marked an object, by its tags or metadata, to be left out of listings. */

@@ -28,6 +28,12 @@ public record CloudSettings(
         boolean overlap,
         Environment environment) {
 
+    /** These settings with another prefix. */
+    public CloudSettings under(String other) {
+        return new CloudSettings(
+                container, other, endpoint, authorities, machineLogin, timeout, partBytesMin, overlap, environment);
+    }
+
     /** What all keys start with. The closing slash keeps {@code etcd-main} apart from {@code etcd-main2}. */
     public String keyPrefix() {
         return prefix.isEmpty() || prefix.endsWith("/") ? prefix : prefix + "/";

@@ -9,6 +9,7 @@ import io.binnacle.cloud.http.Refusal;
 import io.binnacle.cloud.http.Retries;
 import io.binnacle.objects.StoredObject;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,10 @@ import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.ObjectLockLegalHoldStatus;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** A bucket of S3, or of a store that speaks its protocol. Thread-safe. */
@@ -49,6 +53,7 @@ public final class S3Bucket implements Bucket {
     private final CustomerKey customerKey;
     private final Condition condition;
     private final Consumer<String> warnings;
+    private final InstantSource clock;
     private final AtomicBoolean conditional = new AtomicBoolean(true);
 
     /** Checks the credentials' form. Sends no request. */
@@ -58,7 +63,8 @@ public final class S3Bucket implements Bucket {
         this.customerKey = new CustomerKey(access.credentials());
         this.retries = clients.retries();
         this.client = retries.once(clients::s3);
-        this.versions = new Versions(client, retries, bucket);
+        this.versions = new Versions(client, retries, access.settings());
+        this.clock = access.clock();
         this.condition = condition;
         this.warnings = access.settings().environment().warnings();
     }
@@ -69,9 +75,12 @@ public final class S3Bucket implements Bucket {
         return createIfAbsent(
                 key,
                 headers -> client.putObject(
-                        request ->
-                                request.bucket(bucket).key(key).contentMD5(md5).overrideConfiguration(headers),
-                        body(content)));
+                                request -> request.bucket(bucket)
+                                        .key(key)
+                                        .contentMD5(md5)
+                                        .overrideConfiguration(headers),
+                                body(content))
+                        .versionId());
     }
 
     private static RequestBody body(Bytes bytes) {
@@ -79,8 +88,12 @@ public final class S3Bucket implements Bucket {
                 Body.of(bytes).source()::get, bytes.length(), "application/octet-stream");
     }
 
-    /** Looks first, because some stores ignore the condition, and a delete marker satisfies it. */
-    private boolean createIfAbsent(String key, Function<AwsRequestOverrideConfiguration, Object> creation)
+    /**
+     * Looks first, because some stores ignore the condition, and a delete marker satisfies it.
+     *
+     * @param creation returns the new object's version id, if it has one
+     */
+    private boolean createIfAbsent(String key, Function<AwsRequestOverrideConfiguration, String> creation)
             throws IOException {
         if (exists(key)) return false;
         var headers = AwsRequestOverrideConfiguration.builder();
@@ -88,8 +101,8 @@ public final class S3Bucket implements Bucket {
         AwsRequestOverrideConfiguration plain = headers.build();
         if (conditional.get()) {
             try {
-                retries.run(() -> creation.apply(
-                        headers.putHeader(condition.header, condition.value).build()));
+                versions.created(retries.run(() -> creation.apply(
+                        headers.putHeader(condition.header, condition.value).build())));
                 return true;
             } catch (Refusal e) {
                 if (e.is(412) || e.is("FileAlreadyExists")) return false;
@@ -99,7 +112,7 @@ public final class S3Bucket implements Bucket {
                 if (!isUnsupported(e)) throw e;
             }
         }
-        retries.run(() -> creation.apply(plain));
+        versions.created(retries.run(() -> creation.apply(plain)));
         if (conditional.getAndSet(false)) {
             warnings.accept("the store of bucket " + bucket + " rejects " + condition.header
                     + ", so two writers at once can overwrite each other");
@@ -118,11 +131,36 @@ public final class S3Bucket implements Bucket {
 
     private boolean exists(String key) throws IOException {
         if (versions.areEnabled()) return versions.oldest(key).isPresent();
-        return retries.unless(
-                        refusal -> refusal.is(404),
-                        () -> client.headObject(
-                                request -> request.bucket(bucket).key(key).overrideConfiguration(customerKey::addTo)))
-                .isPresent();
+        boolean hidden = versions.areHidden();
+        try {
+            return retries.run(() -> isFound(key, hidden));
+        } catch (Refusal e) {
+            if (e.is(403)) return isListed(key);
+            throw e;
+        }
+    }
+
+    private boolean isFound(String key, boolean versionsHidden) throws IOException {
+        try {
+            head(key, null);
+            return true;
+        } catch (S3Exception e) {
+            if (e.statusCode() != 404) throw e;
+            Optional<String> marker = e.awsErrorDetails().sdkHttpResponse().firstMatchingHeader("x-amz-delete-marker");
+            if (!versionsHidden || !marker.orElse("").equals("true")) return false;
+        }
+        throw new IOException("a deleted version of it remains, which a restore would read in its place: allow"
+                + " s3:GetBucketVersioning and s3:ListBucketVersions, or use a new prefix");
+    }
+
+    private HeadObjectResponse head(String key, @Nullable String version) {
+        return client.headObject(request ->
+                request.bucket(bucket).key(key).versionId(version).overrideConfiguration(customerKey::addTo));
+    }
+
+    /** Under a policy that is limited to a prefix, some stores deny a request for an absent key. A listing tells. */
+    private boolean isListed(String key) throws IOException {
+        return list(key, null).stream().anyMatch(object -> object.name().equals(key));
     }
 
     @Override
@@ -166,10 +204,11 @@ public final class S3Bucket implements Bucket {
             return createIfAbsent(
                     key,
                     headers -> client.completeMultipartUpload(request -> request.bucket(bucket)
-                            .key(key)
-                            .uploadId(id)
-                            .multipartUpload(upload -> upload.parts(parts))
-                            .overrideConfiguration(headers)));
+                                    .key(key)
+                                    .uploadId(id)
+                                    .multipartUpload(upload -> upload.parts(parts))
+                                    .overrideConfiguration(headers))
+                            .versionId());
         }
 
         @Override
@@ -184,6 +223,16 @@ public final class S3Bucket implements Bucket {
     @Override
     public Optional<Download> get(String key, @Nullable String range) throws IOException {
         String version = versions.areEnabled() ? versions.oldest(key).orElse(null) : null;
+        try {
+            return download(key, version, range);
+        } catch (Refusal e) {
+            if (e.is("AccessDenied") && !isListed(key)) return Optional.empty();
+            throw e;
+        }
+    }
+
+    private Optional<Download> download(String key, @Nullable String version, @Nullable String range)
+            throws IOException {
         return retries.unless(S3Bucket::isMissing, () -> {
             var in = client.getObject(request -> request.bucket(bucket)
                     .key(key)
@@ -237,7 +286,17 @@ public final class S3Bucket implements Bucket {
             return true;
         } catch (Refusal e) {
             if (e.is("FileImmutable") || e.says("object lock") || e.says("worm protected")) return false;
+            if (version != null && !e.isPassing() && isLocked(key, version)) return false;
             throw e;
         }
+    }
+
+    /** Stores refuse in words of their own, but all show a lock on the object, if the credentials may see it. */
+    private boolean isLocked(String key, String version) throws IOException {
+        return retries.unless(refusal -> !refusal.isPassing(), () -> head(key, version))
+                .filter(object -> object.objectLockLegalHoldStatus() == ObjectLockLegalHoldStatus.ON
+                        || (object.objectLockRetainUntilDate() != null
+                                && object.objectLockRetainUntilDate().isAfter(clock.instant())))
+                .isPresent();
     }
 }

@@ -1,7 +1,9 @@
 package io.binnacle.cloud.s3;
 
 import io.binnacle.cloud.bucket.Bucket;
+import io.binnacle.cloud.bucket.CloudSettings;
 import io.binnacle.cloud.bucket.Pages;
+import io.binnacle.cloud.http.Refusal;
 import io.binnacle.cloud.http.Retries;
 import io.binnacle.objects.StoredObject;
 import java.io.IOException;
@@ -10,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -31,29 +34,83 @@ final class Versions {
         private @Nullable StoredObject oldest;
     }
 
-    private final S3Client client;
-    private final Retries retries;
-    private final String bucket;
-    private volatile @Nullable Boolean enabled;
-
-    Versions(S3Client client, Retries retries, String bucket) {
-        this.client = client;
-        this.retries = retries;
-        this.bucket = bucket;
+    /** What is known about the bucket. */
+    private enum Mode {
+        VERSIONED,
+        PLAIN,
+        /** The credentials may neither ask about versioning nor list versions. */
+        HIDDEN
     }
 
-    /** False also if the store has no versioning, or the credentials may not ask about it. */
+    private final S3Client client;
+    private final Retries retries;
+    private final CloudSettings settings;
+    private final String bucket;
+    private final AtomicBoolean versionSeen = new AtomicBoolean();
+    private volatile @Nullable Mode mode;
+
+    Versions(S3Client client, Retries retries, CloudSettings settings) {
+        this.client = client;
+        this.retries = retries;
+        this.settings = settings;
+        this.bucket = settings.container();
+    }
+
+    /** False also if the store has no versioning, or the credentials may not see versions. */
     boolean areEnabled() throws IOException {
-        Boolean known = enabled;
-        if (known != null) return known;
-        boolean found = retries.unless(
-                        refusal -> refusal.is("AccessDenied") || refusal.is(405) || S3Bucket.isUnsupported(refusal),
-                        () -> client.getBucketVersioning(request -> request.bucket(bucket))
-                                        .status()
-                                == BucketVersioningStatus.ENABLED)
-                .orElse(false);
-        enabled = found;
-        return found;
+        return mode() == Mode.VERSIONED;
+    }
+
+    /** Whether the bucket may have versions that these credentials cannot see. */
+    boolean areHidden() throws IOException {
+        return mode() == Mode.HIDDEN;
+    }
+
+    /** Takes the version id of a new object. The first real one is a reason to ask about the bucket again. */
+    void created(@Nullable String version) {
+        if (isReal(version) && mode == Mode.PLAIN && !versionSeen.getAndSet(true)) mode = null;
+    }
+
+    private static boolean isReal(@Nullable String version) {
+        return version != null && !version.isEmpty() && !version.equals("null");
+    }
+
+    private Mode mode() throws IOException {
+        Mode known = mode;
+        if (known == null) {
+            known = ask();
+            mode = known;
+        }
+        return known;
+    }
+
+    private Mode ask() throws IOException {
+        try {
+            var status = retries.run(() -> client.getBucketVersioning(request -> request.bucket(bucket)))
+                    .status();
+            return status == BucketVersioningStatus.ENABLED ? Mode.VERSIONED : Mode.PLAIN;
+        } catch (Refusal e) {
+            if (e.is("AccessDenied")) return infer();
+            if (e.is(405) || S3Bucket.isUnsupported(e)) return Mode.PLAIN;
+            throw e;
+        }
+    }
+
+    /** Without the right to ask, the objects show whether they have versions. */
+    private Mode infer() throws IOException {
+        Optional<ListObjectVersionsResponse> page = retries.unless(
+                refusal -> refusal.is(403) || refusal.is(405) || S3Bucket.isUnsupported(refusal),
+                () -> client.listObjectVersions(
+                        request -> request.bucket(bucket).prefix(settings.keyPrefix())));
+        if (page.isEmpty()) {
+            settings.environment()
+                    .warnings()
+                    .accept("cannot tell whether bucket " + bucket + " keeps versions; if it does,"
+                            + " deleting frees no space: allow s3:GetBucketVersioning and s3:ListBucketVersions");
+            return Mode.HIDDEN;
+        }
+        boolean versioned = page.get().versions().stream().anyMatch(version -> isReal(version.versionId()));
+        return versioned ? Mode.VERSIONED : Mode.PLAIN;
     }
 
     /** Tags cost a request each, so they are read only where there is a delete marker too. */

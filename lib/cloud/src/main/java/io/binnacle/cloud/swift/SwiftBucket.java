@@ -143,7 +143,20 @@ public final class SwiftBucket implements Bucket {
                 found.put(object.name(), object);
             }
         }
-        return List.copyOf(found.values());
+        List<StoredObject> sized = new ArrayList<>(found.size());
+        for (StoredObject object : found.values()) sized.add(object.bytes() == 0 ? measured(object) : object);
+        return sized;
+    }
+
+    /** Some servers list any manifest as empty. Only the object itself shows whether it really is. */
+    private StoredObject measured(StoredObject listed) throws IOException {
+        String length = container
+                .head(listed.name())
+                .map(head -> head.header("Content-Length"))
+                .orElse("");
+        return length.matches("\\d{1,18}")
+                ? new StoredObject(listed.name(), Long.parseLong(length), listed.created())
+                : listed;
     }
 
     /** The manifest goes first, so that no object is ever listed without its content. */

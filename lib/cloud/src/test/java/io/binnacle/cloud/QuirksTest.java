@@ -1,0 +1,165 @@
+package io.binnacle.cloud;
+
+import static io.binnacle.cloud.Gateway.reply;
+import static io.binnacle.objects.StoreContract.names;
+import static io.binnacle.objects.StoreContract.put;
+import static io.binnacle.objects.StoreContract.text;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.objects.ObjectStore;
+import io.binnacle.objects.StoredObject;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Responses that only some servers give, or only under a narrow policy. */
+final class QuirksTest {
+    private static final byte[] DENIED = reply(403, "<Error><Code>AccessDenied</Code></Error>");
+    private static final byte[] UNVERSIONED = reply(200, "<VersioningConfiguration/>");
+    private static final String SIZE_AND_TIME = "<Size>1</Size><LastModified>2026-01-01T00:00:00Z</LastModified>";
+
+    private StoreSetup setup;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws IOException {
+        setup = new StoreSetup(folder);
+        setup.credentials("AWS", "accessKeyID=a", "secretAccessKey=s", "region=r");
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        setup.close();
+    }
+
+    private ObjectStore s3(Gateway gateway) throws IOException {
+        return setup.open(Provider.S3, gateway.url(), "p");
+    }
+
+    private static byte[] listing(String key) {
+        String row = key.isEmpty() ? "" : "<Contents><Key>" + key + "</Key>" + SIZE_AND_TIME + "</Contents>";
+        return reply(200, "<ListBucketResult><IsTruncated>false</IsTruncated>" + row + "</ListBucketResult>");
+    }
+
+    /** The versions of {@code p/a}, newest first. */
+    private static byte[] versions(String... ids) {
+        StringBuilder rows = new StringBuilder();
+        for (String id : ids) {
+            rows.append("<Version><Key>p/a</Key><VersionId>" + id + "</VersionId>" + SIZE_AND_TIME + "</Version>");
+        }
+        return reply(200, "<ListVersionsResult><IsTruncated>false</IsTruncated>" + rows + "</ListVersionsResult>");
+    }
+
+    private static boolean asks(Gateway.Request request, String parameter) {
+        return request.target().matches(".*[?&]" + parameter + "([=&].*)?");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/p/a, s3://bucket//p", "p/a, s3://bucket/p"})
+    void aLeadingSlashCountsOnlyWhereObjectsHaveIt(String stored, String location) throws IOException {
+        Gateway gateway = setup.gateway((request, _) -> asks(request, "versioning") ? UNVERSIONED : listing(stored));
+        ObjectStore store = setup.open(Provider.S3, gateway.url(), "/p");
+        assertThat(names(store, "", "")).containsExactly("a");
+        assertThat(store.location()).isEqualTo(location);
+    }
+
+    @Test
+    void aStoreThatDeniesAbsentKeysIsAskedForItsListing() throws IOException {
+        ObjectStore store = s3(setup.gateway((request, _) -> {
+            if (asks(request, "versioning")) return UNVERSIONED;
+            if (asks(request, "list-type")) return listing("p/taken");
+            return request.method().equals("PUT") ? reply(200, "") : DENIED;
+        }));
+        assertThat(put(store, "free", "x")).isTrue();
+        assertThat(put(store, "taken", "x")).isFalse();
+        assertThatThrownBy(() -> text(store, "free")).isInstanceOf(NoSuchFileException.class);
+        assertThatThrownBy(() -> text(store, "taken")).isInstanceOf(AccessDeniedException.class);
+    }
+
+    @Test
+    void withoutTheRightToAskAVersionIdProvesVersioning() throws IOException {
+        var written = new AtomicBoolean();
+        Gateway gateway = setup.gateway((request, _) -> {
+            if (asks(request, "versioning")) return DENIED;
+            if (asks(request, "versions")) return written.get() ? versions("2", "1") : versions();
+            if (request.method().equals("HEAD")) return reply(404, "");
+            written.set(true);
+            return reply(200, request.method().equals("GET") ? request.target() : "", "x-amz-version-id: 1");
+        });
+        ObjectStore writer = s3(gateway);
+        assertThat(put(writer, "a", "x")).isTrue();
+        for (ObjectStore store : List.of(writer, s3(gateway))) {
+            assertThat(text(store, "a")).endsWith("versionId=1");
+        }
+    }
+
+    @Test
+    void aWriterThatCannotSeeVersionsWarnsAndDoesNotReuseADeletedName() throws IOException {
+        ObjectStore store = s3(setup.gateway((request, _) -> switch (request.method()) {
+            case "HEAD" ->
+                reply(404, "", "x-amz-delete-marker: " + request.target().endsWith("used"));
+            case "PUT" -> reply(200, "", "x-amz-version-id: 1");
+            default -> DENIED;
+        }));
+        assertThat(put(store, "new", "x")).isTrue();
+        assertThatThrownBy(() -> put(store, "used", "x")).hasMessageContaining("a deleted version of it remains");
+        assertThat(setup.warnings).singleElement().asString().contains("s3:GetBucketVersioning");
+    }
+
+    private ObjectStore refusingToDelete(String objectHeader) throws IOException {
+        return s3(setup.gateway((request, _) -> {
+            if (asks(request, "versioning")) return DENIED;
+            if (asks(request, "versions")) return versions("1");
+            return request.method().equals("HEAD") ? reply(200, "", objectHeader) : DENIED;
+        }));
+    }
+
+    @Test
+    void aLockIsRecognizedOnTheObjectWhateverTheRefusalSays() throws IOException {
+        String until = "x-amz-object-lock-retain-until-date: ";
+        assertThat(refusingToDelete(until + "2999-01-01T00:00:00Z").delete("a")).isFalse();
+        assertThat(refusingToDelete("x-amz-object-lock-legal-hold: ON").delete("a"))
+                .isFalse();
+        ObjectStore expired = refusingToDelete(until + "2001-01-01T00:00:00Z");
+        assertThatThrownBy(() -> expired.delete("a")).isInstanceOf(AccessDeniedException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SnapshotsPresent", "LeaseIdMissing"})
+    void aBlobWithASnapshotOrLeaseIsProtected(String code) throws IOException {
+        setup.variables.putAll(Map.of("AZURE_STORAGE_ACCOUNT", "account", "AZURE_STORAGE_KEY", "AAAA"));
+        Gateway gateway = setup.gateway((_, _) -> reply(409, "", "x-ms-error-code: " + code));
+        assertThat(setup.open(Provider.ABS, gateway.url() + "/account", "p").delete("a"))
+                .isFalse();
+    }
+
+    @Test
+    void swiftTellsAManifestThatIsListedAsEmptyFromAnEmptyObject() throws IOException {
+        String row = "{\"name\":\"p/%s\",\"bytes\":0,\"last_modified\":\"2026-01-01T00:00:00\"}";
+        Gateway swift = setup.gateway((request, _) -> {
+            if (request.method().equals("HEAD")) {
+                return reply(200, request.target().endsWith("manifest") ? "12345" : "");
+            }
+            return reply(
+                    200,
+                    asks(request, "marker")
+                            ? "[]"
+                            : "[" + row.formatted("empty") + "," + row.formatted("manifest") + "]");
+        });
+        setup.keystone(swift.url());
+        assertThat(setup.open(Provider.SWIFT, "", "p").list("", ""))
+                .extracting(StoredObject::bytes)
+                .containsExactly(0L, 5L);
+    }
+}
