@@ -48,7 +48,7 @@ class RecordedCommandLineTest {
             "restore-(empty-bucket|missing-bucket|no-store|wrong-prefix)|compact-empty-bucket",
                     "1 there is no backup in",
             "restore-into-non-empty-directory", "0 Successfully restored",
-            "bad-compression-policy", "1 failed to get etcd latest revision", // zstd is accepted
+            "bad-compression-policy|unknown-provider", "1 failed to get etcd latest revision", // zstd and local work
             "initialize-restores-without-pod-name", "0 Restored revision 136",
             "server-no-pod-name", "0 Stopping",
             // The rest differ only in their words.
@@ -191,7 +191,7 @@ class RecordedCommandLineTest {
         } else if (command.matches("snapshot|server|initialize")) {
             words.add("--endpoints=" + endpoint);
         }
-        if (words.contains("zstd")) words.add("--etcd-connection-timeout=50ms");
+        if (words.contains("zstd") || words.contains("local")) words.add("--etcd-connection-timeout=50ms");
         if (command.equals("server")) words.addAll(List.of("--server-address=127.0.0.1", "--server-port=0"));
         return words;
     }

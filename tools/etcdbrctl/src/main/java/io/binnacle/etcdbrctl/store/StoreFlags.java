@@ -16,12 +16,17 @@ import io.binnacle.objects.FolderStore;
 import io.binnacle.objects.ObjectNames;
 import io.binnacle.objects.ObjectStore;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The flags of one of the stores that a command works with. */
 public enum StoreFlags {
@@ -32,6 +37,9 @@ public enum StoreFlags {
     /** The store that holds a second copy. */
     SECONDARY("secondary-");
 
+    private static final String PROVIDERS = "Local, S3, GCS, ABS, Swift, OSS, ECS or OCS";
+    private static final Pattern CLOUD_VARIABLE = Pattern.compile("[A-Z]+_APPLICATION_CREDENTIALS(_JSON)?|OS_AUTH_URL"
+            + "|(AWS|ECS|ALICLOUD)_ACCESS_KEY_ID|AWS_(ROLE_ARN|PROFILE|ENDPOINT_URL(_S3)?)|AZURE_STORAGE_[A-Z_]+");
     private static final int WARNINGS = 3;
     private static final long CHUNK_BYTES_MIN = 5 << 20;
 
@@ -44,7 +52,12 @@ public enum StoreFlags {
     /** The flags, to be added to a command. */
     public List<Flag> flags() {
         return List.of(
-                text("storage-provider", "kind of store: Local, S3, GCS, ABS, Swift, OSS, ECS or OCS")
+                text(
+                                "store",
+                                "the store as a folder or a URL, such as s3://bucket/prefix, gs://bucket or"
+                                        + " az://container")
+                        .offeringDirectories(),
+                text("storage-provider", "kind of store: " + PROVIDERS)
                         .offering("Local", "S3", "GCS", "ABS", "Swift", "OSS", "ECS", "OCS"),
                 text(
                         "store-container",
@@ -98,40 +111,85 @@ public enum StoreFlags {
             throw Options.invalid(
                     "min chunk size for multi-part chunk upload should be greater than or equal to 5 MiB");
         }
-        String prefix = prefix(values);
+        StoreUrl url = url(values, console);
+        String prefix = prefix(values, console, url);
+        Provider provider = provider(values, console, url);
+        String container = url == null ? container(values, console) : url.container();
+        StoreSettings.Opener opener;
+        if (provider == null) {
+            refuseBucketFlags(values);
+            opener = mustExist -> {
+                Path folder = url == null ? underHome(values, console, container) : console.file(container);
+                return open(folder, prefix, mustExist);
+            };
+        } else {
+            CloudSettings settings = cloud(values, console, container, prefix, url == null ? "" : url.endpoint());
+            opener = _ -> CloudStore.open(provider, settings);
+        }
         return new StoreSettings(
-                !inherited(values, "storage-provider").isEmpty()
-                        || !values.string(role + "store-folder").isEmpty(),
-                prefix,
+                url != null
+                        || provider != null
+                        || !inherited(values, "storage-provider").isEmpty(),
                 console.file(values.string(role + "snapstore-temp-directory")),
-                opener(values, console, prefix),
+                opener,
                 Options.rate(values, role + "store-upload-limit"),
                 Options.rate(values, role + "store-download-limit"));
     }
 
-    private StoreSettings.Opener opener(FlagValues values, Console console, String prefix) throws CommandFailure {
-        String folder = values.string(role + "store-folder");
-        String named = values.string(role + "store-container");
-        if (!folder.isEmpty()) {
-            if (!named.isEmpty() || !isLocal(values.string(role + "storage-provider"))) {
-                throw Options.invalid("--" + role
-                        + "store-folder takes the place of a provider and container; give one or the other");
-            }
-            return () -> new FolderStore(console.file(folder + "/" + prefix));
+    /** The store, if a single flag names it. */
+    private @Nullable StoreUrl url(FlagValues values, Console console) throws CommandFailure {
+        List<String> given = Stream.of("store", "store-folder", "store-container")
+                .map(role::concat)
+                .filter(flag -> !values.string(flag).isEmpty())
+                .toList();
+        if (given.size() > 1) throw oneOrTheOther(given.get(0), given.get(1));
+        if (!given.isEmpty() && !given.getFirst().endsWith("container")) {
+            return StoreUrl.parse("--" + given.getFirst(), values.string(given.getFirst()));
         }
-        Map<String, String> environment = console.environment();
-        String container =
-                named.isEmpty() ? environment.getOrDefault(variablePrefix() + "STORAGE_CONTAINER", "") : named;
-        String provider = inherited(values, "storage-provider");
-        if (isLocal(provider)) return () -> underHome(console, container, prefix);
-        CloudSettings settings = cloud(values, console, container, prefix);
-        return () -> CloudStore.open(
-                Provider.named(provider)
-                        .orElseThrow(() -> new IOException("unsupported storage provider : " + provider)),
-                settings);
+        String container = container(values, console);
+        return StoreUrl.isUrl(container) ? StoreUrl.parse("--" + role + "store-container", container) : null;
     }
 
-    private CloudSettings cloud(FlagValues values, Console console, String container, String prefix)
+    private String container(FlagValues values, Console console) {
+        String named = values.string(role + "store-container");
+        return named.isEmpty() ? console.environment().getOrDefault(variablePrefix() + "STORAGE_CONTAINER", "") : named;
+    }
+
+    /** Null for a folder. */
+    private @Nullable Provider provider(FlagValues values, Console console, @Nullable StoreUrl url)
+            throws CommandFailure {
+        String name = values.string(role + "storage-provider");
+        if (name.isEmpty()) {
+            if (url != null) return url.provider();
+            return this == SOURCE ? PRIMARY.provider(values, console, PRIMARY.url(values, console)) : null;
+        }
+        Provider named = Provider.named(name).orElse(null);
+        if (named == null && !name.equalsIgnoreCase("Local")) {
+            throw Options.invalid(
+                    "unsupported storage provider : " + name + "; --" + role + "storage-provider takes " + PROVIDERS);
+        }
+        if (url == null || url.provider() == named) return named;
+        if (url.provider() == Provider.S3 && named != null && named.speaksS3()) return named;
+        throw Options.invalid("--" + role + "storage-provider " + name + " does not fit the store's "
+                + (url.provider() == null ? "folder" : "URL") + "; give one or the other");
+    }
+
+    private static CommandFailure oneOrTheOther(String flag, String other) {
+        return Options.invalid("--" + flag + " takes the place of --" + other + "; give one or the other");
+    }
+
+    /** A backup on the member's own disk is worthless to someone who believes it to be in a bucket. */
+    private void refuseBucketFlags(FlagValues values) throws CommandFailure {
+        for (String name : List.of("store-endpoint-override", "store-cacert", "store-login")) {
+            String value = values.string(role + name);
+            if (value.isEmpty() || value.equals("credentials")) continue;
+            throw Options.invalid(
+                    "--" + role + name + " is for a bucket, but the store would be a local folder: give --" + role
+                            + "store s3://BUCKET/PREFIX or --" + role + "storage-provider");
+        }
+    }
+
+    private CloudSettings cloud(FlagValues values, Console console, String container, String prefix, String urlEndpoint)
             throws CommandFailure {
         String login = values.string(role + "store-login");
         if (!login.equals("credentials") && !login.equals("machine")) {
@@ -142,30 +200,53 @@ public enum StoreFlags {
             throw invalid("store-timeout", values.text(role + "store-timeout"), "greater than zero");
         }
         String authorities = values.string(role + "store-cacert");
-        Log log = new Log(console.err(), values.has("log-level") ? values.number("log-level") : WARNINGS)
-                .actor(role + "store");
+        String endpoint = values.string(role + "store-endpoint-override");
         return new CloudSettings(
                 container,
                 prefix,
-                values.string(role + "store-endpoint-override"),
+                endpoint.isEmpty() ? urlEndpoint : endpoint,
                 authorities.isEmpty() ? null : console.file(authorities),
                 login.equals("machine"),
                 timeout,
                 values.number(role + "min-chunk-size"),
                 values.number(role + "max-parallel-chunk-uploads") != 1,
-                new Environment(console.environment(), variablePrefix(), console.directory(), log::warn));
+                new Environment(
+                        console.environment(), variablePrefix(), console.directory(), log(values, console)::warn));
     }
 
-    private static boolean isLocal(String provider) {
-        return provider.isEmpty() || provider.equals("Local");
+    private Log log(FlagValues values, Console console) {
+        return new Log(console.err(), values.has("log-level") ? values.number("log-level") : WARNINGS)
+                .actor(role + "store");
     }
 
     /** Even an absolute container lies under the home folder: existing manifests mount their volume there. */
-    private ObjectStore underHome(Console console, String container, String prefix) throws IOException {
+    private Path underHome(FlagValues values, Console console, String container) throws IOException {
         String home = console.environment().getOrDefault("HOME", "");
         if (home.isEmpty()) throw new IOException("$HOME is not defined; set it, or use --" + role + "store-folder");
-        Path root = Path.of(home, container.isEmpty() ? "default.bkp" : container, prefix);
-        return new FolderStore(console.directory().resolve(root).normalize());
+        Path folder = console.directory()
+                .resolve(Path.of(home, container.isEmpty() ? "default.bkp" : container))
+                .normalize();
+        Optional<String> variable = console.environment().keySet().stream()
+                .filter(name -> name.startsWith(variablePrefix()))
+                .filter(name -> CLOUD_VARIABLE
+                        .matcher(name.substring(variablePrefix().length()))
+                        .matches())
+                .min(Comparator.naturalOrder());
+        if (variable.isPresent() && inherited(values, "storage-provider").isEmpty()) {
+            String doubt = variable.get() + " is set, but without a provider the store is the local folder " + folder
+                    + ": give --" + role + "storage-provider, with Local if that is meant";
+            if (!Files.exists(folder)) throw new IOException(doubt);
+            log(values, console).warn(doubt); // it may hold the only backups
+        }
+        return folder;
+    }
+
+    private static ObjectStore open(Path folder, String prefix, boolean mustExist) throws IOException {
+        ObjectStore store = new FolderStore(folder, prefix);
+        if (mustExist && Files.notExists(Path.of(store.location()))) {
+            throw new IOException("the folder " + store.location() + " does not exist: check its name and its mount");
+        }
+        return store;
     }
 
     private String inherited(FlagValues values, String name) {
@@ -173,9 +254,16 @@ public enum StoreFlags {
         return own.isEmpty() && this == SOURCE && values.has(name) ? values.string(name) : own;
     }
 
-    /** A leading slash stays, because in a bucket it is part of the key. */
-    private String prefix(FlagValues values) throws CommandFailure {
-        String given = inherited(values, "store-prefix");
+    /** A leading slash stays, because in a bucket it may be part of the keys. */
+    private String prefix(FlagValues values, Console console, @Nullable StoreUrl url) throws CommandFailure {
+        String given = values.string(role + "store-prefix");
+        if (this == SOURCE
+                && given.isEmpty()
+                && values.string("source-store").isEmpty()
+                && (url == null || url.path().isEmpty())) {
+            return PRIMARY.prefix(values, console, PRIMARY.url(values, console));
+        }
+        if (url != null && !url.path().isEmpty()) given = url.path() + "/" + given;
         String path = Arrays.stream(given.split("/", -1))
                 .filter(part -> !part.isEmpty() && !part.equals("."))
                 .collect(Collectors.joining("/"));

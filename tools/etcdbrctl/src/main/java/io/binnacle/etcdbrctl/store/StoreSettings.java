@@ -9,39 +9,26 @@ import java.nio.file.Path;
 /** A store as its flags describe it. Thread-safe. */
 public final class StoreSettings {
     interface Opener {
-        ObjectStore open() throws IOException;
+        ObjectStore open(boolean mustExist) throws IOException;
     }
 
     private final boolean configured;
-    private final String prefix;
     private final Path tempDirectory;
     private final Opener opener;
     private final RateLimit uploads;
     private final RateLimit downloads;
 
-    StoreSettings(
-            boolean configured,
-            String prefix,
-            Path tempDirectory,
-            Opener opener,
-            RateLimit uploads,
-            RateLimit downloads) {
+    StoreSettings(boolean configured, Path tempDirectory, Opener opener, RateLimit uploads, RateLimit downloads) {
         this.configured = configured;
-        this.prefix = prefix;
         this.tempDirectory = tempDirectory;
         this.opener = opener;
         this.uploads = uploads;
         this.downloads = downloads;
     }
 
-    /** Whether a provider or folder was named. If not, {@link #open} gives the Local store. */
+    /** Whether a provider, folder or URL was named. If not, {@link #open} gives the Local store. */
     public boolean isConfigured() {
         return configured;
-    }
-
-    /** The path of the backups within their container. */
-    public String prefix() {
-        return prefix;
     }
 
     /** Where temporary files go. It may not exist yet. */
@@ -51,6 +38,11 @@ public final class StoreSettings {
 
     /** Reads the credentials, but sends no request. All stores opened from these settings share the rate limits. */
     public ObjectStore open() throws IOException {
-        return new ThrottledStore(opener.open(), uploads, downloads);
+        return new ThrottledStore(opener.open(false), uploads, downloads);
+    }
+
+    /** Like {@link #open}, for commands that only read: a missing folder is a mistake, not an empty store. */
+    public ObjectStore openExisting() throws IOException {
+        return new ThrottledStore(opener.open(true), uploads, downloads);
     }
 }

@@ -12,9 +12,11 @@ import io.binnacle.base.command.Program;
 import io.binnacle.objects.ObjectStore;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -46,6 +48,9 @@ final class StoreFlagsTest {
         "PRIMARY, --store-folder=here --store-prefix=/a, here/a, true",
         "SOURCE, --storage-provider=Local --store-prefix=a, home/old/a, true",
         "SOURCE, --storage-provider=S3 --source-store-folder=here, here, true",
+        "PRIMARY, --store=here/./s3:x --storage-provider=local, here/./s3:x, true",
+        "SOURCE, --store=s3://b/p --source-store=here, here, true",
+        "SECONDARY, --secondary-store=file:///a%20b/ --secondary-store-prefix=c, /a b/c, true",
         "SECONDARY, --storage-provider=Local --store-prefix=a, home/default.bkp, false"
     })
     void aContainerLiesUnderHomeAndAFolderAnywhere(StoreFlags role, String line, String path, boolean configured)
@@ -66,11 +71,26 @@ final class StoreFlagsTest {
         "--storage-provider=S3 --store-login=auto, must be credentials or machine",
         "--storage-provider=S3 --store-timeout=0s, must be greater than zero",
         "--storage-provider=S3 --store-container=a/b, a path belongs in the prefix",
-        "--storage-provider=local, unsupported storage provider",
+        "--storage-provider=nfs, 'takes Local, S3, GCS'",
+        "--store-container=b --store-endpoint-override=http://127.0.0.1:1, is for a bucket",
+        "--store-folder=b --store-login=machine, is for a bucket",
+        "--store=s3://b --store-container=c, give one or the other",
+        "--store=s3://b --storage-provider=Local, give one or the other",
+        "--store=s3://b --storage-provider=GCS, give one or the other",
+        "--store=s3://b/../c, must be a path within the container",
+        "--store-folder=s3:/b/p, SCHEME://BUCKET/PREFIX",
+        "--store=s3:///p, SCHEME://BUCKET/PREFIX",
+        "--store=minio://b, SCHEME://BUCKET/PREFIX",
+        "--store=file://host/p, SCHEME://BUCKET/PREFIX",
+        "--store=https://s3.example.com/b, --store-endpoint-override",
+        "--store=s3://key:hush@b, cannot hold a login",
+        "--store=https://a.blob.core.windows.net/c?sig=hush, cannot hold a login",
         "--storage-provider=Local, $HOME is not defined"
     })
     void aMistakeIsExplained(String line, String error) {
-        assertThatThrownBy(() -> read(StoreFlags.PRIMARY, line).open()).hasMessageContaining(error);
+        assertThatThrownBy(() -> read(StoreFlags.PRIMARY, line).open())
+                .hasMessageContaining(error)
+                .hasMessageNotContaining("hush");
     }
 
     @Test
@@ -85,5 +105,63 @@ final class StoreFlagsTest {
         try (ObjectStore store = read(StoreFlags.SECONDARY, line).open()) {
             assertThat(store.location()).isEqualTo("swift://b/p");
         }
+    }
+
+    /** Opening a store sends no request. */
+    @ParameterizedTest
+    @CsvSource({
+        "PRIMARY, --store=s3://b/a//c/, s3://b/a/c",
+        "PRIMARY, --store-folder=S3://b/a --store-prefix=/c, s3://b/a/c",
+        "PRIMARY, --store-container=s3://b --storage-provider=s3, s3://b",
+        "PRIMARY, --store=s3://b/a --storage-provider=ecs, ecs://b/a",
+        "PRIMARY, --store=gs://b/a, gcs://b/a",
+        "PRIMARY, --store=az://b/a, abs://b/a",
+        "PRIMARY, --store=https://account.blob.core.windows.net/b/a%20c, abs://b/a c",
+        "PRIMARY, --store=oss://b/a, oss://b/a",
+        "SECONDARY, --store=gs://b/a --secondary-store=s3://c, s3://c",
+        "SOURCE, --store=s3://b/a --source-store=gs://c, gcs://c",
+        "SOURCE, --store=s3://b/a --source-store-container=c, s3://c/a"
+    })
+    void aUrlNamesProviderBucketAndPrefix(StoreFlags role, String line, String location) throws Exception {
+        String prefix = role == StoreFlags.PRIMARY ? "" : role + "_";
+        for (String name : List.of(
+                "AWS_REGION",
+                "AZURE_STORAGE_ACCOUNT",
+                "AZURE_STORAGE_KEY",
+                "AWS_ACCESS_KEY_ID",
+                "AWS_SECRET_ACCESS_KEY",
+                "ECS_ACCESS_KEY_ID",
+                "ECS_SECRET_ACCESS_KEY",
+                "ALICLOUD_ACCESS_KEY_ID",
+                "ALICLOUD_ACCESS_KEY_SECRET")) {
+            environment.put(prefix + name, "test");
+        }
+        String flag = prefix.toLowerCase(Locale.ROOT).replace('_', '-') + "store-endpoint-override";
+        StoreSettings settings = read(role, line + " --" + flag + "=http://127.0.0.1:1");
+        assertThat(settings.isConfigured()).isTrue();
+        try (ObjectStore store = settings.open()) {
+            assertThat(store.location()).isEqualTo(location);
+        }
+    }
+
+    @Test
+    void aContainerBesideCloudCredentialsIsLocalOnlyIfThatIsSaidOrItExists() throws Exception {
+        environment.putAll(Map.of("HOME", folder.toString(), "AWS_APPLICATION_CREDENTIALS", "secret"));
+        StoreSettings unsaid = read(StoreFlags.PRIMARY, "--store-container=b");
+        assertThatThrownBy(unsaid::open).hasMessageContaining("give --storage-provider");
+        read(StoreFlags.PRIMARY, "--store-container=b --storage-provider=Local")
+                .open()
+                .close();
+        Files.createDirectory(folder.resolve("b"));
+        unsaid.open().close();
+    }
+
+    @Test
+    void aFolderToReadMustExist() throws Exception {
+        StoreSettings settings = read(StoreFlags.PRIMARY, "--store-folder=b --store-prefix=p");
+        Files.createDirectory(folder.resolve("b"));
+        assertThatThrownBy(settings::openExisting).hasMessageContaining("b/p does not exist");
+        Files.createDirectory(folder.resolve("b/p"));
+        settings.openExisting().close();
     }
 }
