@@ -3,6 +3,7 @@ package io.binnacle.archive;
 import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Planner;
+import io.binnacle.archive.catalog.Profile;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.catalog.Unrestorable;
@@ -29,11 +30,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +67,7 @@ public final class Archive implements Closeable {
     private final ObjectStore store;
     private final Settings settings;
     private final @Nullable Journal journal;
+    private final @Nullable Secondary secondary;
     private final ArchiveReader reader;
 
     /** Takes over the store. Reads nothing yet. */
@@ -74,6 +79,7 @@ public final class Archive implements Closeable {
         this.store = store;
         this.settings = settings;
         this.journal = journal;
+        this.secondary = secondary;
         reader = new ArchiveReader(store, settings.keys(), secondary);
     }
 
@@ -85,6 +91,42 @@ public final class Archive implements Closeable {
     /** An archive to use in place of both, which reads from the copy, with a warning, what it cannot read here. */
     public Archive backedBy(Archive copy, Consumer<String> warnings) {
         return new Archive(store, settings, journal, new Secondary(copy, warnings));
+    }
+
+    /** This archive without its secondary store, for judging what the first one holds. Do not close it. */
+    public Archive alone() {
+        return new Archive(store, settings, journal, null);
+    }
+
+    /**
+     * The archive to restore from: this one, or the secondary if this one is empty or away. Do not close it.
+     *
+     * @throws IOException if no store that answers has a backup, and one does not answer
+     */
+    public Archive source() throws IOException {
+        if (secondary == null) return this;
+        IOException away = null;
+        try {
+            if (hasBackups()) return this;
+        } catch (IOException failed) {
+            away = failed;
+        }
+        String why = location() + (away == null ? " holds no backup" : " cannot be read (" + away.getMessage() + ")");
+        try {
+            if (secondary.archive.hasBackups()) {
+                secondary.warnings.accept(why + "; using " + secondary.archive.location()
+                        + ", which lacks what came after its last update");
+                return secondary.archive;
+            }
+        } catch (IOException failed) {
+            throw new IOException(why + ", and the secondary store cannot be read: " + failed.getMessage(), failed);
+        }
+        if (away != null) throw away;
+        return this;
+    }
+
+    private boolean hasBackups() throws IOException {
+        return (journal != null && tip() != null) || catalog().current() != null;
     }
 
     /** Where the archive is, for messages. */
@@ -104,14 +146,81 @@ public final class Archive implements Closeable {
 
     /** Reads the new records and lists all objects. */
     public Catalog catalog() throws IOException {
-        Journal.State before = state();
-        List<StoredObject> listing = new ArrayList<>(store.list("v1/", ""));
+        Journal.State before = journal == null ? Journal.State.EMPTY : journal.audit();
+        Queue<StoredObject> listing = new ArrayDeque<>(store.list("v1/", ""));
         listing.addAll(store.list("v2/", ""));
-        return new Catalog(before, listing, state());
+        Journal.State after = journal == null ? before : journal.state();
+        return new Catalog(before, listing, after, item -> Upload.exists(store, item));
     }
 
-    private Journal.State state() throws IOException {
-        return journal == null ? Journal.State.EMPTY : journal.state();
+    /** Whether the newest state can be restored now without the secondary store, and if not, what to do. */
+    public Health health() throws IOException {
+        return health(catalog());
+    }
+
+    /** The same for a catalog that was just read. */
+    public Health health(Catalog catalog) throws IOException {
+        return Health.of(this, catalog);
+    }
+
+    /** Reads the new records and returns the archive's settings. */
+    public Profile profile() throws IOException {
+        return journal == null ? Profile.NONE : journal.current(Profile::of);
+    }
+
+    /** Records the size of a cluster that continues the newest timeline, and its id if the timeline has none yet. */
+    public void recordMembers(long clusterId, int members) throws IOException {
+        if (tip() instanceof Tip tip && tip.clusterId() == 0) {
+            journal().append(ledger -> ledger.timeline() == tip.timeline() ? ledger.claim(clusterId) : List.of());
+        }
+        configure(profile -> profile.clusterId() == clusterId ? profile.withMembers(members) : profile);
+    }
+
+    /** Vouches for the newest timeline, or lets any cluster begin the next one. */
+    public void accept(long timeline) throws IOException {
+        adopt();
+        long newest = journal().known(Ledger::timeline);
+        if (timeline != newest && timeline != newest + 1) {
+            throw new Refusal("the newest timeline in " + location() + " is " + newest
+                    + "; only that or the next can be accepted");
+        }
+        configure(profile -> profile.accepting(timeline));
+    }
+
+    /** Lets the next object be written with any key, or with none. */
+    public void acceptOtherKey() throws IOException {
+        adopt();
+        configure(profile -> profile.withKey(null));
+    }
+
+    /** An archive gets its first settings with its first backup. */
+    private void configure(UnaryOperator<Profile> change) throws IOException {
+        journal()
+                .append(ledger -> ledger.timeline() == 0
+                        ? List.of()
+                        : change.apply(profile(ledger)).facts());
+    }
+
+    Profile profile(Ledger ledger) {
+        return Profile.of(ledger).inheriting(now());
+    }
+
+    /**
+     * Reads the new records and checks that this run may write.
+     *
+     * @throws Refusal if the archive is encrypted, and the run lacks its key
+     */
+    public void requireKeys() throws IOException {
+        requireKeys(profile(), keys());
+    }
+
+    void requireKeys(Profile profile, Keyring keys) throws Refusal {
+        String id = profile.keyId();
+        if (id == null || (id.isEmpty() ? !keys.isEmpty() : keys.has(id))) return;
+        throw new Refusal(location() + " is encrypted" + (id.isEmpty() ? "" : " with key " + id) + ", but this run has "
+                + (keys.isEmpty() ? "no key" : "only other keys")
+                + ": give that key with --encryption-key-file or --encryption-key-command, or allow the change with:"
+                + " etcdbrctl accept --other-key");
     }
 
     /** Reads the whole journal, including its spare records, and names what is damaged. */
@@ -185,7 +294,7 @@ public final class Archive implements Closeable {
 
     /** Reads the new records and returns the end of the newest recorded timeline, if there is one. */
     public @Nullable Tip tip() throws IOException {
-        return journal().tip();
+        return journal().current(Ledger::tip);
     }
 
     /** Whether the tip was recorded with this digest. */
@@ -198,12 +307,8 @@ public final class Archive implements Closeable {
             throws IOException {
         return putBase(after + 1, base, observed, ledger -> {
             if (ledger.timeline() != after) return null;
-            Fact.Restored from = ledger.restored();
-            if (from == null || from.clusterId() != clusterId || from.newRevision() > base.revision()) {
-                return List.of(new Fact.Began(after + 1, clusterId, 0, 0, reason, base.taken()));
-            }
             return List.of(
-                    new Fact.Began(after + 1, clusterId, from.timeline(), from.revision(), reason, base.taken()));
+                    ledger.descent(new Fact.Began(after + 1, clusterId, 0, 0, reason, base.taken()), base.revision()));
         });
     }
 
@@ -217,11 +322,13 @@ public final class Archive implements Closeable {
         ObjectName name = ObjectName.ofBase(base.revision(), now(), settings.codec(), base.isFinal());
         long rawBytes = Files.size(base.file()) + (base.hasTrailer() ? 0 : Sha256.BYTES);
         long nanos = ChronoUnit.NANOS.between(Instant.EPOCH, base.taken());
-        return put(
+        Item item = put(
                 new Item(timeline, name, 0, rawBytes, null, "", settings.writer(), 0, nanos, nanos),
                 out -> BaseStream.pack(base.file(), base.hasTrailer(), settings.codec(), out),
                 facts(timeline, base.revision(), base.taken(), observed, true),
                 condition);
+        if (item != null) journal().leaveDamageBehind();
+        return item;
     }
 
     /** Begins a delta, whose temporary file is in this directory. */
@@ -275,15 +382,20 @@ public final class Archive implements Closeable {
 
     private @Nullable Item put(Item draft, ObjectStore.Content content, List<Fact> observed, Journal.Decision condition)
             throws IOException {
+        Keyring keys = keys();
+        // A writer has read the journal for its last delta, so a delta needs no further request.
+        requireKeys(draft.name().base() ? profile() : journal().known(Profile::of), keys);
         long generation = journal().known(Ledger::generation);
-        Item item = upload(draft, content);
+        Item item = upload(draft, content, keys);
         boolean committed = journal().append(ledger -> {
             if (item.equals(ledger.item(item.name()))) return List.of();
             List<Fact> opening = condition.decide(ledger);
             if (opening == null || ledger.knows(item.name())) return null;
             // While it had no record, the object may have been pruned, deleted and forgotten.
             if (ledger.generation() != generation && !Upload.exists(store, item)) return null;
-            return Stream.of(opening, List.<Fact>of(item), observed)
+            Profile profile = profile(ledger, opening, item);
+            if (profile == null) return null;
+            return Stream.of(opening, profile.facts(), List.<Fact>of(item), observed)
                     .flatMap(List::stream)
                     .toList();
         });
@@ -296,8 +408,19 @@ public final class Archive implements Closeable {
         return null;
     }
 
-    private Item upload(Item draft, ObjectStore.Content content) throws IOException {
-        Keyring keys = keys();
+    /** The settings once an object and the facts that open its record count; null if encryption began meanwhile. */
+    private @Nullable Profile profile(Ledger ledger, List<Fact> opening, Item item) {
+        Profile profile = ledger.timeline() == 0 ? Profile.of(ledger) : profile(ledger);
+        if (profile.encrypted() && !item.name().encrypted()) return null;
+        for (Fact fact : opening) {
+            if (fact instanceof Fact.Began began) {
+                profile = profile.beginning(began.timeline(), ledger.foreign(began, item.last()), began.parent() != 0);
+            }
+        }
+        return item.name().encrypted() ? profile.withKey(item.keyId()) : profile;
+    }
+
+    private Item upload(Item draft, ObjectStore.Content content, Keyring keys) throws IOException {
         ObjectName wanted = keys.isEmpty() ? draft.name() : draft.name().withEncryption();
         for (int attempt = 0; attempt < NAMES_MAX; attempt++) {
             ObjectName name = wanted.later(attempt);
@@ -329,7 +452,7 @@ public final class Archive implements Closeable {
     @Override
     public void close() throws IOException {
         try (store) {
-            reader.closeSecondary();
+            if (secondary != null) secondary.archive.close();
         }
     }
 }

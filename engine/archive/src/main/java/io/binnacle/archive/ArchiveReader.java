@@ -147,10 +147,6 @@ public final class ArchiveReader {
         return secondary != null && secondary.copyOf(item) != null;
     }
 
-    void closeSecondary() throws IOException {
-        if (secondary != null) secondary.archive.close();
-    }
-
     private static FileChannel replace(Path file) throws IOException {
         Files.deleteIfExists(file);
         return FileChannel.open(

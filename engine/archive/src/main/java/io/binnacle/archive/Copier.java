@@ -1,6 +1,7 @@
 package io.binnacle.archive;
 
 import io.binnacle.archive.catalog.Catalog;
+import io.binnacle.archive.catalog.Profile;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.format.DamagedObject;
 import io.binnacle.archive.format.HashedOutput;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -38,8 +40,16 @@ import java.util.stream.Stream;
  */
 public final class Copier {
 
-    /** How many objects and bytes were copied, how many objects were there already, and why others were not copied. */
-    public record Result(int copied, long bytes, int present, List<String> damaged) {}
+    /**
+     * What a copy did.
+     *
+     * @param copied the number of new objects
+     * @param bytes their size
+     * @param present the number of objects that were there already
+     * @param damaged why objects that the newest state needs were left out
+     * @param passedOver why objects that a newer, verified base replaces were left out
+     */
+    public record Result(int copied, long bytes, int present, List<String> damaged, List<String> passedOver) {}
 
     private static final int BATCH_OBJECTS = 256;
     private static final int IN_FLIGHT_BYTES_MAX = 24 << 20;
@@ -64,14 +74,19 @@ public final class Copier {
     public Result copy(int basesMax, Instant notBefore) throws IOException {
         Catalog source = from.catalog();
         List<Item> wanted = select(source, basesMax, notBefore);
-        if (wanted.isEmpty()) return new Result(0, 0, 0, List.of());
+        if (wanted.isEmpty()) return new Result(0, 0, 0, List.of(), List.of());
         if (to.tip() == null) to.adopt();
         Catalog target = to.catalog();
         Map<String, Item> there = new HashMap<>();
         for (Item item : target.facts(Item.class)) there.put(item.name().stem(), item);
+        List<Item> lacking = lacking(wanted, target);
+        // Without keys, encrypted objects keep their bytes.
+        if (!to.keys().isEmpty()
+                || lacking.stream().anyMatch(item -> !item.name().encrypted())) {
+            to.requireKeys();
+        }
         Map<Long, Long> ids = beginTimelines(source, target, there);
         there.values().removeIf(target::missing);
-        List<Item> lacking = lacking(wanted, target, there);
         Map<Item, String> damaged = new ConcurrentHashMap<>();
         List<Item> copies = new ArrayList<>();
         for (int at = 0; at < lacking.size(); at += BATCH_OBJECTS) {
@@ -88,7 +103,16 @@ public final class Copier {
                 copies.size(),
                 copies.stream().mapToLong(Item::storedBytes).sum(),
                 wanted.size() - lacking.size(),
-                damaged.values().stream().sorted().toList());
+                reasons(damaged, source.superseded().negate()),
+                reasons(damaged, source.superseded()));
+    }
+
+    private static List<String> reasons(Map<Item, String> damaged, Predicate<Item> wanted) {
+        return damaged.entrySet().stream()
+                .filter(one -> wanted.test(one.getKey()))
+                .map(Map.Entry::getValue)
+                .sorted()
+                .toList();
     }
 
     private static List<Item> select(Catalog source, int basesMax, Instant notBefore) {
@@ -110,8 +134,11 @@ public final class Copier {
         return wanted;
     }
 
-    private static List<Item> lacking(List<Item> wanted, Catalog target, Map<String, Item> there) {
-        Set<String> taken = new HashSet<>(there.keySet());
+    private static List<Item> lacking(List<Item> wanted, Catalog target) {
+        Set<String> taken = new HashSet<>();
+        for (Item item : target.facts(Item.class)) {
+            if (!target.missing(item)) taken.add(item.name().stem());
+        }
         for (Fact.Pruned pruned : target.facts(Fact.Pruned.class)) {
             pruned.names().forEach(name -> taken.add(name.stem()));
         }
@@ -131,7 +158,7 @@ public final class Copier {
                 .reduce(0, Math::max);
         long next = newest;
         Map<Long, Long> ids = new HashMap<>();
-        List<Fact> begun = new ArrayList<>();
+        Map<Long, Fact.Began> begun = new HashMap<>();
         for (Timeline timeline : source.timelines()) {
             Fact.Began origin = timeline.origin();
             Stream<Long> byObject = timeline.items().stream()
@@ -148,20 +175,51 @@ public final class Copier {
             if (id == null) {
                 next = Math.max(next + 1, timeline.id());
                 id = next;
-                begun.add(new Fact.Began(
-                        id,
-                        origin.clusterId(),
-                        ids.getOrDefault(origin.parent(), 0L),
-                        origin.parentRevision(),
-                        origin.reason(),
-                        origin.time()));
+                begun.put(
+                        timeline.id(),
+                        new Fact.Began(
+                                id,
+                                origin.clusterId(),
+                                ids.getOrDefault(origin.parent(), 0L),
+                                origin.parentRevision(),
+                                origin.reason(),
+                                origin.time()));
             }
             ids.put(timeline.id(), id);
         }
-        if (!to.journal().append(ledger -> ledger.timeline() == newest ? begun : null)) {
+        if (!to.journal().append(ledger -> ledger.timeline() == newest ? opening(source, begun, ids, ledger) : null)) {
             throw to.journal().busy();
         }
         return ids;
+    }
+
+    /** The new timelines, and the settings that go with them. A stranger in the source is one in the copy too. */
+    private List<Fact> opening(Catalog source, Map<Long, Fact.Began> begun, Map<Long, Long> ids, Ledger ledger) {
+        Profile theirs = source.profile();
+        Profile profile =
+                ledger.timeline() == 0 ? Profile.of(ledger).keepingLike(theirs, to.now()) : to.profile(ledger);
+        List<Fact> facts = new ArrayList<>();
+        long newest = ledger.timeline();
+        for (Timeline timeline : source.timelines()) {
+            Fact.Began began = begun.get(timeline.id());
+            if (began == null) continue;
+            boolean foreign = timeline.id() == theirs.stranger();
+            if (timeline.id() == source.timelines().getFirst().id()) {
+                long revision = timeline.items().getFirst().last();
+                began = ledger.descent(began, revision);
+                foreign |= ledger.foreign(began, revision);
+            }
+            newest = began.timeline();
+            profile = profile.beginning(newest, foreign, began.parent() != 0 || theirs.accepted() >= timeline.id());
+            facts.add(began);
+        }
+        long current = source.timelines().getLast().id();
+        if (Check.present(ids.get(current)) == newest) {
+            if (theirs.members() > 0) profile = profile.withMembers(theirs.members());
+            if (theirs.stranger() == 0 && theirs.accepted() == current) profile = profile.accepting(newest);
+        }
+        facts.addAll(profile.facts());
+        return facts;
     }
 
     private List<Item> copyBatch(List<Item> batch, Map<Long, Long> ids, Map<Item, String> damaged) throws IOException {
@@ -185,7 +243,11 @@ public final class Copier {
                 boolean pruned = ledger.item(copy.name()) == null && ledger.knows(copy.name());
                 if (pruned || (ledger.generation() != generation && !Upload.exists(to.store(), copy))) return null;
             }
-            return List.copyOf(copies);
+            Profile profile = to.profile(ledger);
+            for (Item copy : copies) {
+                if (!copy.keyId().isEmpty()) profile = profile.withKey(copy.keyId());
+            }
+            return Stream.concat(profile.facts().stream(), copies.stream()).toList();
         });
         if (!recorded) throw to.journal().busy();
         return copies;

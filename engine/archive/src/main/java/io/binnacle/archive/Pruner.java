@@ -1,6 +1,7 @@
 package io.binnacle.archive;
 
 import io.binnacle.archive.catalog.Catalog;
+import io.binnacle.archive.catalog.Profile;
 import io.binnacle.archive.catalog.Retention;
 import io.binnacle.archive.catalog.Selection;
 import io.binnacle.archive.format.ObjectName;
@@ -13,11 +14,16 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 
-/** Deletes what retention no longer needs. The decision goes into the journal first, which orders it against pins. */
+/**
+ * Deletes what the archive's retention no longer needs. The decision goes into the journal first, which orders it
+ * against pins and changes of the rules. Not thread-safe.
+ */
 public final class Pruner {
 
     /**
@@ -25,52 +31,112 @@ public final class Pruner {
      *
      * @param deleted the bases and deltas that left the archive
      * @param bytes their stored size
-     * @param locked how many objects, of this pass or earlier ones, wait for the store's retention policy
+     * @param locked the objects, of this pass or earlier ones, that wait for the store to release them
      * @param chunks the number of upload chunks deleted
      * @param kept the remaining bases, each with the reason
+     * @param retention the rules that were applied
+     * @param notes what the operator should know; a pruner tells each only once
+     * @param failures why objects could not be deleted; a later pass tries again
+     * @param catalog the archive before the pass
      */
-    public record Result(List<ObjectName> deleted, long bytes, int locked, int chunks, Map<Item, String> kept) {}
+    public record Result(
+            List<ObjectName> deleted,
+            long bytes,
+            List<ObjectName> locked,
+            int chunks,
+            Map<Item, String> kept,
+            Retention retention,
+            List<String> notes,
+            List<String> failures,
+            Catalog catalog) {}
+
+    /** The settings that a pass goes by, what they select, and what there is to say about them. */
+    private record Decision(
+            Catalog catalog, Profile profile, Retention retention, Selection selection, List<String> notes) {}
 
     /** Deletion resumes at the start of a batch after a failure or a refusal. */
     private static final int BATCH_NAMES = 256;
 
     private static final int REQUESTS_MAX = 8;
 
-    private final Archive archive;
-    private final Retention retention;
+    /** After so many objects in a row that stay, the store is failing, or locks the younger ones too. */
+    private static final int STAYING_MAX = 4;
 
-    /** Takes the archive and its rules. */
-    public Pruner(Archive archive, Retention retention) {
+    private static final String SET_RETENTION = "etcdbrctl prune --set-retention";
+
+    private final Archive archive;
+    private final RetentionRequest request;
+    private boolean requested;
+    private List<String> told = List.of();
+
+    /** The request is recorded in the first pass. Later ones follow the journal, where others may change it. */
+    public Pruner(Archive archive, RetentionRequest request) {
         this.archive = archive;
-        this.retention = retention;
+        this.request = request;
     }
 
     /** What {@link #prune} would do now. Writes nothing. */
     public Result preview() throws IOException {
-        Selection selection = new Selection(archive.catalog(), retention, archive.now());
-        return result(selection, 0, selection.chunks().size());
+        Decision decision = decide(archive.catalog(), archive.now());
+        return result(
+                decision, decision.notes, List.of(), decision.selection.chunks().size(), List.of());
     }
 
     /** Runs one pass, and finishes those that were interrupted. */
     public Result prune() throws IOException {
+        Map<String, String> failures = new ConcurrentSkipListMap<>();
         // Trimming needs no new record, so it can make room for one in a full store.
-        archive.journal().trim();
-        Selection selection = decide();
-        int locked = deletePruned();
-        int chunks = 0;
-        for (String chunk : selection.chunks()) {
-            if (archive.store().delete(chunk)) chunks++;
-        }
-        return result(selection, locked, chunks);
+        for (List<String> spare : archive.journal().spare()) delete(spare, failures);
+        Decision decision = record();
+        List<ObjectName> locked = deletePruned(failures);
+        int chunks = delete(decision.selection.chunks(), failures).size();
+        List<String> news =
+                decision.notes.stream().filter(note -> !told.contains(note)).toList();
+        told = decision.notes;
+        return result(decision, news, locked, chunks, List.copyOf(failures.values()));
     }
 
-    private Selection decide() throws IOException {
+    private Decision decide(Catalog catalog, Instant now) {
+        List<String> notes = new ArrayList<>();
+        Profile profile = catalog.profile().inheriting(now);
+        Retention recorded = profile.retention();
+        Retention retention = recorded;
+        if (retention == null || !requested) {
+            Retention wanted = request.over(recorded == null ? Retention.DEFAULT : recorded);
+            boolean mayShorten = request.caller() != RetentionRequest.Caller.ONE_OFF;
+            retention = recorded == null || mayShorten ? wanted : recorded.widened(wanted);
+            if (recorded != null && !retention.equals(recorded)) {
+                notes.add("the flags change what " + archive.location() + " keeps from (" + recorded + ") to ("
+                        + retention + ")");
+            }
+            if (!retention.equals(wanted)) {
+                notes.add(archive.location() + " keeps more than the flags ask for (" + retention
+                        + "); to keep less, give them to " + SET_RETENTION);
+            }
+            profile = (request.coversInherited() ? profile.withoutInherited() : profile).withRetention(retention);
+        }
+        long inherited = profile.inheritedSeconds();
+        if (inherited > 0 && catalog.current() != null) {
+            notes.add("the backups in " + archive.location() + " up to " + Instant.ofEpochSecond(inherited)
+                    + " all stay, since their retention was never recorded; to have them pruned, give the retention"
+                    + " flags to the service or to " + SET_RETENTION);
+        }
+        if (!catalog.clockLead().isZero()) {
+            notes.add("the writer's clock is ahead of the clock of " + archive.location()
+                    + ", so ages are counted by the store's; set the one that is wrong");
+        }
+        return new Decision(
+                catalog, profile, retention, new Selection(catalog, retention, inherited, now), List.copyOf(notes));
+    }
+
+    private Decision record() throws IOException {
         for (int attempt = 0; attempt < Archive.ATTEMPTS_MAX; attempt++) {
             Instant now = archive.now();
             Catalog catalog = archive.catalog();
-            Selection selection = new Selection(catalog, retention, now);
-            List<Fact> facts = new ArrayList<>();
-            List<ObjectName> names = selection.expired().stream()
+            Decision decision = decide(catalog, now);
+            if (catalog.current() == null) return decision;
+            List<Fact> facts = new ArrayList<>(decision.profile.facts());
+            List<ObjectName> names = decision.selection.expired().stream()
                     .map(Item::name)
                     .sorted(Comparator.comparingLong(ObjectName::seconds))
                     .toList();
@@ -78,37 +144,63 @@ public final class Pruner {
                 facts.add(Fact.Pruned.of(names.subList(from, Math.min(names.size(), from + BATCH_NAMES))));
             }
             for (Fact.Pinned pin : catalog.facts(Fact.Pinned.class)) {
-                if (!pin.expires().isAfter(now)) facts.add(pin.released());
+                if (!pin.expires().isAfter(now.minus(catalog.clockLead()))) facts.add(pin.released());
             }
             if (facts.isEmpty() || archive.journal().append(ledger -> catalog.holdsFor(ledger) ? facts : null)) {
-                return selection;
+                requested = true;
+                return decision;
             }
         }
         throw archive.journal().busy();
     }
 
-    /** Locks end in the order of age, so one refusal postpones the rest of a batch. */
-    private int deletePruned() throws IOException {
-        AtomicInteger locked = new AtomicInteger();
+    /** Returns the objects that are left, unless they failed. */
+    private List<ObjectName> deletePruned(Map<String, String> failures) throws IOException {
         List<Fact> done = Collections.synchronizedList(new ArrayList<>());
         Parallel.each(archive.journal().known(Ledger::pruned), REQUESTS_MAX, batch -> {
-            List<ObjectName> names = batch.names();
-            int gone = 0;
-            while (gone < names.size() && archive.store().delete(names.get(gone).path())) gone++;
-            locked.addAndGet(names.size() - gone);
-            if (gone > 0) done.add(new Fact.Pruned(batch.id(), List.copyOf(names.subList(gone, names.size()))));
+            Set<String> gone =
+                    delete(batch.names().stream().map(ObjectName::path).toList(), failures);
+            List<ObjectName> left = batch.names().stream()
+                    .filter(name -> !gone.contains(name.path()))
+                    .toList();
+            if (!gone.isEmpty()) done.add(new Fact.Pruned(batch.id(), left));
         });
         if (!done.isEmpty()) archive.journal().append(_ -> done);
-        return locked.get();
+        return archive.journal().known(Ledger::pruned).stream()
+                .flatMap(batch -> batch.names().stream())
+                .filter(name -> !failures.containsKey(name.path()))
+                .toList();
     }
 
-    private static Result result(Selection selection, int locked, int chunks) {
-        List<Item> expired = selection.expired();
+    /** Returns the paths that are gone. */
+    private Set<String> delete(List<String> paths, Map<String, String> failures) throws IOException {
+        Set<String> gone = new HashSet<>();
+        int staying = 0;
+        for (String path : paths) {
+            try {
+                if (archive.store().delete(path)) gone.add(path);
+            } catch (IOException failed) {
+                if (Thread.currentThread().isInterrupted()) throw failed;
+                failures.put(path, "cannot delete " + path + ": " + failed.getMessage());
+            }
+            staying = gone.contains(path) ? 0 : staying + 1;
+            if (staying == STAYING_MAX) break;
+        }
+        return gone;
+    }
+
+    private static Result result(
+            Decision decision, List<String> notes, List<ObjectName> locked, int chunks, List<String> failures) {
+        List<Item> expired = decision.selection.expired();
         return new Result(
                 expired.stream().map(Item::name).toList(),
                 expired.stream().mapToLong(Item::storedBytes).sum(),
                 locked,
                 chunks,
-                selection.kept());
+                decision.selection.kept(),
+                decision.retention,
+                notes,
+                failures,
+                decision.catalog);
     }
 }

@@ -51,7 +51,7 @@ final class Upload {
 
     /** Whether the store has an object, without downloading it. */
     static boolean exists(ObjectStore store, Item item) throws IOException {
-        try (InputStream in = store.read(item.path(), item.storedBytes() - 1)) {
+        try (InputStream in = store.read(item.path(), Math.max(0, item.storedBytes() - 1))) {
             return in.read() >= 0;
         } catch (NoSuchFileException absent) {
             return false;

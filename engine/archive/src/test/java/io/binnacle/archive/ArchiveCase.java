@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** An empty archive in memory for each test. */
 abstract class ArchiveCase {
     static final Retention NEWEST =
-            new Retention(new Retention.LimitBased(1), Duration.ZERO, Duration.ZERO, Duration.ofDays(7));
+            new Retention(Retention.Policy.limit(1), Duration.ZERO, Duration.ZERO, Duration.ofDays(7));
 
     final MemoryStore store = new MemoryStore();
 

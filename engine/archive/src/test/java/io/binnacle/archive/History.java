@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.catalog.Plan;
+import io.binnacle.archive.catalog.Retention;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.format.Change;
 import io.binnacle.archive.format.Codec;
@@ -95,6 +96,11 @@ public final class History implements InstantSource {
     @Nullable
     Item tryBegin(Archive archive, long revision) throws IOException {
         long after = timeline(archive);
+        if (after > 0) {
+            archive.journal()
+                    .append(ledger ->
+                            archive.profile(ledger).accepting(after + 1).facts());
+        }
         return archive.beginTimeline(after, CLUSTER, "new cluster", file(after + 1, revision, false), Observation.NONE);
     }
 
@@ -124,6 +130,17 @@ public final class History implements InstantSource {
     private static long timeline(Archive archive) throws IOException {
         Tip tip = archive.tip();
         return tip == null ? 0 : tip.timeline();
+    }
+
+    /** A pruner that goes by these rules, whatever the archive has recorded. */
+    static Pruner pruner(Archive archive, Retention retention) {
+        return new Pruner(archive, RetentionRequest.of(retention, RetentionRequest.Caller.OPERATOR));
+    }
+
+    static void trim(Archive archive) throws IOException {
+        for (List<String> spare : archive.journal().spare()) {
+            for (String name : spare) archive.store().delete(name);
+        }
     }
 
     /** The plan for the last revision. */

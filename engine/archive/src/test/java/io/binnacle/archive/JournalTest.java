@@ -77,7 +77,7 @@ class JournalTest extends ArchiveCase {
         write(3, 1);
         Archive stale = history.open(HookedStore.once(store, "create binnacle", event -> {
             extend(2, 12);
-            archive.journal().trim();
+            History.trim(archive);
             assertThat(store.names()).doesNotContain(event.substring("create ".length()));
         }));
         Archive bystander = history.open(store);
@@ -103,12 +103,12 @@ class JournalTest extends ArchiveCase {
         Archive fresh =
                 history.open(new HookedStore(store, event -> reads.addAndGet(event.startsWith("read") ? 1 : 0)));
         assertThat(Check.present(fresh.catalog().current()).seen()).hasSize(3);
-        assertThat(reads.getAndSet(0)).isEqualTo(3);
+        assertThat(reads.getAndSet(0)).isEqualTo(4);
         extend(3, 3);
         assertThat(fresh.tip()).isEqualTo(archive.tip());
         assertThat(reads).hasValue(1);
-        new Pruner(archive, NEWEST).prune();
-        assertThat(names("binnacle")).hasSize(2 + 13);
+        History.pruner(archive, NEWEST).prune();
+        assertThat(names("binnacle")).hasSize(2 + 14);
     }
 
     @Test

@@ -33,7 +33,7 @@ class PrunerTest extends ArchiveCase {
     }
 
     private List<ObjectName> prune() throws IOException {
-        return new Pruner(archive, NEWEST).prune().deleted();
+        return History.pruner(archive, NEWEST).prune().deleted();
     }
 
     @Test
@@ -41,7 +41,7 @@ class PrunerTest extends ArchiveCase {
         twoChains();
         assertThat(prune()).isEmpty();
         verify();
-        assertThat(new Pruner(archive, NEWEST).preview().deleted()).hasSize(2);
+        assertThat(History.pruner(archive, NEWEST).preview().deleted()).hasSize(2);
         archive.verified(restore(), "the hash differs");
         assertThat(prune()).isEmpty();
         verify();
@@ -71,13 +71,13 @@ class PrunerTest extends ArchiveCase {
         Plan old = twoChains();
         verify();
         Archive late = history.open(HookedStore.once(store, "create binnacle", _ -> archive.pin(old, MINUTE)));
-        assertThat(new Pruner(late, NEWEST).prune().deleted()).isEmpty();
+        assertThat(History.pruner(late, NEWEST).prune().deleted()).isEmpty();
         history.pass(60);
         Archive early = history.open(HookedStore.once(
                 store,
                 "delete v2",
                 _ -> assertThatThrownBy(() -> archive.pin(old, MINUTE)).isInstanceOf(Unrestorable.class)));
-        assertThat(new Pruner(early, NEWEST).prune().deleted()).hasSize(2);
+        assertThat(History.pruner(early, NEWEST).prune().deleted()).hasSize(2);
     }
 
     @Test
@@ -87,7 +87,7 @@ class PrunerTest extends ArchiveCase {
         twoChains();
         verify();
         store.names().forEach(store::protect);
-        assertThat(new Pruner(archive, NEWEST).prune().locked()).isEqualTo(2);
+        assertThat(History.pruner(archive, NEWEST).prune().locked()).hasSize(2);
         verify();
         assertThat(history.open(store).catalog().items()).hasSize(2);
         assertThat(Archive.withoutJournal(store, Archive.Settings.plain())
@@ -96,7 +96,7 @@ class PrunerTest extends ArchiveCase {
                 .hasSize(4);
         MemoryStore unlocked = new MemoryStore();
         for (String name : store.names()) unlocked.put(name, store.bytes(name));
-        new Pruner(history.open(unlocked), NEWEST).prune();
+        History.pruner(history.open(unlocked), NEWEST).prune();
         assertThat(unlocked.list("v2/", "")).hasSize(2);
         assertThat(unlocked.names()).doesNotContain(names("binnacle").getFirst());
         assertThat(history.open(unlocked).catalog().facts(Fact.Pruned.class)).isEmpty();
@@ -131,7 +131,7 @@ class PrunerTest extends ArchiveCase {
             history.base(archive, 2L * day + 1);
         }
         verify();
-        Retention.Policy policy = new Retention.Periodic(Map.of(
+        Retention.Policy policy = Retention.Policy.periodic(Map.of(
                 Retention.Period.DAILY,
                 4L,
                 Retention.Period.WEEKLY,
@@ -140,12 +140,13 @@ class PrunerTest extends ArchiveCase {
                 2L,
                 Retention.Period.YEARLY,
                 5L));
-        new Pruner(archive, new Retention(policy, Duration.ZERO, Duration.ofHours(30), Duration.ZERO)).prune();
+        History.pruner(archive, new Retention(policy, Duration.ZERO, Duration.ofHours(30), Duration.ZERO))
+                .prune();
         Timeline left = Check.present(archive.catalog().current());
         assertThat(left.bases())
                 .map(base -> base.time().toString().substring(5, 10))
                 .containsExactly("12-31", "01-31", "02-11", "02-14", "02-15", "02-16", "02-17");
-        assertThat(left.spans(_ -> true).getLast()).hasToString("97-101");
+        assertThat(left.spans(_ -> true).getLast()).hasToString("95-101");
         assertThat(left.seen()).hasSizeLessThan(12);
         assertThat(plan(98).leases().ttls()).containsKey(49L);
     }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class RandomArchiveTest {
     private static final Retention RETENTION =
-            new Retention(new Retention.LimitBased(2), Duration.ZERO, Duration.ZERO, Duration.ofDays(7));
+            new Retention(Retention.Policy.limit(2), Duration.ZERO, Duration.ZERO, Duration.ofDays(7));
 
     @TempDir
     Path temp;
@@ -107,7 +107,7 @@ class RandomArchiveTest {
                 case 0, 1 ->
                     acknowledge(archive.putBase(
                             tip.timeline(), history.file(tip.timeline(), ahead - 1, false), Observation.NONE));
-                case 2, 3, 4 -> new Pruner(archive, RETENTION).prune();
+                case 2, 3, 4 -> History.pruner(archive, RETENTION).prune();
                 case 5, 6 -> verify(archive, tip.timeline());
                 case 7 -> archive.adopt();
                 default ->

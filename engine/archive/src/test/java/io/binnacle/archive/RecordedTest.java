@@ -131,13 +131,15 @@ class RecordedTest {
             Archive archive = history.open(store);
             archive.verified(History.latest(archive), "");
             Retention retention = retention(texts(recorded, "arguments"));
-            new Pruner(archive, retention).prune();
+            History.pruner(archive, retention).prune();
             List<String> left =
                     store.names().stream().filter(one -> one.startsWith("v2/")).toList();
             if (name.equals("chunks")) expected.add("v2/Full-00000000-00009000-1797830190.gz/0000000001");
             if (name.equals("revision-reset")) expected.addAll(texts(recorded, "deleted"));
             if (!retention.deltas().isZero()) {
-                expected.addAll(needed(texts(recorded, "deleted"), history.now.minus(retention.deltas())));
+                // The longest silence, six hours in these buckets, does not count towards the period.
+                Instant start = history.now.minus(retention.deltas()).minus(Duration.ofHours(6));
+                expected.addAll(needed(texts(recorded, "deleted"), start));
             }
             assertThat(left).as(name).containsExactlyInAnyOrderElementsOf(expected);
         }
@@ -162,8 +164,8 @@ class RecordedTest {
         int period = arguments.indexOf("--delta-snapshot-retention-period");
         return new Retention(
                 limit < 0
-                        ? new Retention.Exponential()
-                        : new Retention.LimitBased(Long.parseLong(arguments.get(limit + 1))),
+                        ? Retention.Policy.EXPONENTIAL
+                        : Retention.Policy.limit(Long.parseLong(arguments.get(limit + 1))),
                 period < 0 ? Duration.ZERO : Duration.parse("PT" + arguments.get(period + 1)),
                 Duration.ZERO,
                 Duration.ofDays(7));

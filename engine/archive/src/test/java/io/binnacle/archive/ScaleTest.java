@@ -44,7 +44,7 @@ class ScaleTest extends ArchiveCase {
             ObjectName name = ObjectName.ofDelta(revision, revision, history.pass(1), Codec.GZIP);
             names.add(name);
             archive.append(base.storedAs(name, 1, Check.present(base.sha256()), ""));
-            if (revision % 3600 == 0) archive.journal().trim();
+            if (revision % 3600 == 0) History.trim(archive);
         }
         for (ObjectName name : names) store.put(name.path(), new byte[1]);
         AtomicInteger reads = new AtomicInteger();

@@ -8,6 +8,7 @@ import io.binnacle.base.command.Invocation;
 import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.cli.OutputFormat;
 import io.binnacle.etcdbrctl.initialize.InitializeCommand;
+import io.binnacle.etcdbrctl.inspect.AcceptCommand;
 import io.binnacle.etcdbrctl.inspect.CopyCommand;
 import io.binnacle.etcdbrctl.inspect.ListCommand;
 import io.binnacle.etcdbrctl.inspect.PruneCommand;
@@ -56,6 +57,7 @@ final class CommandTable {
         commands.add(StatusCommand.command());
         commands.add(PruneCommand.command());
         commands.add(CopyCommand.command());
+        commands.add(AcceptCommand.command());
 
         // Running beside a member
         commands.add(ServerCommand.command());

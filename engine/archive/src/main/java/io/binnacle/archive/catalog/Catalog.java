@@ -6,90 +6,53 @@ import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Journal;
 import io.binnacle.archive.journal.Ledger;
 import io.binnacle.objects.StoredObject;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Queue;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An archive's journal, compared with a listing of its objects. Immutable. */
 public final class Catalog {
+
+    /** Asks the store for an object that its listing lacks. */
+    @FunctionalInterface
+    public interface Probe {
+        /** Whether it is there. */
+        boolean exists(Item item) throws IOException;
+    }
+
     private static final int MISSING_NAMED_MAX = 20;
 
     private final Journal.State journal;
     private final long generation;
+    private final Listing listing;
     private final List<Timeline> timelines;
     private final List<Item> unrecorded;
-    private final Set<ObjectName> missing = new LinkedHashSet<>();
     private final Map<ObjectName, Fact.Verified> verdicts = new HashMap<>();
-    private final List<String> leftChunks = new ArrayList<>();
-    private final List<String> problems;
 
     /** Takes the journal as it was before and after the listing, so that work in progress is not taken for damage. */
-    public Catalog(Journal.State before, List<StoredObject> listing, Journal.State after) {
+    public Catalog(Journal.State before, Queue<StoredObject> objects, Journal.State after, Probe probe)
+            throws IOException {
         journal = after;
         generation = before.generation();
-        problems = new ArrayList<>(after.problems());
-        Map<ObjectName, StoredObject> listed = new LinkedHashMap<>();
-        for (StoredObject object : listing) {
-            ObjectName name = ObjectName.parse(object.name());
-            if (name != null) {
-                listed.put(name, object);
-            } else if (ObjectName.ownerOfChunk(object.name()) != null) {
-                leftChunks.add(object.name());
-            }
-        }
-        leftChunks.removeIf(chunk -> listed.containsKey(ObjectName.ownerOfChunk(chunk)));
-        findMissing(before, listed);
-        for (Journal.State state : List.of(before, after)) {
-            for (Fact fact : state.facts()) {
-                if (fact instanceof Item item) listed.remove(item.name());
-                if (fact instanceof Fact.Pruned pruned) pruned.names().forEach(listed::remove);
-            }
-        }
-        List<Item> found = new ArrayList<>();
-        listed.forEach((name, object) -> found.add(Item.listed(name, object.bytes())));
+        listing = new Listing(before, objects, after, probe);
         Map<Long, Fact.Began> origins = new HashMap<>();
         for (Fact.Began began : facts(Fact.Began.class)) origins.put(began.timeline(), began);
         List<Timeline> recorded = group(origins, List.of());
         unrecorded =
-                Adoption.place(recorded, origins.keySet(), !after.problems().isEmpty(), found);
+                Adoption.place(recorded, origins.keySet(), !after.problems().isEmpty(), listing.unrecorded);
         timelines = unrecorded.isEmpty() ? recorded : group(origins, unrecorded);
         for (Fact.Verified verdict : facts(Fact.Verified.class)) verdicts.put(verdict.base(), verdict);
-    }
-
-    private void findMissing(Journal.State before, Map<ObjectName, StoredObject> listed) {
-        Set<ObjectName> unlisted = new HashSet<>();
-        for (Fact fact : before.facts()) {
-            if (fact instanceof Item item && !listed.containsKey(item.name())) unlisted.add(item.name());
-        }
-        for (Item item : facts(Item.class)) {
-            StoredObject object = listed.get(item.name());
-            // Swift lists an object made of segments as empty.
-            boolean resized = object != null
-                    && object.bytes() != 0
-                    && item.sha256() != null
-                    && object.bytes() != item.storedBytes();
-            if (!resized && !unlisted.contains(item.name())) continue;
-            missing.add(item.name());
-            if (missing.size() > MISSING_NAMED_MAX) continue;
-            problems.add(item.path()
-                    + (object == null
-                            ? " is missing"
-                            : " is damaged: it has " + object.bytes() + " bytes instead of " + item.storedBytes()));
-        }
-        if (missing.size() > MISSING_NAMED_MAX) {
-            problems.add((missing.size() - MISSING_NAMED_MAX) + " more objects are missing or damaged");
-        }
     }
 
     private List<Timeline> group(Map<Long, Fact.Began> origins, List<Item> adopted) {
@@ -128,6 +91,22 @@ public final class Catalog {
         return ledger.generation() == generation;
     }
 
+    /** The archive's settings. */
+    public Profile profile() {
+        List<Fact.Configured> recorded = facts(Fact.Configured.class);
+        return Profile.of(recorded.isEmpty() ? Fact.Configured.NONE : recorded.getLast(), journal.tip());
+    }
+
+    /** Null unless the newest timeline is a stranger's. */
+    public @Nullable Takeover takeover() {
+        return Takeover.find(timelines, profile());
+    }
+
+    /** How far the clock that named the last object was ahead of the store's; zero if they roughly agree. */
+    public Duration clockLead() {
+        return listing.clockLead;
+    }
+
     /** The timelines that have objects, oldest first. */
     public List<Timeline> timelines() {
         return timelines;
@@ -163,17 +142,41 @@ public final class Catalog {
 
     /** The upload chunks whose object does not exist. Other chunks may be their object's data. */
     List<String> leftChunks() {
-        return leftChunks;
+        return listing.leftChunks;
     }
 
     /** Whether the store lacks a recorded object, or has one of another size. */
     public boolean missing(Item item) {
-        return missing.contains(item.name());
+        return listing.flawed.containsKey(item);
     }
 
     /** The last verification that started from a base. */
     public Fact.@Nullable Verified verdict(Item base) {
         return verdicts.get(base.name());
+    }
+
+    /** The verdict on the newest of a timeline's bases that has one and is still there. */
+    public Fact.@Nullable Verified newestVerdict(Timeline timeline) {
+        for (Item base : timeline.bases().reversed()) {
+            Fact.Verified verdict = verdict(base);
+            if (verdict != null && !missing(base)) return verdict;
+        }
+        return null;
+    }
+
+    /** Whether a base is there and has not failed a verification. */
+    boolean sound(Item base) {
+        Fact.Verified verdict = verdict(base);
+        return !missing(base) && (verdict == null || verdict.passed());
+    }
+
+    /** The newest of a timeline's bases that is there and has passed a verification. */
+    @Nullable
+    Item proven(Timeline timeline) {
+        return timeline.bases().reversed().stream()
+                .filter(base -> verdict(base) != null && sound(base))
+                .findFirst()
+                .orElse(null);
     }
 
     /** The last verification of all. */
@@ -188,7 +191,36 @@ public final class Catalog {
 
     /** Names the records and objects that are missing or visibly damaged. */
     public List<String> problems() {
-        return Collections.unmodifiableList(problems);
+        return Stream.concat(acuteProblems().stream(), pastProblems().stream()).toList();
+    }
+
+    /** The problems that no newer, verified base makes up for. */
+    public List<String> acuteProblems() {
+        return Stream.concat(journal.problems().stream(), describe(superseded().negate()).stream())
+                .toList();
+    }
+
+    /** The problems that only concern earlier moments. */
+    public List<String> pastProblems() {
+        return describe(superseded());
+    }
+
+    /** Tells the objects that the newest state does without, thanks to a verified base. */
+    public Predicate<Item> superseded() {
+        Timeline current = current();
+        Item proven = current == null ? null : proven(current);
+        if (proven == null) return _ -> false;
+        return item -> item.timeline() != proven.timeline()
+                || (item.name().base() ? Item.BY_REVISION.compare(item, proven) < 0 : item.last() <= proven.last());
+    }
+
+    private List<String> describe(Predicate<Item> wanted) {
+        List<Item> items = listing.flawed.keySet().stream().filter(wanted).toList();
+        Stream<String> rest = items.size() > MISSING_NAMED_MAX
+                ? Stream.of((items.size() - MISSING_NAMED_MAX) + " more objects are missing or damaged")
+                : Stream.empty();
+        return Stream.concat(items.stream().limit(MISSING_NAMED_MAX).map(listing::describe), rest)
+                .toList();
     }
 
     /** The size of the bases and deltas. */

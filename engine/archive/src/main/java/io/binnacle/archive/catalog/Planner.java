@@ -7,6 +7,7 @@ import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.LiveHash;
 import io.binnacle.base.command.GoQuote;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,6 +32,9 @@ public final class Planner {
 
     /** A lease's TTL may be recorded some time after its first key. */
     private static final int LATE_RECORDS_MAX = 32;
+
+    /** A delta may be dated a little later than a base that follows it. */
+    private static final Duration CATCH_UP_MAX = Duration.ofMinutes(1);
 
     private final Catalog catalog;
     private final String location;
@@ -62,6 +66,12 @@ public final class Planner {
         }
         Timeline timeline = id == 0 ? catalog.timelines().getLast() : find(id);
         if (timeline == null) throw refusal("there is no timeline " + id);
+        Takeover takeover = id == 0 ? catalog.takeover() : null;
+        if (takeover != null && chooses(target, takeover)) {
+            String objection = takeover.what() + "; " + takeover.remedy();
+            if (takeover.certain()) throw new Unrestorable(objection, false);
+            warnings.add(objection);
+        }
         return switch (target) {
             case Target.Latest() -> latest(timeline);
             case Target.Revision(long revision) -> reach(ancestor(timeline, revision), revision, Instant.MAX);
@@ -70,6 +80,16 @@ public final class Planner {
                 yield reach(then, revisionAt(then, time), time);
             }
             case Target.Base(String path) -> baseAlone(path);
+        };
+    }
+
+    /** Whether the target leads to the stranger's data without naming it. */
+    private boolean chooses(Target target, Takeover takeover) {
+        return switch (target) {
+            case Target.Latest _, Target.Revision _ -> true;
+            case Target.Time(Instant time) ->
+                newestAt(time).id() > takeover.displaced().id();
+            case Target.Base _ -> false;
         };
     }
 
@@ -133,6 +153,7 @@ public final class Planner {
             throw refusal("the backups of timeline " + timeline.id() + " begin at "
                     + items.getFirst().time() + ", after " + time);
         }
+        warnOfStep(items, revision, time);
         for (Item delta : timeline.deltasAfter(revision)) {
             if (delta.first() > revision + 1) continue;
             if (delta.events() > 0 && delta.firstTime().isAfter(time)) {
@@ -155,6 +176,14 @@ public final class Planner {
             warnings.add("timeline " + timeline.id() + " ends with " + end + ", before " + time);
         }
         return revision;
+    }
+
+    private void warnOfStep(List<Item> items, long revision, Instant time) {
+        items.stream()
+                .filter(item -> item.last() < revision && item.time().isAfter(time.plus(CATCH_UP_MAX)))
+                .findFirst()
+                .ifPresent(item -> warnings.add("the writer's clock has stepped: revision " + item.last() + " is dated "
+                        + item.time() + ", so check that revision " + revision + " is the one you mean"));
     }
 
     /** Changes are dated when a writer receives them, so those made while none ran seem later than they were. */
@@ -206,7 +235,7 @@ public final class Planner {
                 .filter(one -> one.last() > revision && usable.test(one))
                 .findFirst()
                 .orElse(null);
-        if (later == null || compactedBy(timeline, later.time()) > revision) throw refusal(cannot + gap);
+        if (later == null || timeline.compactedBy(later.time()) > revision) throw refusal(cannot + gap);
         warnings.add(gap + "; using the history inside " + later.path() + ", with its users and leases");
         return assemble(List.of(), later, List.of(), revision, until);
     }
@@ -233,13 +262,6 @@ public final class Planner {
 
     private static boolean better(Item delta, Item other) {
         return delta.last() == other.last() ? other.sha256() == null : delta.last() > other.last();
-    }
-
-    private static long compactedBy(Timeline timeline, Instant time) {
-        return timeline.seen().stream()
-                .filter(seen -> !seen.time().isAfter(time))
-                .mapToLong(Fact.Seen::compactRevision)
-                .reduce(0, Math::max);
     }
 
     private String gap(Timeline timeline, long reached, long revision) {
@@ -303,6 +325,10 @@ public final class Planner {
             String shown =
                     spans.stream().skip(skipped).map(Timeline.Span::toString).collect(Collectors.joining(", "));
             offers.add("revisions " + shown + (skipped > 0 ? " and older ones" : "") + " of timeline " + timeline.id());
+            List<Timeline.Rewind> rewinds = timeline.rewinds(usable);
+            if (!rewinds.isEmpty()) {
+                offers.add(offers.removeLast() + " (and " + rewinds.getLast() + " by revision only)");
+            }
         }
         return new Unrestorable(
                 reason + "; restorable: " + (offers.isEmpty() ? "nothing" : String.join("; ", offers)), false);

@@ -1,29 +1,39 @@
 package io.binnacle.archive.catalog;
 
 import io.binnacle.archive.journal.Item;
+import io.binnacle.base.command.GoDuration;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What an operator wants to keep. {@link Selection} adds what safety demands.
  *
  * @param policy which bases to keep
  * @param deltas how far back every revision stays restorable
- * @param window the same, but keeping every base too, and with them each change of users and roles
+ * @param window the same, but keeping every base too
  * @param oldTimelines how long a timeline is treated as if no other had followed it
  */
 public record Retention(Policy policy, Duration deltas, Duration window, Duration oldTimelines) {
+
+    /** What an archive keeps until it is told otherwise. */
+    public static final Retention DEFAULT =
+            new Retention(Policy.EXPONENTIAL, Duration.ofHours(24), Duration.ZERO, Duration.ofDays(7));
 
     /** A calendar period in UTC. Weeks begin on Monday. */
     public enum Period {
@@ -55,19 +65,76 @@ public record Retention(Policy policy, Duration deltas, Duration window, Duratio
         }
     }
 
-    /** A rule for bases. */
-    public sealed interface Policy {
-        /** Those to keep of the bases, which come newest first, each with the reason. */
-        Map<Item, String> keep(List<Item> bases, Instant now);
-    }
+    /**
+     * The rules for bases. A base stays if any of them keeps it.
+     *
+     * @param exponential all of this hour, then the last of each hour today, of seven days, and of four more weeks
+     * @param newest a number of the newest
+     * @param counts the last of each of a number of periods; those without a base do not count
+     */
+    public record Policy(boolean exponential, long newest, Map<Period, Long> counts) {
+        /** The policy {@code Exponential}. */
+        public static final Policy EXPONENTIAL = new Policy(true, 0, Map.of());
 
-    /** All of this hour, then the last of each hour today, of each of seven days, and of each of four more weeks. */
-    public record Exponential() implements Policy {
         private static final int DAYS = 7;
         private static final int WEEKS = 5;
+        private static final String THINNING = "exponential";
+        private static final String NEWEST = "newest";
+        private static final Pattern RULE = Pattern.compile("([a-z]+):([1-9]\\d{0,17}|[1-8]\\d{18})");
 
-        @Override
-        public Map<Item, String> keep(List<Item> bases, Instant now) {
+        /** The policy {@code LimitBased}. */
+        public static Policy limit(long newest) {
+            return new Policy(false, newest, Map.of());
+        }
+
+        /** Only rules for periods. */
+        public static Policy periodic(Map<Period, Long> counts) {
+            return new Policy(false, 0, Map.copyOf(counts));
+        }
+
+        /** Reads what {@link #encoded} wrote; null for any other text. */
+        static @Nullable Policy parse(String text) {
+            Map<String, Long> rules = new HashMap<>();
+            for (String word : text.split(",", -1)) {
+                Matcher rule = RULE.matcher(word);
+                if (rule.matches()) rules.put(rule.group(1), Long.parseLong(rule.group(2)));
+            }
+            Map<Period, Long> counts = new EnumMap<>(Period.class);
+            for (Period period : Period.values()) counts.compute(period, (_, _) -> rules.get(period.word()));
+            Policy policy = new Policy(text.startsWith(THINNING), rules.getOrDefault(NEWEST, 0L), Map.copyOf(counts));
+            return !text.isEmpty() && policy.encoded().equals(text) ? policy : null;
+        }
+
+        String encoded() {
+            StringJoiner rules = new StringJoiner(",");
+            if (exponential) rules.add(THINNING);
+            if (newest > 0) rules.add(NEWEST + ":" + newest);
+            new TreeMap<>(counts).forEach((period, count) -> rules.add(period.word() + ":" + count));
+            return rules.toString();
+        }
+
+        Policy widened(Policy other) {
+            Map<Period, Long> both = new HashMap<>(counts);
+            other.counts.forEach((period, count) -> both.merge(period, count, Math::max));
+            return new Policy(exponential || other.exponential, Math.max(newest, other.newest), Map.copyOf(both));
+        }
+
+        /** Those to keep of the bases, which come newest first, each with the reason. */
+        Map<Item, String> keep(List<Item> bases, Instant now) {
+            Map<Item, String> kept = exponential ? thinned(bases, now) : new HashMap<>();
+            bases.stream().limit(newest).forEach(base -> kept.putIfAbsent(base, "newest " + newest));
+            for (Period period : Period.values()) {
+                Set<Long> filled = new HashSet<>();
+                for (Item base : bases) {
+                    if (filled.size() < counts.getOrDefault(period, 0L) && filled.add(period.index(base.time()))) {
+                        kept.merge(base, period.word(), (one, other) -> one.equals(other) ? one : one + ", " + other);
+                    }
+                }
+            }
+            return kept;
+        }
+
+        private static Map<Item, String> thinned(List<Item> bases, Instant now) {
             Map<Item, String> kept = new HashMap<>();
             Set<String> filled = new HashSet<>();
             for (Item base : bases) {
@@ -88,28 +155,28 @@ public record Retention(Policy policy, Duration deltas, Duration window, Duratio
         }
     }
 
-    /** A number of the newest. */
-    public record LimitBased(long count) implements Policy {
-        @Override
-        public Map<Item, String> keep(List<Item> bases, Instant now) {
-            return bases.stream().limit(count).collect(Collectors.toMap(base -> base, _ -> "newest " + count));
-        }
+    /** Rules that keep all that either of the two keeps. */
+    public Retention widened(Retention other) {
+        return new Retention(
+                policy.widened(other.policy),
+                longer(deltas, other.deltas),
+                longer(window, other.window),
+                longer(oldTimelines, other.oldTimelines));
     }
 
-    /** The last of each of a number of periods. Periods without a base do not count, so an outage deletes nothing. */
-    public record Periodic(Map<Period, Long> counts) implements Policy {
-        @Override
-        public Map<Item, String> keep(List<Item> bases, Instant now) {
-            Map<Item, String> kept = new HashMap<>();
-            for (Period period : Period.values()) {
-                Set<Long> filled = new HashSet<>();
-                for (Item base : bases) {
-                    if (filled.size() < counts.getOrDefault(period, 0L) && filled.add(period.index(base.time()))) {
-                        kept.merge(base, period.word(), (one, other) -> one + ", " + other);
-                    }
-                }
-            }
-            return kept;
-        }
+    /** How far back every moment can be had. */
+    public Duration reach() {
+        return longer(deltas, window);
+    }
+
+    private static Duration longer(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? other : one;
+    }
+
+    @Override
+    public String toString() {
+        return "every moment for " + GoDuration.format(reach().toNanos())
+                + (window.isZero() ? "" : ", every base for " + GoDuration.format(window.toNanos()))
+                + ", bases by " + policy.encoded() + ", old timelines for " + GoDuration.format(oldTimelines.toNanos());
     }
 }

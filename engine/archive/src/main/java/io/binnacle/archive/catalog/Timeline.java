@@ -28,6 +28,14 @@ public record Timeline(long id, Fact.Began origin, List<Item> bases, List<Item> 
         }
     }
 
+    /** Revisions before a base that only its own history holds, and that have no times. */
+    public record Rewind(long first, long last, Item base) {
+        @Override
+        public String toString() {
+            return first == last ? Long.toString(last) : first + "-" + last;
+        }
+    }
+
     /** The bases and deltas in revision order. */
     public List<Item> items() {
         return Stream.concat(deltas.stream(), bases.stream())
@@ -42,7 +50,15 @@ public record Timeline(long id, Fact.Began origin, List<Item> bases, List<Item> 
                 deltas.isEmpty() ? 0 : deltas.getLast().last());
     }
 
-    /** The last sign of a writer. */
+    /** When a writer last vouched for the last revision, by its clock at that time. */
+    public Instant lastSign() {
+        if (!seen.isEmpty() && seen.getLast().revision() >= last()) {
+            return seen.getLast().time();
+        }
+        return items().getLast().time();
+    }
+
+    /** The latest time in it. */
     public Instant time() {
         return Stream.concat(items().stream().map(Item::time), seen.stream().map(Fact.Seen::time))
                 .max(Comparator.naturalOrder())
@@ -71,6 +87,26 @@ public record Timeline(long id, Fact.Began origin, List<Item> bases, List<Item> 
             }
         }
         return spans;
+    }
+
+    /** What the usable bases add to the spans, unless the cluster was compacted further than a writer saw. */
+    public List<Rewind> rewinds(Predicate<Item> usable) {
+        List<Rewind> rewinds = new ArrayList<>();
+        long covered = 0;
+        for (Span span : spans(usable)) {
+            long first = Math.max(covered + 1, compactedBy(span.from.time()));
+            if (first < span.from.last()) rewinds.add(new Rewind(first, span.from.last() - 1, span.from));
+            covered = span.to.last();
+        }
+        return rewinds;
+    }
+
+    /** The last compaction that a writer had seen by then, or 0. */
+    long compactedBy(Instant time) {
+        return seen.stream()
+                .filter(one -> !one.time().isAfter(time))
+                .mapToLong(Fact.Seen::compactRevision)
+                .reduce(0, Math::max);
     }
 
     /** The revision from which an object carries on. */

@@ -26,6 +26,7 @@ public record ObjectName(String folder, boolean base, long first, long last, lon
     private static final String REVISION = "(\\d{8}|[1-9]\\d{8,17}|[1-8]\\d{18})";
     private static final Pattern PATH = Pattern.compile("(v2/|v1/Backup-\\d+/)(Full|Incr)-" + REVISION + "-" + REVISION
             + "-(0|[1-9]\\d{0,8}|[1-8]\\d{9})(\\.[\\w.]*|)");
+    private static final int CHUNK_SUFFIX_CHARS = 11;
     private static final Pattern CHUNK = Pattern.compile("(.*)/\\d{10}");
 
     /** Shares the strings, since an archive has many names and few folders and suffixes. */
@@ -57,6 +58,7 @@ public record ObjectName(String folder, boolean base, long first, long last, lon
 
     /** The object that an upload chunk belongs to; null if the path is not a chunk's. */
     public static @Nullable ObjectName ownerOfChunk(String path) {
+        if (!path.startsWith("/", path.length() - CHUNK_SUFFIX_CHARS)) return null;
         Matcher parts = CHUNK.matcher(path);
         return parts.matches() ? parse(parts.group(1)) : null;
     }

@@ -12,11 +12,26 @@ import org.jspecify.annotations.Nullable;
 
 /** One statement in the journal. None holds a key or value of the cluster. */
 public sealed interface Fact
-        permits Item, Fact.Began, Fact.Seen, Fact.Digest, Fact.Verified, Fact.Restored, Fact.Pinned, Fact.Pruned {
+        permits Item,
+                Fact.Began,
+                Fact.Seen,
+                Fact.Digest,
+                Fact.Verified,
+                Fact.Restored,
+                Fact.Pinned,
+                Fact.Pruned,
+                Fact.Configured {
 
     /** A timeline began. Its cluster id is 0 if it was inferred from names, and its parent 0 if there is none. */
     record Began(long timeline, long clusterId, long parent, long parentRevision, String reason, Instant time)
             implements Fact {}
+
+    /** All of the archive's settings, whose names and values hold no space. The highest serial number counts. */
+    record Configured(long serial, Map<String, String> values) implements Fact {
+
+        /** The settings of an archive that has recorded none. */
+        public static final Configured NONE = new Configured(0, Map.of());
+    }
 
     /** A writer was alive and had stored everything up to a revision. See {@link Observation} for the rest. */
     record Seen(

@@ -14,6 +14,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A fact as a letter and its fields in order. */
@@ -32,6 +34,7 @@ final class FactCodec {
                 text(out, began.reason());
                 numbers(out, nanos(began.time()));
             }
+            case Fact.Configured configured -> write(disguised(configured), out);
             case Fact.Digest digest -> {
                 out.writeByte('D');
                 out.writeBoolean(digest.ofBase());
@@ -62,6 +65,26 @@ final class FactCodec {
                 for (ObjectName name : pruned.names()) out.writeUTF(name.path());
             }
         }
+    }
+
+    /**
+     * Settings are stored as the beginning of timeline 0. Releases that know no settings take an unknown letter for
+     * damage, but ignore that timeline and carry it into their checkpoints.
+     */
+    private static Fact.Began disguised(Fact.Configured configured) {
+        StringJoiner words = new StringJoiner(" ");
+        new TreeMap<>(configured.values()).forEach((name, value) -> words.add(name + "=" + value));
+        return new Fact.Began(0, 0, 0, configured.serial(), words.toString(), Instant.EPOCH);
+    }
+
+    private static Fact undisguised(Fact.Began began) {
+        if (began.timeline() != 0) return began;
+        Map<String, String> values = new HashMap<>();
+        for (String word : began.reason().split(" ", -1)) {
+            int sign = word.indexOf('=');
+            if (sign > 0) values.put(word.substring(0, sign), word.substring(sign + 1));
+        }
+        return new Fact.Configured(began.parentRevision(), Map.copyOf(values));
     }
 
     private static void writeItem(Item item, DataOutput out) throws IOException {
@@ -133,7 +156,8 @@ final class FactCodec {
                         in.readLong(),
                         in.readBoolean() ? new LiveHash(in.readLong(), in.readLong(), in.readLong()) : null);
             case 'T' ->
-                new Fact.Began(in.readLong(), in.readLong(), in.readLong(), in.readLong(), in.readUTF(), time(in));
+                undisguised(new Fact.Began(
+                        in.readLong(), in.readLong(), in.readLong(), in.readLong(), in.readUTF(), time(in)));
             case 'D' -> new Fact.Digest(in.readBoolean(), in.readLong(), bytes(in, in.readUnsignedShort()));
             case 'V' -> new Fact.Verified(name(in), in.readLong(), time(in), in.readUTF());
             case 'R' -> new Fact.Restored(in.readLong(), in.readLong(), in.readLong(), in.readLong(), time(in));

@@ -5,6 +5,8 @@ import io.binnacle.archive.format.Sha256;
 import io.binnacle.objects.ObjectStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.NoSuchFileException;
 import java.util.Collections;
 import java.util.List;
@@ -29,10 +31,11 @@ public final class Journal {
         List<Fact> decide(Ledger ledger) throws IOException;
     }
 
-    /** The facts in force, their {@link Ledger#generation}, and the damage met while reading them. */
-    public record State(List<Fact> facts, long generation, List<String> problems) {
+    /** The facts in force, their {@link Ledger#generation}, their end, and the damage met while reading them. */
+    public record State(
+            List<Fact> facts, long generation, @Nullable Tip tip, List<String> problems) {
         /** The state without a journal. */
-        public static final State EMPTY = new State(List.of(), 0, List.of());
+        public static final State EMPTY = new State(List.of(), 0, null, List.of());
     }
 
     /** The usual least number of records between checkpoints. */
@@ -42,6 +45,9 @@ public final class Journal {
     private static final int FACTS_PER_RECORD_MAX = 64;
 
     private static final int ATTEMPTS_MAX = 200;
+
+    /** More than a day of records at the usual period. */
+    private static final int UNLISTED_MAX = 10_000;
 
     private final ObjectStore store;
     private final int checkpointRecords;
@@ -59,13 +65,48 @@ public final class Journal {
     /** Reads the new records and returns all that is in force. */
     public synchronized State state() throws IOException {
         refresh(0);
-        return new State(ledger.facts(), ledger.generation(), List.copyOf(problems));
+        return snapshot();
     }
 
-    /** Reads the new records and returns the end of the newest timeline, if there is one. */
-    public synchronized @Nullable Tip tip() throws IOException {
+    /**
+     * The same, but does not rely on the store. It asks for the next records by name, since a listing may trail them,
+     * and checks that a new reader would still find what this one has read.
+     */
+    public synchronized State audit() throws IOException {
+        boolean known = head.number() > 0;
         refresh(0);
-        return ledger.tip();
+        for (int read = 0; read < UNLISTED_MAX && exists(head.number() + 1); read++) refresh(head.number() + 1);
+        long lost = known && problems.isEmpty() ? firstUnlisted() : 0;
+        // Another process may have trimmed the record while it was being listed.
+        if (lost > 0 && !exists(lost) && firstUnlisted() == lost) problems.add(Shelf.recordName(lost) + " is missing");
+        return snapshot();
+    }
+
+    private State snapshot() {
+        return new State(ledger.facts(), ledger.generation(), ledger.tip(), List.copyOf(problems));
+    }
+
+    /** The first record that a new reader needs and the store does not list; 0 if there is none. */
+    private long firstUnlisted() throws IOException {
+        Shelf shelf = Shelf.list(store, 0);
+        long number = shelf.checkpoints().isEmpty() ? 1 : shelf.checkpoints().getLast() + 1;
+        while (shelf.records().contains(number)) number++;
+        return number <= head.number() ? number : 0;
+    }
+
+    private boolean exists(long number) throws IOException {
+        try (InputStream in = store.read(Shelf.recordName(number), 0)) {
+            in.transferTo(OutputStream.nullOutputStream());
+            return true;
+        } catch (NoSuchFileException absent) {
+            return false;
+        }
+    }
+
+    /** Reads the new records and answers. */
+    public synchronized <T extends @Nullable Object> T current(Function<Ledger, T> question) throws IOException {
+        refresh(0);
+        return question.apply(ledger);
     }
 
     /** Answers from the records read so far. */
@@ -110,6 +151,15 @@ public final class Journal {
 
     private void checkpointIfDue() throws IOException {
         if (head.number() - checkpointed < Math.max(checkpointRecords, ledger.size() / FACTS_PER_RECORD_MAX)) return;
+        checkpoint();
+    }
+
+    /** Writes a checkpoint if reading met damage, so that no later reader passes it. */
+    public synchronized void leaveDamageBehind() throws IOException {
+        if (!problems.isEmpty()) checkpoint();
+    }
+
+    private void checkpoint() throws IOException {
         String name = Shelf.checkpointName(head.number());
         Page page = new Page(ledger.facts(), head.hash(), head.facts());
         if (store.create(name, out -> page.write(name, out))) {
@@ -169,8 +219,8 @@ public final class Journal {
         return List.copyOf(found);
     }
 
-    /** Deletes what precedes the last checkpoint but one, as far as the store's retention policy allows. */
-    public void trim() throws IOException {
+    /** What may be deleted, each oldest first: the checkpoints and the records before the last checkpoint but one. */
+    public List<List<String>> spare() throws IOException {
         long newest;
         synchronized (this) {
             refresh(0);
@@ -178,12 +228,13 @@ public final class Journal {
         }
         Shelf shelf = Shelf.list(store, 0);
         Long spare = shelf.checkpoints().lower(newest);
-        if (spare == null) return;
-        for (long number : shelf.checkpoints().headSet(spare)) {
-            if (!store.delete(Shelf.checkpointName(number))) break;
-        }
-        for (long number : shelf.records().headSet(spare, true)) {
-            if (!store.delete(Shelf.recordName(number))) break;
-        }
+        if (spare == null) return List.of();
+        return List.of(
+                shelf.checkpoints().headSet(spare).stream()
+                        .map(Shelf::checkpointName)
+                        .toList(),
+                shelf.records().headSet(spare, true).stream()
+                        .map(Shelf::recordName)
+                        .toList());
     }
 }

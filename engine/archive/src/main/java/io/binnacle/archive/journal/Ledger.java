@@ -30,9 +30,10 @@ public final class Ledger {
     private final Map<ObjectName, Fact.Verified> verdicts = new LinkedHashMap<>();
     private final Map<Long, Fact.Pinned> pins = new HashMap<>();
     private final Map<Long, Fact.Pruned> pruned = new LinkedHashMap<>();
+    private final List<Fact.Restored> restores = new ArrayList<>();
+    private Fact.Configured configured = Fact.Configured.NONE;
     private long timeline;
     private long clusterId;
-    private Fact.@Nullable Restored restored;
     private long generation;
     private boolean shrunk;
 
@@ -59,13 +60,13 @@ public final class Ledger {
                 enter(began.timeline(), began.clusterId());
             }
             case Fact.Restored restore -> {
-                if (history.add(restore)) restored = restore;
+                if (history.add(restore)) restores.add(restore);
             }
-            case Fact.Verified verdict -> {
-                verdicts.remove(verdict.base());
-                verdicts.put(verdict.base(), verdict);
+            case Fact.Configured next -> {
+                if (next.serial() >= configured.serial()) configured = next;
                 generation++;
             }
+            case Fact.Verified verdict -> judge(verdict);
             case Fact.Pinned pin -> {
                 if (pin.equals(pin.released())) {
                     pins.remove(pin.id());
@@ -84,12 +85,22 @@ public final class Ledger {
         }
     }
 
+    /** A test that stopped short of a failure says nothing about it. */
+    private void judge(Fact.Verified verdict) {
+        Fact.Verified old = verdicts.get(verdict.base());
+        if (old != null && !old.passed() && verdict.passed() && verdict.revision() < old.revision()) return;
+        verdicts.remove(verdict.base());
+        verdicts.put(verdict.base(), verdict);
+        generation++;
+    }
+
     private void enter(long next, long cluster) {
+        if (next == timeline && clusterId == 0) clusterId = cluster;
         if (next <= timeline) return;
         timeline = next;
         clusterId = cluster;
         digests.clear();
-        if (cluster != 0) restored = null;
+        if (cluster != 0) restores.clear();
         generation++;
     }
 
@@ -157,6 +168,7 @@ public final class Ledger {
     /** The facts, in an order that builds this ledger again. */
     public List<Fact> facts() {
         List<Fact> facts = new ArrayList<>(history);
+        if (configured.serial() > 0) facts.add(configured);
         facts.addAll(pruned.values());
         facts.addAll(bases.values());
         facts.addAll(deltas.values());
@@ -167,9 +179,14 @@ public final class Ledger {
         return facts;
     }
 
-    /** Changes with each pin, verdict, pruning and timeline: all that can overturn a decision made on a listing. */
+    /** Changes with each pin, verdict, pruning, timeline and setting: all that can overturn a decision. */
     public long generation() {
         return generation;
+    }
+
+    /** The settings in force. */
+    public Fact.Configured configured() {
+        return configured;
     }
 
     /** The newest timeline; 0 if there is none. */
@@ -198,9 +215,33 @@ public final class Ledger {
         return List.copyOf(pruned.values());
     }
 
-    /** The last restore since a writer began a timeline. */
-    public Fact.@Nullable Restored restored() {
-        return restored;
+    /** The beginning of a timeline at a revision, with its parent if a restore explains it. */
+    public Fact.Began descent(Fact.Began began, long revision) {
+        Tip tip = tip();
+        Fact.Restored from = tip == null ? null : tip.restoreOf(began.clusterId(), revision);
+        if (from == null) return began;
+        return new Fact.Began(
+                began.timeline(), began.clusterId(), from.timeline(), from.revision(), began.reason(), began.time());
+    }
+
+    /** The newest timeline's beginning again, now with its cluster; nothing if that is known already. */
+    public List<Fact> claim(long cluster) {
+        for (Fact fact : history) {
+            if (clusterId == 0 && fact instanceof Fact.Began began && began.timeline() == timeline) {
+                return List.of(new Fact.Began(
+                        timeline, cluster, began.parent(), began.parentRevision(), began.reason(), began.time()));
+            }
+        }
+        return List.of();
+    }
+
+    /** Whether a timeline that begins at a revision is another cluster's than the newest, or starts below its end. */
+    public boolean foreign(Fact.Began began, long revision) {
+        Tip tip = tip();
+        if (tip == null) return false;
+        Item base = tip.base();
+        return (clusterId != 0 && began.clusterId() != 0 && clusterId != began.clusterId())
+                || revision < Math.max(tip.revision(), base == null ? 0 : base.last());
     }
 
     /** Whether a timeline is the newest and can go on after a revision: its last delta's, or a later base's. */
@@ -225,7 +266,7 @@ public final class Ledger {
         long authRevision = 0;
         for (Fact.Seen one : seen) {
             if (one.timeline() != timeline) continue;
-            if (one.time().isAfter(time)) time = one.time();
+            if (one.revision() >= revision) time = one.time();
             if (one.authRevision() != 0) authRevision = one.authRevision();
         }
         Fact.Digest digest = digests.values().stream()
@@ -241,6 +282,6 @@ public final class Ledger {
                 digest.revision(),
                 digest.blinded(),
                 time,
-                restored);
+                List.copyOf(restores));
     }
 }

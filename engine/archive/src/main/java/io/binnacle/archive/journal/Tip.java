@@ -2,6 +2,7 @@ package io.binnacle.archive.journal;
 
 import io.binnacle.base.Bytes;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param authRevision the revision of users and roles at the newest base that stated one
  * @param digestRevision the highest revision with a digest; 0 if there is none
  * @param digest blinded if the archive is encrypted
- * @param time the last sign of a writer
- * @param restored the last restore since the timeline began
+ * @param time the last sign of a writer, which after a step of its clock is not the latest
+ * @param restores those since the timeline began, oldest first; some may have been drills
  */
 public record Tip(
         long timeline,
@@ -28,4 +29,18 @@ public record Tip(
         long digestRevision,
         Bytes digest,
         Instant time,
-        Fact.@Nullable Restored restored) {}
+        List<Fact.Restored> restores) {
+
+    /** The last restore that can have led to a cluster which is at this revision. */
+    public Fact.@Nullable Restored restoreOf(long cluster, long atRevision) {
+        return restores.reversed().stream()
+                .filter(restore -> restore.clusterId() == cluster && restore.newRevision() <= atRevision)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The last restore since the timeline began. */
+    public Fact.@Nullable Restored restored() {
+        return restores.isEmpty() ? null : restores.getLast();
+    }
+}

@@ -1,6 +1,6 @@
 package io.binnacle.etcdbrctl.backup;
 
-import io.binnacle.archive.catalog.Retention;
+import io.binnacle.archive.RetentionRequest;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Flag;
 import io.binnacle.base.command.FlagType;
@@ -22,8 +22,6 @@ public final class BackupFlags {
     static final String SYNC = "secondary-backup-sync-enabled";
 
     private static final long DELTA_BYTES_DEFAULT = 10 << 20;
-    /** The heap that the catalog needs for each delta in the store. */
-    private static final long CATALOG_ENTRY_BYTES = 1500;
 
     private static final Duration SECOND = Duration.ofSeconds(1);
     /** Keeps deadlines from overflowing. */
@@ -90,13 +88,9 @@ public final class BackupFlags {
         if (flags.bool(SYNC) && sync.compareTo(SECOND) < 0) {
             throw Options.invalid("--secondary-backup-sync-period should be at least 1s");
         }
-        Retention retention = RetentionFlags.read(flags);
-        // A timer, not the period, decides how many deltas single runs make.
         boolean once = flags.has("once") && flags.bool("once");
-        if (!once && delta.compareTo(SECOND) >= 0) {
-            requireHeap("keep-window", retention.window(), delta);
-            requireHeap("delta-snapshot-retention-period", retention.deltas(), delta);
-        }
+        RetentionRequest retention =
+                RetentionFlags.read(flags, once ? RetentionRequest.Caller.ONE_OFF : RetentionRequest.Caller.SERVICE);
         long deltaBytes = bytes(flags, "delta-snapshot-memory-limit");
         return new BackupSettings(
                 Schedule.read(call, "schedule"),
@@ -110,16 +104,6 @@ public final class BackupFlags {
                 sync,
                 retention,
                 Backoff.read(flags));
-    }
-
-    private static void requireHeap(String flag, Duration kept, Duration period) throws CommandFailure {
-        long deltas = kept.dividedBy(period);
-        long deltasMax = Runtime.getRuntime().maxMemory() / CATALOG_ENTRY_BYTES;
-        if (deltas <= deltasMax) return;
-        long megabytes = deltas * CATALOG_ENTRY_BYTES / 1_000_000 + 1;
-        throw Options.invalid("--" + flag + " keeps up to " + deltas + " deltas, but the heap can list only "
-                + deltasMax + ": shorten it, lengthen --delta-snapshot-period, or set BINNACLE_JAVA_OPTS=-Xmx"
-                + megabytes + "m for every command on this store");
     }
 
     private static Duration period(FlagValues flags, String name) {

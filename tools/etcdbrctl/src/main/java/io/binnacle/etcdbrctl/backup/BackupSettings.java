@@ -1,6 +1,6 @@
 package io.binnacle.etcdbrctl.backup;
 
-import io.binnacle.archive.catalog.Retention;
+import io.binnacle.archive.RetentionRequest;
 import io.binnacle.etcdbrctl.schedule.Backoff;
 import io.binnacle.etcdbrctl.schedule.Schedule;
 import io.binnacle.objects.RateLimit;
@@ -31,7 +31,7 @@ record BackupSettings(
         RateLimit baseLimit,
         Duration prunePeriod,
         Duration syncPeriod,
-        Retention retention,
+        RetentionRequest retention,
         Backoff backoff) {
     boolean takesDeltas() {
         return deltaPeriod.isPositive();

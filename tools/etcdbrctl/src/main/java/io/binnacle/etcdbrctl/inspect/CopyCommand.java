@@ -2,6 +2,7 @@ package io.binnacle.etcdbrctl.inspect;
 
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.Copier;
+import io.binnacle.archive.Health;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.format.Codec;
 import io.binnacle.archive.format.Keyring;
@@ -78,6 +79,7 @@ public final class CopyCommand {
         Keyring.Source keys = KeyFlags.PRIMARY.read(call, () -> Keyring.NONE);
         Log log = Log.of(call).actor("copier");
         Copier.Result result;
+        List<Health.Fault> faults = List.of();
         try (Archive from = open(call, StoreFlags.SOURCE, KeyFlags.SOURCE.read(call, keys));
                 Archive to = open(call, StoreFlags.PRIMARY, keys)) {
             if (from.location().equals(to.location())) {
@@ -88,6 +90,8 @@ public final class CopyCommand {
                     .copy(count, days < 0 ? Instant.MIN : Instant.now().minus(Duration.ofDays(days)));
             if (result.copied() + result.present() + result.damaged().size() == 0) {
                 log.warn("No source backups found in " + from.location());
+            } else {
+                faults = to.health().faults();
             }
         } catch (IOException failed) {
             throw CommandFailure.of(1, "cannot copy the backups: " + Log.describe(failed));
@@ -98,17 +102,28 @@ public final class CopyCommand {
                             .put("copied", result.copied())
                             .put("bytes", result.bytes())
                             .put("present", result.present())
-                            .texts("damaged", result.damaged())
+                            .texts(
+                                    "damaged",
+                                    Stream.concat(result.damaged().stream(), result.passedOver().stream())
+                                            .toList())
                             .toString());
         }
+        report(result, faults, log);
+    }
+
+    private static void report(Copier.Result result, List<Health.Fault> faults, Log log) throws CommandFailure {
         String summary = result.copied() + " new (" + HumanBytes.format(result.bytes()) + "), " + result.present()
                 + " already there";
+        for (String reason : result.passedOver()) log.warn("left out, but the newest state does without it: " + reason);
         result.damaged().forEach(log::error);
         if (!result.damaged().isEmpty()) {
             throw CommandFailure.of(
                     1,
                     "the copy is incomplete: " + summary + ", "
-                            + result.damaged().size() + " left out");
+                            + result.damaged().size() + " left out; in the source, " + Health.NEW_BASE);
+        }
+        if (!faults.isEmpty()) {
+            throw CommandFailure.of(1, "the copy (" + summary + ") cannot be relied on: " + faults.getFirst());
         }
         log.info("Backups copied: " + summary);
     }

@@ -1,7 +1,9 @@
 package io.binnacle.etcdbrctl.inspect;
 
 import io.binnacle.archive.Archive;
+import io.binnacle.archive.Health;
 import io.binnacle.archive.catalog.Catalog;
+import io.binnacle.archive.catalog.Profile;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
@@ -17,9 +19,13 @@ import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.cli.OutputFormat;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 
 /** {@code list}: the timelines, what can be restored of each, and their objects. */
 public final class ListCommand {
+    /** Why a writer begins an empty store's first timeline. Above a list of backups it would mislead. */
+    private static final String FIRST = "the store has none";
+
     private ListCommand() {}
 
     /** The command. */
@@ -51,11 +57,14 @@ public final class ListCommand {
         catalog.problems().forEach(Log.of(call)::warn);
         if (format == OutputFormat.JSON) {
             printJson(call.out(), catalog, timelines, items);
-        } else if (timelines.isEmpty()) {
-            call.out().line("There is no backup in " + Shown.text(archive.location()) + ".");
-        } else {
+        } else if (!timelines.isEmpty()) {
             for (Timeline timeline : timelines) print(call.out(), catalog, timeline);
+            printSettings(call.out(), catalog.profile());
             printTable(call.out(), catalog, items);
+        }
+        Health health = archive.health(catalog);
+        if (!health.restorable()) {
+            throw CommandFailure.of(1, Shown.text(health.faults().getFirst().toString()));
         }
     }
 
@@ -65,7 +74,9 @@ public final class ListCommand {
         String parent = origin.parent() == 0
                 ? ""
                 : ", from revision " + origin.parentRevision() + " of timeline " + origin.parent();
-        out.line("Timeline " + timeline.id() + cluster + parent + ": " + Shown.text(origin.reason()));
+        out.line("Timeline " + timeline.id() + cluster + parent);
+        String reason = origin.reason().equals(FIRST) ? "the first backup" : Shown.text(origin.reason());
+        out.line("  began: " + Shown.time(origin.time()) + " (" + reason + ")");
         long bytes = timeline.items().stream().mapToLong(Item::storedBytes).sum();
         out.line("  bases: " + timeline.bases().size() + ", deltas: "
                 + timeline.deltas().size() + ", size: " + HumanBytes.format(bytes));
@@ -75,6 +86,16 @@ public final class ListCommand {
                     : " to " + Shown.time(span.to().time());
             out.line("  restorable: " + span + " (" + Shown.time(span.from().time()) + until + ")");
         }
+        for (Timeline.Rewind rewind : timeline.rewinds(item -> !catalog.missing(item))) {
+            out.line("  by revision only: " + rewind + " (the history inside "
+                    + rewind.base().path() + ", unless compacted)");
+        }
+        out.line("");
+    }
+
+    private static void printSettings(Output out, Profile profile) {
+        out.line("Retention: " + Objects.toString(profile.retention(), "not recorded") + ".");
+        out.line("Encrypted: " + (profile.encrypted() ? "yes" : "no") + ".");
         out.line("");
     }
 
@@ -103,6 +124,9 @@ public final class ListCommand {
                         "timelines",
                         timelines.stream().map(one -> json(catalog, one)).toList())
                 .texts("problems", catalog.problems())
+                .put("retention", Objects.toString(catalog.profile().retention(), ""))
+                .put("encrypted", catalog.profile().encrypted())
+                .put("members", catalog.profile().members())
                 .toString();
         out.print(head.substring(0, head.length() - 1)).print(",\"objects\":[");
         for (int i = 0; i < items.size(); i++) out.print((i == 0 ? "" : ",") + Shown.json(catalog, items.get(i)));
@@ -118,6 +142,12 @@ public final class ListCommand {
                         .put("firstTime", span.from().time().toString())
                         .put("lastTime", span.to().time().toString()))
                 .toList();
+        List<JsonObject> rewinds = timeline.rewinds(item -> !catalog.missing(item)).stream()
+                .map(rewind -> new JsonObject()
+                        .put("firstRevision", rewind.first())
+                        .put("lastRevision", rewind.last())
+                        .put("base", rewind.base().path()))
+                .toList();
         return new JsonObject()
                 .put("id", timeline.id())
                 .put("clusterId", Long.toHexString(origin.clusterId()))
@@ -128,6 +158,7 @@ public final class ListCommand {
                 .put("lastSeen", timeline.time().toString())
                 .put("bases", timeline.bases().size())
                 .put("deltas", timeline.deltas().size())
-                .objects("restorable", spans);
+                .objects("restorable", spans)
+                .objects("byRevisionOnly", rewinds);
     }
 }

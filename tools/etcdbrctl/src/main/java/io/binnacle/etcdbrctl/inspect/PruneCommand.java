@@ -1,7 +1,9 @@
 package io.binnacle.etcdbrctl.inspect;
 
 import io.binnacle.archive.Archive;
+import io.binnacle.archive.Health;
 import io.binnacle.archive.Pruner;
+import io.binnacle.archive.RetentionRequest;
 import io.binnacle.archive.format.ObjectName;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.base.command.Command;
@@ -11,6 +13,7 @@ import io.binnacle.base.command.HumanBytes;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.Output;
 import io.binnacle.etcdbrctl.cli.JsonObject;
+import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.cli.OutputFormat;
 import java.io.IOException;
 import java.util.Comparator;
@@ -19,6 +22,8 @@ import java.util.Map;
 
 /** {@code prune}: one pass of garbage collection, or a preview of it. */
 public final class PruneCommand {
+    private static final String SET = "set-retention";
+
     private PruneCommand() {}
 
     /** The command. */
@@ -27,20 +32,42 @@ public final class PruneCommand {
                 new Command("prune", "Delete the backups that no rule keeps and a verified base replaces")
                         .exactly(0)
                         .flags(RetentionFlags.flags())
-                        .flags(Flag.bool("dry-run", "say what would be deleted, and change nothing")),
+                        .flags(
+                                Flag.bool("dry-run", "say what would be deleted, and change nothing"),
+                                Flag.bool(
+                                        SET,
+                                        "record the retention flags even if they keep less than the store's own"
+                                                + " rules")),
                 PruneCommand::run);
     }
 
     private static void run(Invocation call, Archive archive) throws IOException, CommandFailure {
         OutputFormat format = OutputFormat.of(call.flags());
         boolean dryRun = call.flags().bool("dry-run");
-        Pruner pruner = new Pruner(archive, RetentionFlags.read(call.flags()));
+        RetentionRequest.Caller caller =
+                call.flags().bool(SET) ? RetentionRequest.Caller.OPERATOR : RetentionRequest.Caller.ONE_OFF;
+        Pruner pruner = new Pruner(archive, RetentionFlags.read(call.flags(), caller));
         Pruner.Result result = dryRun ? pruner.preview() : pruner.prune();
+        result.notes().forEach(Log.of(call)::warn);
+        print(call.out(), format, result, dryRun);
+        result.failures().forEach(Log.of(call)::error);
+        if (!result.failures().isEmpty()) {
+            throw CommandFailure.of(
+                    1,
+                    "objects that could not be deleted: " + result.failures().size()
+                            + "; remove what protects them in the store, and run prune again");
+        }
+        Health health = archive.health();
+        if (!health.restorable()) {
+            throw CommandFailure.of(1, health.faults().getFirst().toString());
+        }
+    }
+
+    private static void print(Output out, OutputFormat format, Pruner.Result result, boolean dryRun) {
         List<Map.Entry<Item, String>> kept = result.kept().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey(
                         Comparator.comparingLong(Item::timeline).thenComparing(Item.BY_REVISION)))
                 .toList();
-        Output out = call.out();
         if (format == OutputFormat.JSON) {
             List<JsonObject> reasons = kept.stream()
                     .map(base ->
@@ -53,13 +80,16 @@ public final class PruneCommand {
                             result.deleted().stream().map(ObjectName::path).toList())
                     .put("bytes", result.bytes())
                     .put("chunks", result.chunks())
-                    .put("locked", result.locked())
+                    .put("locked", result.locked().size())
                     .objects("kept", reasons)
+                    .put("retention", result.retention().toString())
+                    .texts("failures", result.failures())
                     .toString());
             return;
         }
         List<ObjectName> bases =
                 result.deleted().stream().filter(ObjectName::base).toList();
+        out.line("Retention: " + result.retention() + ".");
         for (ObjectName base : bases) out.line("delete  " + Shown.time(base.created()) + "  " + base);
         for (Map.Entry<Item, String> base : kept) {
             out.line("keep    " + Shown.time(base.getKey().time()) + "  "
@@ -68,8 +98,9 @@ public final class PruneCommand {
         out.line((dryRun ? "Would delete " : "Deleted ") + HumanBytes.format(result.bytes()) + " (bases: "
                 + bases.size() + ", deltas: " + (result.deleted().size() - bases.size()) + ", chunks: "
                 + result.chunks() + ").");
-        if (result.locked() > 0) {
-            out.line("Objects that the store still locks, left for a later pass: " + result.locked() + ".");
+        if (!result.locked().isEmpty()) {
+            out.line("Objects that the store still locks, left for a later pass: "
+                    + result.locked().size() + ", from " + result.locked().getFirst() + " on.");
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.etcdbrctl.inspect;
 
+import io.binnacle.archive.RetentionRequest;
 import io.binnacle.archive.catalog.Retention;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Flag;
@@ -11,8 +12,9 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** The flags that say which backups to keep. */
+/** The flags that say which backups to keep. One that is not given leaves the archive's own rule in force. */
 public final class RetentionFlags {
     private static final String POLICY = "garbage-collection-policy";
     private static final String LIMIT = "max-backups";
@@ -29,7 +31,11 @@ public final class RetentionFlags {
                         .offering("Exponential", "LimitBased"),
                 Flag.of(FlagType.UINT, LIMIT, "7", "number of bases that LimitBased keeps")
                         .letter('m'),
-                Flag.of(FlagType.DURATION, DELTAS, "0s", "keep deltas this long, and the bases that they need"),
+                Flag.of(
+                        FlagType.DURATION,
+                        DELTAS,
+                        "0s",
+                        "keep every moment this long; if not given, as the store has recorded, or 24h"),
                 Flag.of(FlagType.DURATION, WINDOW, "0s", "keep every moment this long, with all bases and deltas"),
                 Flag.of(
                         FlagType.DURATION,
@@ -50,28 +56,36 @@ public final class RetentionFlags {
         return "keep-" + period.word();
     }
 
-    /** Checks the values. */
-    public static Retention read(FlagValues flags) throws CommandFailure {
-        return new Retention(
-                policy(flags), duration(flags, DELTAS), duration(flags, WINDOW), duration(flags, OLD_TIMELINES));
+    /** Checks the values. The two periods go together: giving one of them replaces both. */
+    public static RetentionRequest read(FlagValues flags, RetentionRequest.Caller caller) throws CommandFailure {
+        Duration deltas = given(flags, DELTAS);
+        Duration window = given(flags, WINDOW);
+        if (deltas == null && window != null) deltas = Duration.ZERO;
+        if (window == null && deltas != null) window = Duration.ZERO;
+        return new RetentionRequest(caller, policy(flags), deltas, window, given(flags, OLD_TIMELINES));
     }
 
-    private static Retention.Policy policy(FlagValues flags) throws CommandFailure {
+    private static @Nullable Duration given(FlagValues flags, String name) throws CommandFailure {
+        return flags.given(name) ? duration(flags, name) : null;
+    }
+
+    private static Retention.@Nullable Policy policy(FlagValues flags) throws CommandFailure {
         Map<Retention.Period, Long> counts = new EnumMap<>(Retention.Period.class);
         for (Retention.Period period : Retention.Period.values()) {
             if (flags.number(name(period)) == 0) continue;
             if (flags.given(POLICY)) throw Options.invalid("give --" + name(period) + " or --" + POLICY + ", not both");
             counts.put(period, flags.number(name(period)));
         }
-        if (!counts.isEmpty()) return new Retention.Periodic(counts);
+        if (!counts.isEmpty()) return Retention.Policy.periodic(counts);
+        if (!flags.given(POLICY)) return null;
         String policy = flags.string(POLICY);
-        if (policy.equals("Exponential")) return new Retention.Exponential();
+        if (policy.equals("Exponential")) return Retention.Policy.EXPONENTIAL;
         if (!policy.equals("LimitBased")) throw Options.invalid("invalid garbage collection policy: " + policy);
         if (flags.number(LIMIT) <= 0) {
             throw Options.invalid(
                     "max backups should be greather than zero for garbage collection policy set to limit based");
         }
-        return new Retention.LimitBased(flags.number(LIMIT));
+        return Retention.Policy.limit(flags.number(LIMIT));
     }
 
     static Duration duration(FlagValues flags, String name) throws CommandFailure {

@@ -1,12 +1,11 @@
 package io.binnacle.etcdbrctl.inspect;
 
 import io.binnacle.archive.Archive;
+import io.binnacle.archive.Health;
 import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Plan;
-import io.binnacle.archive.catalog.Planner;
-import io.binnacle.archive.catalog.Target;
+import io.binnacle.archive.catalog.Profile;
 import io.binnacle.archive.catalog.Timeline;
-import io.binnacle.archive.catalog.Unrestorable;
 import io.binnacle.archive.format.Keyring;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
@@ -25,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** {@code status}: whether the backups could be relied on now. Reads the journal and a listing, but no object. */
 public final class StatusCommand {
@@ -32,6 +32,7 @@ public final class StatusCommand {
 
     private static final String AGE = "max-age";
     private static final String VERIFICATION_AGE = "max-verification-age";
+    private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
 
     private StatusCommand() {}
 
@@ -88,77 +89,88 @@ public final class StatusCommand {
         try {
             catalog = archive.catalog();
         } catch (IOException failed) {
-            return List.of(new Condition("StoreReachable", false, Log.describe(failed)));
+            return List.of(new Condition(
+                    "StoreReachable", false, Log.describe(failed) + "; check the store's flags and credentials"));
         }
+        Health health = archive.health(catalog);
         Condition reachable = new Condition(
                 "StoreReachable", true, archive.location() + " holds " + HumanBytes.format(catalog.storedBytes()));
         Timeline current = catalog.current();
-        if (current == null) return List.of(reachable, new Condition("BackupFresh", false, "there is no backup"));
-        List<String> problems = catalog.problems();
+        if (current == null) return List.of(reachable, unless(health, Health.Kind.EMPTY, "BackupFresh", ""));
+        String whole = health.notes().isEmpty()
+                ? "the store has all that the journal names"
+                : "the newest state is whole, but not every earlier one: " + String.join("; ", health.notes());
         return List.of(
                 reachable,
-                new Condition(
-                        "BackupFresh",
-                        within(current.time(), ageMax),
-                        "revision " + current.last() + " of timeline " + current.id() + ", " + ago(current.time())),
-                chain(archive, catalog),
-                new Condition(
-                        "NothingMissing",
-                        problems.isEmpty(),
-                        problems.isEmpty() ? "the store has all that the journal names" : String.join("; ", problems)),
-                verified(catalog, current, verificationAgeMax),
-                keys(catalog, archive.keys()));
+                fresh(current, ageMax),
+                unless(health, Health.Kind.CHAIN, "ChainComplete", chain(health.plan())),
+                unless(health, Health.Kind.DAMAGE, "NothingMissing", whole),
+                verified(health, catalog.newestVerdict(current), verificationAgeMax),
+                unless(health, Health.Kind.KEY, "KeyUsable", keys(catalog, archive.keys())),
+                unless(health, Health.Kind.STRANGER, "SameCluster", owner(catalog.profile())));
     }
 
-    private static Condition chain(Archive archive, Catalog catalog) throws IOException {
-        try {
-            Plan plan = new Planner(
-                            catalog, archive.location(), item -> !catalog.missing(item), archive.reader()::openDelta)
-                    .plan(new Target.Latest(), 0);
+    /** A condition that is met, with this detail, unless there is a fault of a kind. */
+    private static Condition unless(Health health, Health.Kind kind, String name, String detail) {
+        return health.faults().stream()
+                .filter(fault -> fault.kind() == kind)
+                .map(fault -> new Condition(name, false, fault.toString()))
+                .findFirst()
+                .orElse(new Condition(name, true, detail));
+    }
+
+    private static Condition fresh(Timeline current, Duration ageMax) {
+        return aged(
+                "BackupFresh",
+                "revision " + current.last() + " of timeline " + current.id(),
+                current.lastSign(),
+                ageMax,
+                "start the backup, or see its log");
+    }
+
+    private static Condition verified(Health health, Fact.@Nullable Verified verdict, Duration ageMax) {
+        String name = "LastVerified";
+        if (verdict == null) return new Condition(name, ageMax.isZero(), "never; run verify");
+        if (!verdict.passed()) return unless(health, Health.Kind.VERDICT, name, "");
+        return aged(name, "revision " + verdict.revision(), verdict.time(), ageMax, "run verify");
+    }
+
+    /** A time in the future would pass for recent until it has come. */
+    private static Condition aged(String name, String what, Instant time, Duration ageMax, String remedy) {
+        Duration age = Duration.between(time, Instant.now());
+        String length = GoDuration.format(TimeUnit.SECONDS.toNanos(age.abs().toSeconds()));
+        if (age.plus(CLOCK_TOLERANCE).isNegative()) {
             return new Condition(
-                    "ChainComplete",
-                    true,
-                    "base: " + plan.base().path() + ", deltas: " + plan.deltas().size() + ", size: "
-                            + HumanBytes.format(plan.storedBytes()));
-        } catch (Unrestorable broken) {
-            return new Condition("ChainComplete", false, Log.describe(broken));
+                    name, false, what + ", " + length + " in the future; set the clock that is wrong, then " + remedy);
         }
+        boolean met = ageMax.isZero() || age.compareTo(ageMax) < 0;
+        return new Condition(name, met, what + ", " + length + " ago" + (met ? "" : "; " + remedy));
     }
 
-    private static Condition verified(Catalog catalog, Timeline current, Duration ageMax) {
-        for (Item base : current.bases().reversed()) {
-            Fact.Verified verdict = catalog.verdict(base);
-            if (verdict == null) continue;
-            String detail = "revision " + verdict.revision() + ", " + ago(verdict.time());
-            return new Condition(
-                    "LastVerified",
-                    verdict.passed() && within(verdict.time(), ageMax),
-                    verdict.passed() ? detail : detail + ": " + verdict.failure());
-        }
-        return new Condition("LastVerified", ageMax.isZero(), "never; run verify");
+    private static String chain(@Nullable Plan plan) {
+        return plan == null
+                ? ""
+                : "base: " + plan.base().path() + ", deltas: " + plan.deltas().size() + ", size: "
+                        + HumanBytes.format(plan.storedBytes());
     }
 
-    /** Without any key this only reports, so that a monitor need not be trusted with the keys. */
-    private static Condition keys(Catalog catalog, Keyring keys) {
+    private static String keys(Catalog catalog, Keyring keys) {
         List<String> used = catalog.items().stream()
                 .map(Item::keyId)
                 .filter(id -> !id.isEmpty())
                 .distinct()
                 .toList();
         List<String> absent = used.stream().filter(id -> !keys.has(id)).toList();
-        if (!keys.isEmpty() && !absent.isEmpty()) {
-            return new Condition("KeyUsable", false, "keys needed but not given: " + String.join(", ", absent));
-        }
         String detail = "keys in use: " + (used.isEmpty() ? "none" : String.join(", ", used));
-        return new Condition("KeyUsable", true, absent.isEmpty() ? detail : detail + " (not checked: no key given)");
+        if (absent.isEmpty()) return detail;
+        return detail
+                + (keys.isEmpty()
+                        ? " (not checked: no key given)"
+                        : " (not given, and needed for earlier moments: " + String.join(", ", absent) + ")");
     }
 
-    private static boolean within(Instant time, Duration ageMax) {
-        return ageMax.isZero() || time.plus(ageMax).isAfter(Instant.now());
-    }
-
-    private static String ago(Instant time) {
-        long seconds = Math.max(0, Duration.between(time, Instant.now()).toSeconds());
-        return GoDuration.format(TimeUnit.SECONDS.toNanos(seconds)) + " ago";
+    private static String owner(Profile profile) {
+        return "cluster: " + (profile.clusterId() == 0 ? "not recorded" : Long.toHexString(profile.clusterId()))
+                + (profile.members() == 0 ? "" : ", members: " + profile.members());
     }
 }

@@ -23,12 +23,12 @@ public final class Verification {
 
     /** The scratch directory is made in {@code scratchParent}, which needs room for the database. */
     public Verification(Archive archive, Path scratchParent) {
-        this.archive = archive;
+        this.archive = archive.alone();
         this.scratchParent = scratchParent;
     }
 
     /**
-     * Verifies exactly the plan's objects. Writes nothing to the store.
+     * Verifies exactly the plan's objects. Writes nothing to the store, and reads nothing from the secondary one.
      *
      * @throws IOException if there is no telling, as when the store is away or the disk is full
      */

@@ -21,8 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BackupFlagsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        --delta-snapshot-period=1s --keep-window=2000000h | --keep-window keeps up to 7200000000 deltas
-        --delta-snapshot-retention-period=2000000h        | BINNACLE_JAVA_OPTS=-Xmx540001m
         --secondary-backup-sync-enabled                   | needs --secondary-storage-provider
         --endpoints=http://127.0.0.1                      | is not a URL
         --etcd-username=root                              | a login needs

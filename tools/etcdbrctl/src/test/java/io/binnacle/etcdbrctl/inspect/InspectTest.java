@@ -124,7 +124,7 @@ class InspectTest {
 
     @Test
     void pruneDeletesWhatItsDryRunNames() throws IOException {
-        String prune = "prune --store-folder a --keep-hourly 5";
+        String prune = "prune --store-folder a --keep-hourly 5 --keep-window 0";
         assertThat(run(0, prune).out).contains("no newer base of its timeline is verified", "Deleted 0 B");
         archive.verified(History.latest(archive), "");
         JsonNode named = run(0, prune + " --dry-run -o json").json().get("deleted");

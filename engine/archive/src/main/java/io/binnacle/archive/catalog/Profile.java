@@ -1,0 +1,195 @@
+package io.binnacle.archive.catalog;
+
+import io.binnacle.archive.journal.Fact;
+import io.binnacle.archive.journal.Item;
+import io.binnacle.archive.journal.Ledger;
+import io.binnacle.archive.journal.Tip;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings that an archive owns: whose it is, what it keeps and how it is encrypted. Immutable. A change gives
+ * another profile, which counts once its {@link #facts} are in the journal.
+ */
+public final class Profile {
+    /** That of an archive without a journal. */
+    public static final Profile NONE = new Profile(Fact.Configured.NONE, Map.of(), null);
+
+    private static final String MEMBERS = "members";
+    private static final String KEY = "key";
+    private static final String BASES = "bases";
+    private static final String DELTAS = "deltas";
+    private static final String WINDOW = "window";
+    private static final String OLD_TIMELINES = "old-timelines";
+    private static final String INHERITED = "inherited";
+    private static final String STRANGER = "stranger";
+    private static final String ACCEPTED = "accepted";
+    private static final String NO_KEY = "none";
+
+    private final Fact.Configured recorded;
+    private final Map<String, String> values;
+    private final @Nullable Tip tip;
+
+    private Profile(Fact.Configured recorded, Map<String, String> values, @Nullable Tip tip) {
+        this.recorded = recorded;
+        this.values = values;
+        this.tip = tip;
+    }
+
+    /** As the journal has it. */
+    public static Profile of(Ledger ledger) {
+        return of(ledger.configured(), ledger.tip());
+    }
+
+    static Profile of(Fact.Configured recorded, @Nullable Tip tip) {
+        return new Profile(recorded, recorded.values(), tip);
+    }
+
+    /** The cluster of the newest timeline; 0 if unknown. */
+    public long clusterId() {
+        return tip == null ? 0 : tip.clusterId();
+    }
+
+    /** How many voting members that cluster had when a writer last looked; 0 if unknown. */
+    public int members() {
+        return (int) number(MEMBERS);
+    }
+
+    /** With this many members; 0 for unknown. */
+    public Profile withMembers(int members) {
+        return with(MEMBERS, members);
+    }
+
+    /** Whether new objects must be encrypted. */
+    public boolean encrypted() {
+        return keyId() != null;
+    }
+
+    /** The key that a writer must have; empty if any will do, and null if none is needed. */
+    public @Nullable String keyId() {
+        String stated = values.get(KEY);
+        if (stated != null) return stated.equals(NO_KEY) ? null : stated;
+        if (tip == null) return null;
+        return Stream.of(tip.base(), tip.delta())
+                .filter(Objects::nonNull)
+                .max(Item.BY_REVISION)
+                .filter(item -> item.name().encrypted())
+                .map(Item::keyId)
+                .orElse(null);
+    }
+
+    /** With the key of a new object, or null for none. */
+    public Profile withKey(@Nullable String keyId) {
+        return keyId == null && !encrypted() ? this : with(KEY, keyId == null ? NO_KEY : keyId);
+    }
+
+    /** What to keep; null if no rules are recorded, or none that this release can read. */
+    public @Nullable Retention retention() {
+        Retention.Policy policy = Retention.Policy.parse(values.getOrDefault(BASES, ""));
+        if (policy == null) return null;
+        try {
+            return new Retention(policy, duration(DELTAS), duration(WINDOW), duration(OLD_TIMELINES));
+        } catch (DateTimeParseException unreadable) {
+            return null;
+        }
+    }
+
+    /** With these rules. */
+    public Profile withRetention(Retention retention) {
+        return with(BASES, retention.policy().encoded())
+                .with(DELTAS, retention.deltas().toString())
+                .with(WINDOW, retention.window().toString())
+                .with(OLD_TIMELINES, retention.oldTimelines().toString());
+    }
+
+    /** Objects named up to this Unix time were kept by rules that nobody recorded; 0 if there are none. */
+    public long inheritedSeconds() {
+        return number(INHERITED);
+    }
+
+    /** With the inherited objects under the recorded rules. */
+    public Profile withoutInherited() {
+        return with(INHERITED, 0);
+    }
+
+    /** Ready for a change: if it is the first, all that was stored until now is inherited. */
+    public Profile inheriting(Instant now) {
+        if (recorded.serial() > 0) return this;
+        long newest = tip == null
+                ? 0
+                : Stream.of(tip.base(), tip.delta())
+                        .filter(Objects::nonNull)
+                        .mapToLong(item -> item.name().seconds())
+                        .reduce(0, Math::max);
+        return with(INHERITED, Math.max(newest, now.getEpochSecond()));
+    }
+
+    /** With the rules of the archive that this one is a new copy of. */
+    public Profile keepingLike(Profile source, Instant now) {
+        Retention retention = source.retention();
+        Profile kept = with(INHERITED, source.inheriting(now).inheritedSeconds());
+        return retention == null ? kept : kept.withRetention(retention);
+    }
+
+    /** The first timeline that a stranger began since anybody vouched for one; 0 if there is none. */
+    public long stranger() {
+        return number(STRANGER);
+    }
+
+    /** The last timeline that somebody vouched for. If it has not begun yet, any cluster may begin it. */
+    public long accepted() {
+        return number(ACCEPTED);
+    }
+
+    /** With somebody's word for a timeline. */
+    public Profile accepting(long timeline) {
+        Profile accepting = with(ACCEPTED, Math.max(timeline, accepted()));
+        return tip != null && timeline <= tip.timeline() ? accepting.with(STRANGER, 0) : accepting;
+    }
+
+    /**
+     * With a new timeline.
+     *
+     * @param foreign whether it is another cluster's than the one before, or starts below its end
+     * @param vouched whether it is known to be meant, as after a restore
+     */
+    public Profile beginning(long timeline, boolean foreign, boolean vouched) {
+        Profile begun = withMembers(0);
+        if (vouched || accepted() >= timeline) {
+            return begun.with(STRANGER, 0).with(ACCEPTED, Math.max(timeline, accepted()));
+        }
+        return foreign && stranger() == 0 ? begun.with(STRANGER, timeline) : begun;
+    }
+
+    /** What records this profile; nothing if the journal has it already. */
+    public List<Fact> facts() {
+        boolean known = recorded.serial() > 0 && values.equals(recorded.values());
+        return known ? List.of() : List.of(new Fact.Configured(recorded.serial() + 1, values));
+    }
+
+    private Duration duration(String name) {
+        return Duration.parse(values.getOrDefault(name, ""));
+    }
+
+    private long number(String name) {
+        String text = values.getOrDefault(name, "");
+        return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
+    }
+
+    private Profile with(String name, long number) {
+        return with(name, number == 0 ? "" : Long.toString(number));
+    }
+
+    private Profile with(String name, String value) {
+        Map<String, String> changed = new HashMap<>(values);
+        changed.compute(name, (_, _) -> value.isEmpty() ? null : value);
+        return new Profile(recorded, Map.copyOf(changed), tip);
+    }
+}

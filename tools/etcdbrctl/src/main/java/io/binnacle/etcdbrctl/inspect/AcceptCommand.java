@@ -1,0 +1,55 @@
+package io.binnacle.etcdbrctl.inspect;
+
+import io.binnacle.archive.Archive;
+import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.base.command.Command;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.FlagType;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.etcdbrctl.cli.Options;
+import java.io.IOException;
+
+/** {@code accept}: an operator's word for a change that the archive would otherwise refuse. */
+public final class AcceptCommand {
+    private static final String TIMELINE = "timeline";
+    private static final String OTHER_KEY = "other-key";
+
+    private AcceptCommand() {}
+
+    /** The command. */
+    public static Command command() {
+        return ArchiveFlags.with(
+                new Command("accept", "Let another cluster or another key take over the store")
+                        .exactly(0)
+                        .flags(
+                                Flag.of(
+                                        FlagType.UINT32,
+                                        TIMELINE,
+                                        "0",
+                                        "the newest timeline, to vouch for it, or the next, to let any cluster begin"
+                                                + " it"),
+                                Flag.bool(OTHER_KEY, "let the next backup use another encryption key, or none")),
+                AcceptCommand::run);
+    }
+
+    private static void run(Invocation call, Archive archive) throws IOException, CommandFailure {
+        long timeline = call.flags().number(TIMELINE);
+        boolean otherKey = call.flags().bool(OTHER_KEY);
+        if (timeline == 0 && !otherKey) throw Options.invalid("give --" + TIMELINE + " or --" + OTHER_KEY);
+        Timeline newest = archive.catalog().current();
+        if (newest == null) throw CommandFailure.of(1, "there is no backup in " + archive.location());
+        if (timeline != 0) {
+            archive.accept(timeline);
+            call.out()
+                    .line(
+                            timeline == newest.id()
+                                    ? "Timeline " + timeline + " is accepted as the newest."
+                                    : "The next cluster that is backed up here may begin timeline " + timeline + ".");
+        }
+        if (otherKey) {
+            archive.acceptOtherKey();
+            call.out().line("The next backup may use another key, or none.");
+        }
+    }
+}
