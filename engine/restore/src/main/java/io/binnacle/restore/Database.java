@@ -109,10 +109,16 @@ public final class Database implements Closeable {
 
     /** Visits the changes of one revision, as far as compaction has left them. */
     public void changes(long revision, ChangeVisitor visitor) throws IOException {
+        changes(revision, revision, visitor);
+    }
+
+    /** Visits the changes from one revision to another, as far as compaction has left them. */
+    public void changes(long first, long last, ChangeVisitor visitor) throws IOException {
         BoltAccess.run(path, () -> {
-            BoltCursor cursor = BoltAccess.bucket(state, Bucket.KEY).cursor();
-            boolean more = cursor.seek(RevisionKey.put(revision, 0));
-            for (; more && BoltAccess.revision(cursor.key()) == revision; more = cursor.next()) {
+            BoltCursor cursor = BoltAccess.bucket(state, Bucket.KEY).scan();
+            for (boolean more = cursor.seek(RevisionKey.put(first, 0)); more; more = cursor.next()) {
+                long revision = BoltAccess.revision(cursor.key());
+                if (revision > last) return;
                 KeyValue pair = KeyValue.decode(cursor.value());
                 boolean delete = RevisionKey.isTombstone(cursor.key());
                 visitor.change(delete, delete ? new KeyValue(pair.key(), 0, revision, 0, Bytes.EMPTY, 0) : pair);

@@ -16,6 +16,7 @@ import io.binnacle.etcdbrctl.inspect.ShowCommand;
 import io.binnacle.etcdbrctl.inspect.StatusCommand;
 import io.binnacle.etcdbrctl.restore.CompactCommand;
 import io.binnacle.etcdbrctl.restore.DiffCommand;
+import io.binnacle.etcdbrctl.restore.LogCommand;
 import io.binnacle.etcdbrctl.restore.PutBackCommand;
 import io.binnacle.etcdbrctl.restore.RestoreCommand;
 import io.binnacle.etcdbrctl.restore.VerifyCommand;
@@ -45,6 +46,7 @@ final class CommandTable {
         commands.add(SnapshotCommand.command());
 
         // Restoring
+        commands.add(LogCommand.command());
         commands.add(RestoreCommand.command());
         commands.add(PutBackCommand.command());
         commands.add(DiffCommand.command());

@@ -2,6 +2,7 @@ package io.binnacle.prove.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
@@ -9,6 +10,8 @@ import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.api.kv.KeyValue;
+import io.binnacle.base.SharedFolder;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.command.Output;
 import io.binnacle.etcdbrctl.Etcdbrctl;
@@ -18,15 +21,19 @@ import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
+import io.binnacle.restore.Database;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,21 +41,21 @@ import org.junit.jupiter.api.io.TempDir;
 /** The commands that compare a backup with a running member, whose limits are below etcd's defaults. */
 final class PutBackIT {
     private static final int TXN_OPS_MAX = 100;
+    private static final List<String> FLAGS = List.of(
+            "--unsafe-no-fsync",
+            "--max-txn-ops=" + TXN_OPS_MAX,
+            "--max-request-bytes=100000",
+            "--heartbeat-interval=10",
+            "--election-timeout=50");
 
     private final BackupFolder folder;
     private final ServerProcess server;
-    private final String address;
     private final EtcdClient client;
+    private String address;
 
     PutBackIT(@TempDir Path temp) throws StartFailure {
         folder = new BackupFolder(temp);
-        List<String> flags = List.of(
-                "--unsafe-no-fsync",
-                "--max-txn-ops=" + TXN_OPS_MAX,
-                "--max-request-bytes=100000",
-                "--heartbeat-interval=10",
-                "--election-timeout=50");
-        server = ServerProcess.start(Needs.etcd37().server(), ServerSetup.recorded(temp.resolve("member"), flags));
+        server = ServerProcess.start(Needs.etcd37().server(), ServerSetup.recorded(temp.resolve("member"), FLAGS));
         address = server.setup().clientAddress();
         client = new EtcdClient(address, "");
     }
@@ -153,6 +160,79 @@ final class PutBackIT {
         assertThat(everything()).containsEntry("/registry/secrets/a/s", "k8s:enc:aescbc:v1:key1:cipher");
         assertThat(run(1, "put-back --etcd-key /typo --latest")).contains("no such key");
         assertThat(run(1, "put-back --prefix= --latest")).contains("--prefix is empty");
+    }
+
+    @Test
+    void aRealNamespaceComesBackFromBeforeItsDeletionWithOwnersFirst() throws IOException {
+        backUp();
+        Path file = folder.directory().resolve("kubernetes.db");
+        try (InputStream in =
+                new GZIPInputStream(Files.newInputStream(SharedFolder.file("golden/kubernetes/snapshot.db.gz")))) {
+            Files.copy(in, file);
+        }
+        Map<String, String> whole;
+        try (Database recorded = Database.open(file)) {
+            recorded.changes(2, 723, this::repeat);
+            for (int skipped = 724; skipped <= 906; skipped++) put("/too-large", "");
+            recorded.changes(907, 953, this::repeat);
+            whole = everything();
+            backUp();
+            assertThat(run(1, "put-back --namespace staging --before-deletion")).contains("has no deletion");
+            recorded.changes(954, 1014, this::repeat);
+        }
+        backUp();
+        whole.keySet().removeIf(key -> !key.contains("/staging"));
+
+        assertThat(run(1, "put-back --namespace staging --before-change-of /registry/namespaces/staging"))
+                .contains("already being deleted", "--before-deletion");
+        assertThat(run(1, "put-back --namespace staging --before-deletion"))
+                .containsPattern("(?m)^revision +953$")
+                .containsPattern("Write these 16 changes to cluster \\p{XDigit}+ at " + address);
+        long before = client.everything().getHeader().getRevision();
+        run(0, "put-back --namespace staging --before-deletion --yes");
+        assertThat(everything()).containsAllEntriesOf(whole);
+        backUp();
+        assertThat(folder.run("log", folder.flags("--since=" + (before + 1))).output())
+                .containsSubsequence(
+                        "/namespaces/", "/secrets/", "/deployments/", "/endpointslices/", "/replicasets/", "/pods/");
+    }
+
+    private void repeat(boolean delete, KeyValue pair) {
+        String key = pair.key().toUtf8();
+        if (delete) {
+            client.delete(Kv.delete(key).build()).orThrow();
+        } else {
+            client.put(Kv.put(key, "")
+                            .setValue(ByteString.copyFrom(pair.value().asByteBuffer()))
+                            .build())
+                    .orThrow();
+        }
+    }
+
+    @Test
+    void anotherPrefixIsNamed() {
+        put("/kubernetes.io/namespaces/shop", "namespace");
+        put("/openshift.io/routes/shop/r", "route");
+        backUp();
+        assertThat(run(1, "put-back --namespace shop --latest"))
+                .contains("try --kubernetes-prefix /kubernetes.io or --kubernetes-prefix /openshift.io");
+        assertThat(run(0, "put-back --namespace shop --latest --kubernetes-prefix /kubernetes.io"))
+                .contains("left out", "--kubernetes-prefix /openshift.io");
+    }
+
+    @Test
+    void anotherClustersBackupIsWrittenOnlyOnRequest(@TempDir Path temp) throws StartFailure {
+        put("/k", "ours");
+        backUp();
+        List<String> flags = new ArrayList<>(FLAGS);
+        flags.add("--initial-cluster-token=other");
+        try (ServerProcess other =
+                ServerProcess.start(Needs.etcd37().server(), ServerSetup.recorded(temp.resolve("other"), flags))) {
+            address = other.setup().clientAddress();
+            String line = "put-back --etcd-key /k --latest --yes";
+            assertThat(run(1, line)).contains("the backup is of cluster", address, "--allow-other-cluster");
+            assertThat(run(0, line + " --allow-other-cluster -o json")).contains("\"written\":1");
+        }
     }
 
     private void backUp() {

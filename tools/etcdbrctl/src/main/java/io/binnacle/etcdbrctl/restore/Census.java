@@ -1,13 +1,14 @@
 package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.api.kv.KeyValue;
+import io.binnacle.archive.history.KubernetesKey;
 import io.binnacle.base.command.RawText;
-import io.binnacle.base.command.TextTable;
 import io.binnacle.etcdbrctl.cli.JsonObject;
 import io.binnacle.restore.OrderedPairs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -17,6 +18,7 @@ final class Census {
     /** Further groups are counted as one. */
     private static final int GROUPS_MAX = 20_000;
 
+    private static final int NAME_COLUMNS_MAX = 64;
     private static final String OTHER = "(other)";
 
     private final String prefix;
@@ -66,9 +68,14 @@ final class Census {
 
     private void addTable(Summary summary, String heading, Map<String, Tally> groups) {
         List<Difference.Kind> columns = compared ? Difference.Kind.CHANGES : List.of();
+        int width = Stream.concat(Stream.of(heading), groups.keySet().stream().map(Summary::printable))
+                .mapToInt(String::length)
+                .reduce(0, Math::max);
+        String layout = "%-" + Math.min(width, NAME_COLUMNS_MAX) + "s" + "  %8s".repeat(1 + columns.size());
         Stream<String> header =
                 Stream.concat(Stream.of(heading, "keys"), columns.stream().map(Difference.Kind::word));
-        TextTable table = new TextTable(header.toArray(String[]::new));
+        List<String> lines = new ArrayList<>();
+        if (!groups.isEmpty()) lines.add(layout.formatted(header.toArray()).toUpperCase(Locale.ROOT));
         List<JsonObject> rows = new ArrayList<>();
         groups.forEach((name, tally) -> {
             JsonObject row = new JsonObject().put(heading, RawText.shown(name)).put("keys", tally.remaining());
@@ -78,8 +85,8 @@ final class Census {
                 cells.add(Long.toString(tally.of(kind)));
             }
             rows.add(row);
-            table.row(cells.toArray(String[]::new));
+            lines.add(layout.formatted(cells.toArray()));
         });
-        summary.table(heading + "s", rows, table);
+        summary.list(heading + "s", rows, lines);
     }
 }

@@ -5,11 +5,9 @@ import io.binnacle.archive.catalog.Plan;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.command.Command;
 import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Flag;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.cli.Options;
-import io.binnacle.etcdbrctl.cli.OutputFormat;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.etcdbrctl.inspect.ArchiveFlags;
 import io.binnacle.etcdbrctl.store.Scratch;
@@ -19,20 +17,18 @@ import java.nio.file.Path;
 
 /** {@code diff}: lists the keys that differ between two moments. */
 public final class DiffCommand {
-    static final Flag VALUES = Flag.bool("show-values", "print values, which may be secrets, and not only their sizes");
-
     private static final String LIVE = "live";
 
     private final Invocation call;
     private final Archive archive;
     private final KeySelection keys;
-    private final OutputFormat format;
+    private final Rows rows;
 
     private DiffCommand(Invocation call, Archive archive) throws CommandFailure {
         this.call = call;
         this.archive = archive;
         keys = KeySelection.read(call.flags());
-        format = OutputFormat.of(call.flags());
+        rows = Rows.of(call);
     }
 
     /** The command. */
@@ -40,12 +36,13 @@ public final class DiffCommand {
         return new Command("diff A B", "List the keys that differ between two moments")
                 .describes("""
                     Lists the keys that were added, changed or removed from A to B. Each is a revision, a time such
-                    as 2026-05-04T03:00:00Z, "latest" for the newest backup, or "live" for the running cluster.\
+                    as 2026-05-04T03:00:00Z or "10m ago", "latest" for the newest backup, or "live" for the running
+                    cluster.\
                     """)
                 .flags(ArchiveFlags.flags())
                 .flags(ClusterFlags.flags())
                 .flags(KeySelection.flags())
-                .flags(Moment.TIMELINE, VALUES)
+                .flags(Moment.TIMELINE, Rows.VALUES)
                 .exactly(2)
                 .runs(ArchiveAction.of((call, archive) -> new DiffCommand(call, archive).run()));
     }
@@ -63,8 +60,11 @@ public final class DiffCommand {
         }
     }
 
-    private Moment moment(String word) throws CommandFailure {
-        return new Moment(Moment.parse(word), call.flags().number(Moment.TIMELINE.name()), Bytes.EMPTY);
+    private Moment moment(String word) throws IOException, CommandFailure {
+        return new Moment(
+                Moment.parse(word, archive.catalog().timelines()),
+                call.flags().number(Moment.TIMELINE.name()),
+                Bytes.EMPTY);
     }
 
     private void withLive(Moment moment, boolean liveFirst, Path scratch) throws IOException, CommandFailure {
@@ -102,12 +102,11 @@ public final class DiffCommand {
     }
 
     private void print(OrderedPairs from, OrderedPairs to) throws IOException, CommandFailure {
-        boolean values = call.flags().bool(VALUES.name());
         Tally tally = new Tally();
         Difference.each(from, to, difference -> {
             Difference.Kind kind = difference.kind();
             tally.count(kind);
-            if (kind != Difference.Kind.UNCHANGED) call.out().line(difference.line(format, values));
+            if (kind != Difference.Kind.UNCHANGED) call.out().line(rows.line(difference));
         });
         Summary summary = new Summary(call);
         tally.addTo(summary);

@@ -1,6 +1,7 @@
 package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.api.kv.KeyValue;
+import io.binnacle.archive.history.KubernetesKey;
 import io.binnacle.base.Bytes;
 import java.io.IOException;
 import java.util.ArrayList;

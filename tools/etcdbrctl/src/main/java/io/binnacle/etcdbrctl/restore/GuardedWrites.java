@@ -8,11 +8,10 @@ import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.kv.KeyValue;
+import io.binnacle.archive.history.WriteOrder;
 import io.binnacle.base.Bytes;
 import io.binnacle.client.etcd.Rpc;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -45,6 +44,8 @@ final class GuardedWrites {
     private final LiveCluster cluster;
     private final Ttls ttls;
     private final BiConsumer<Bytes, String> skips;
+    private final List<TxnRequest> batch = new ArrayList<>();
+    private long batchBytes;
     private long written;
 
     /** {@code skips} is told each key that was not written, and why. */
@@ -54,8 +55,8 @@ final class GuardedWrites {
         this.skips = skips;
     }
 
-    /** Appends the write that leads from the live state to the other, for a later {@link #apply}. */
-    static void spool(Difference difference, OutputStream out) throws IOException {
+    /** Adds the write that leads from the live state to the other, for a later {@link #apply}. */
+    static void spool(Difference difference, WriteOrder order) throws IOException {
         ByteString key = LiveCluster.wire(difference.key());
         KeyValue live = difference.from();
         KeyValue past = difference.to();
@@ -72,22 +73,22 @@ final class GuardedWrites {
                     .setValue(LiveCluster.wire(past.value()))
                     .setLease(past.lease()));
         }
-        TxnRequest.newBuilder().addCompare(guard).addSuccess(write).build().writeDelimitedTo(out);
+        TxnRequest txn =
+                TxnRequest.newBuilder().addCompare(guard).addSuccess(write).build();
+        order.add(difference.key(), past == null ? null : past.value(), txn.toByteArray());
     }
 
     /** Sends spooled writes, and returns how many took effect. */
-    long apply(InputStream spooled) throws IOException {
-        List<TxnRequest> batch = new ArrayList<>();
-        long bytes = 0;
-        for (TxnRequest write; (write = TxnRequest.parseDelimitedFrom(spooled)) != null; ) {
-            if (batch.size() == TXN_KEYS_MAX || bytes + write.getSerializedSize() > TXN_BYTES_MAX) {
+    long apply(WriteOrder spooled) throws IOException {
+        spooled.forEach(write -> {
+            if (batch.size() == TXN_KEYS_MAX || batchBytes + write.length > TXN_BYTES_MAX) {
                 send(batch);
                 batch.clear();
-                bytes = 0;
+                batchBytes = 0;
             }
-            batch.add(write);
-            bytes += write.getSerializedSize();
-        }
+            batch.add(TxnRequest.parseFrom(write));
+            batchBytes += write.length;
+        });
         send(batch);
         return written;
     }

@@ -1,6 +1,8 @@
 package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.api.kv.Range;
+import io.binnacle.archive.history.KubernetesKey;
+import io.binnacle.archive.history.Scope;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Flag;
@@ -17,9 +19,12 @@ import java.util.function.Predicate;
  *
  * @param range encloses them
  * @param filter picks them from the range
+ * @param shape how they were named
  */
-record KeySelection(KeyRange range, Predicate<Bytes> filter) {
-    static final KeySelection ALL = new KeySelection(KeyRange.ALL, _ -> true);
+record KeySelection(KeyRange range, Predicate<Bytes> filter, Scope.Shape shape) {
+    static final KeySelection ALL = new KeySelection(KeyRange.ALL, _ -> true, Scope.Shape.RANGE);
+    static final Flag KUBERNETES_PREFIX =
+            Flag.of(FlagType.STRING, "kubernetes-prefix", "/registry", "the API server's --etcd-prefix");
 
     private static final List<String> WAYS = List.of("etcd-key", "prefix", "namespace");
 
@@ -29,7 +34,7 @@ record KeySelection(KeyRange range, Predicate<Bytes> filter) {
             Flag.of(FlagType.STRING, "range-end", "", "the first key after the range that begins at --etcd-key"),
             Flag.of(FlagType.STRING, "prefix", "", "only the keys with this prefix"),
             Flag.of(FlagType.STRING, "namespace", "", "only this Kubernetes namespace and the objects in it"),
-            KubernetesKey.PREFIX
+            KUBERNETES_PREFIX
         };
     }
 
@@ -46,25 +51,38 @@ record KeySelection(KeyRange range, Predicate<Bytes> filter) {
         // An unset shell variable must not select everything.
         if (value.isEmpty()) throw Options.invalid("--" + given.getFirst() + " is empty");
         if (flags.given("prefix")) return prefix(value);
-        if (flags.given("namespace")) return namespace(value, KubernetesKey.prefix(flags));
+        if (flags.given("namespace")) return namespace(value, kubernetesPrefix(flags));
         KeyRange range = KeyRange.of(bytes(value), bytes(flags.string("range-end")));
         if (range.isEmpty()) throw Options.invalid("--range-end must come after --etcd-key");
-        return new KeySelection(range, _ -> true);
+        return new KeySelection(
+                range, _ -> true, flags.string("range-end").isEmpty() ? Scope.Shape.KEY : Scope.Shape.RANGE);
+    }
+
+    /** The flag's value, ending in a slash. */
+    static String kubernetesPrefix(FlagValues flags) {
+        String prefix = flags.string(KUBERNETES_PREFIX.name());
+        return prefix.endsWith("/") ? prefix : prefix + "/";
     }
 
     static KeySelection prefix(String prefix) {
-        return new KeySelection(KeyRange.of(bytes(prefix), Range.prefixEnd(bytes(prefix))), _ -> true);
+        return new KeySelection(
+                KeyRange.of(bytes(prefix), Range.prefixEnd(bytes(prefix))), _ -> true, Scope.Shape.RANGE);
     }
 
     private static KeySelection namespace(String name, String prefix) {
-        return new KeySelection(prefix(prefix).range(), key -> {
+        Predicate<Bytes> inside = key -> {
             KubernetesKey parsed = KubernetesKey.parse(key, prefix);
             return parsed != null && parsed.namespace().equals(name);
-        });
+        };
+        return new KeySelection(prefix(prefix).range(), inside, Scope.Shape.NAMESPACE);
     }
 
     private static Bytes bytes(String text) {
         return Bytes.of(RawText.bytes(text));
+    }
+
+    Scope scope(FlagValues flags) {
+        return new Scope(this::contains, shape, kubernetesPrefix(flags));
     }
 
     boolean contains(Bytes key) {

@@ -28,10 +28,7 @@ final class LastChange {
 
     /** The revision of the last change up to a plan's end. */
     long upTo(Plan end) throws IOException {
-        Timeline timeline = archive.catalog().timelines().stream()
-                .filter(each -> each.id() == end.timeline())
-                .findFirst()
-                .orElseThrow(() -> new IOException("timeline " + end.timeline() + " has just been pruned"));
+        Timeline timeline = Histories.timeline(archive, end.timeline());
         Deque<Item> deltas = new ArrayDeque<>(timeline.deltas());
         Deque<Item> bases = new ArrayDeque<>(timeline.bases());
         long revision = end.revision(); // the newest that is still to be searched

@@ -2,9 +2,12 @@ package io.binnacle.etcdbrctl.restore;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.base.Bytes;
 import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Method;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.etcdbrctl.cluster.Cluster;
 import java.io.IOException;
@@ -46,6 +49,19 @@ final class LiveCluster implements AutoCloseable {
         } catch (RpcFailure e) {
             throw new Failed(cluster, e);
         }
+    }
+
+    /** The id of the cluster that answers. It asks for a key, which needs no more rights than the work itself. */
+    long id(Bytes readableKey) throws Failed {
+        RangeRequest request = RangeRequest.newBuilder()
+                .setKey(readableKey.isEmpty() ? KeyRanges.ZERO : wire(readableKey))
+                .setCountOnly(true)
+                .build();
+        return call(Rpc.range(), request).getHeader().getClusterId();
+    }
+
+    String endpoints() {
+        return String.join(",", cluster.endpoints());
     }
 
     static ByteString wire(Bytes bytes) {

@@ -3,6 +3,8 @@ package io.binnacle.etcdbrctl.restore;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
+import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.history.Times;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Flag;
@@ -10,10 +12,12 @@ import io.binnacle.base.command.FlagType;
 import io.binnacle.base.command.FlagValues;
 import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.command.RawText;
+import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.cli.Options;
 import java.io.IOException;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Set;
 
@@ -30,11 +34,19 @@ record Moment(Target target, long timeline, Bytes beforeChangeOf) {
             Flag.of(FlagType.UINT32, "timeline", "0", "the history to use, as numbered by list; by default the newest");
 
     private static final List<String> TARGETS = List.of("to-revision", "to-time", "latest");
+    /** A smaller number, which as Unix time lies before July 2017, is always a revision. */
+    private static final long EPOCH_SECONDS_MIN = 1_500_000_000;
+
+    private static final long REVISIONS_IN_BASE_MAX = 10_000_000;
 
     static Flag[] flags() {
         return new Flag[] {
             Flag.of(FlagType.INT, "to-revision", "0", "use the state at this revision"),
-            Flag.of(FlagType.STRING, "to-time", "", "use the state at this time, such as 2026-05-04T03:00:00Z"),
+            Flag.of(
+                    FlagType.STRING,
+                    "to-time",
+                    "",
+                    "use the state at this time, such as 2026-05-04T03:00:00Z or \"10m ago\""),
             Flag.of(
                     FlagType.STRING,
                     "before-change-of",
@@ -61,12 +73,25 @@ record Moment(Target target, long timeline, Bytes beforeChangeOf) {
         return new Moment(target, flags.number("timeline"), key);
     }
 
-    /** Parses an argument: a revision, a time or {@code latest}. */
-    static Target parse(String word) throws CommandFailure {
+    /** Parses an argument: a revision, a time or {@code latest}. The timelines tell a revision from Unix time. */
+    static Target parse(String word, List<Timeline> timelines) throws CommandFailure {
         if (word.equals("latest")) return new Target.Latest();
-        return word.matches("[0-9]{1,18}")
-                ? revision(Long.parseLong(word))
-                : time(word, "a revision, latest, live or ");
+        if (word.matches("[0-9]{1,18}") && isRevision(Long.parseLong(word), timelines)) {
+            return revision(Long.parseLong(word));
+        }
+        return time(word, "a revision, latest or ");
+    }
+
+    /** Restores raise revisions into the range of Unix time, so there a number is a revision if a backup is near it. */
+    private static boolean isRevision(long number, List<Timeline> timelines) {
+        long seconds = number >= 1000 * EPOCH_SECONDS_MIN ? number / 1000 : number;
+        if (seconds < EPOCH_SECONDS_MIN
+                || seconds > Instant.now().plus(Duration.ofDays(1)).getEpochSecond()) {
+            return true;
+        }
+        return timelines.stream()
+                .anyMatch(timeline -> number <= timeline.last()
+                        && number > timeline.items().getFirst().last() - REVISIONS_IN_BASE_MAX);
     }
 
     private static Target revision(long revision) throws CommandFailure {
@@ -76,10 +101,11 @@ record Moment(Target target, long timeline, Bytes beforeChangeOf) {
 
     private static Target time(String text, String alternatives) throws CommandFailure {
         try {
-            return new Target.Time(OffsetDateTime.parse(text).toInstant());
-        } catch (DateTimeParseException e) {
-            throw Options.invalid(GoQuote.quote(text) + " is not " + alternatives
-                    + "a time with its zone, such as 2026-05-04T03:00:00Z or 2026-05-04T05:00:00+02:00");
+            return new Target.Time(new Times(Instant.now(), ZoneId.systemDefault()).parse(text));
+        } catch (Times.Unknown e) {
+            throw Options.invalid(GoQuote.quote(text) + " is not " + alternatives + Times.EXAMPLES);
+        } catch (Times.Unclear e) {
+            throw Options.invalid(Log.describe(e));
         }
     }
 

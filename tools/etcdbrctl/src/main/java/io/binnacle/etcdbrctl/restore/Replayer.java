@@ -1,6 +1,7 @@
 package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.archive.Archive;
+import io.binnacle.archive.Prefetch;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Unrestorable;

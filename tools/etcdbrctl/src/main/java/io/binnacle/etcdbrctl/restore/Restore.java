@@ -31,6 +31,8 @@ import java.util.function.Consumer;
 public final class Restore {
     private static final long ETCD_QUOTA_BYTES = 2L << 30;
     private static final double QUOTA_SHARE_MAX = 0.8;
+    private static final String ROOM = "beside the old data, which is untouched, a restore needs room for the full"
+            + " snapshot with its changes, the new database and 64 MB of log; make room, then run it again";
 
     private final Archive archive;
     private final RestoreSettings settings;
@@ -88,7 +90,8 @@ public final class Restore {
             return restored;
         } catch (IOException e) {
             progress.begin(RestoreProgress.Phase.FAILED, 0, target.revision());
-            throw e;
+            if (!Log.describe(e).contains("No space left on device")) throw e;
+            throw new IOException(Log.describe(e) + ": " + ROOM, e);
         } finally {
             for (Closeable claim : claims) claim.close();
         }

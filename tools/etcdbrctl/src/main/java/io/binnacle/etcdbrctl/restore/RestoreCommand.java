@@ -65,7 +65,7 @@ public final class RestoreCommand {
                 .flags(
                         ArchiveAction.ALLOW_EMPTY,
                         ProgressDisplay.FLAG,
-                        KubernetesKey.PREFIX,
+                        KeySelection.KUBERNETES_PREFIX,
                         Flag.bool("all-members", "restore each member of --initial-cluster, to DATA-DIR/NAME.etcd"),
                         Flag.bool("dry-run", "only say what would come back; with --endpoints, also what differs"),
                         Flag.of(FlagType.STRING, "progress-address", "", "serve /restore/progress at this host:port"))
@@ -95,7 +95,9 @@ public final class RestoreCommand {
         if (settings.walDir() == null && new DataDirectory(settings.dataDir()).lacksLog()) {
             Path usual = settings.dataDir().resolve("member/wal");
             throw CommandFailure.of(
-                    1, "there is no log in " + usual + ": give the member's --wal-dir, or that path if it has none");
+                    1,
+                    "there is no log in " + usual + ": if the member keeps it elsewhere, add its --wal-dir, so that"
+                            + " the old log is set aside; if the log is lost, add --wal-dir " + usual);
         }
     }
 
@@ -130,7 +132,7 @@ public final class RestoreCommand {
     }
 
     private Census census(Replayed past, @Nullable Cluster cluster, Path scratch) throws IOException {
-        String prefix = KubernetesKey.prefix(call.flags());
+        String prefix = KeySelection.kubernetesPrefix(call.flags());
         if (cluster != null) {
             try (LiveCluster live = new LiveCluster(cluster);
                     OrderedPairs restored = past.pairs(KeySelection.ALL, scratch)) {
@@ -147,9 +149,9 @@ public final class RestoreCommand {
     private void describe(Restored restored) {
         Plan plan = restored.plan();
         Rewrite.Result written = restored.written();
+        long compacted = written.facts().compactRevision();
         summary.put("timeline", plan.timeline())
-                .put("revision", restored.revision())
-                .put("time", restored.time().toString())
+                .moment(plan, restored.revision(), restored.time())
                 .put("base", plan.base().path())
                 .put("deltas", plan.deltas().size())
                 .size("download", plan.storedBytes())
@@ -158,9 +160,15 @@ public final class RestoreCommand {
                 .put("leases", written.leases())
                 .put("leasePolicy", call.flags().string("leases"))
                 .put("startRevision", restored.startRevision())
-                .put("compactRevision", written.facts().compactRevision())
-                .put("clusterId", Long.toHexString(restored.clusterId()))
-                .put("planFlags", planFlags(restored))
+                .put("compactRevision", compacted, compacted < 0 ? "none" : Long.toString(compacted));
+        String clusterId = Long.toHexString(restored.clusterId());
+        // The id depends on the members, which a rehearsal need not name.
+        if (call.flags().bool("dry-run") && !call.flags().given("initial-cluster")) {
+            summary.forPrograms("clusterId", clusterId);
+        } else {
+            summary.put("clusterId", clusterId);
+        }
+        summary.put("planFlags", planFlags(restored))
                 .texts(
                         "oldData",
                         restored.quarantines().stream().map(Path::toString).toList());

@@ -3,6 +3,7 @@ package io.binnacle.etcdbrctl.restore;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.history.KubernetesKey;
 import io.binnacle.archive.journal.Fact;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,14 +1,15 @@
 package io.binnacle.etcdbrctl.restore;
 
+import io.binnacle.archive.catalog.Plan;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.command.HumanBytes;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.Output;
 import io.binnacle.base.command.RawText;
-import io.binnacle.base.command.TextTable;
 import io.binnacle.etcdbrctl.cli.JsonObject;
 import io.binnacle.etcdbrctl.cli.OutputFormat;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 
@@ -51,9 +52,42 @@ final class Summary {
         return this;
     }
 
-    void table(String field, List<JsonObject> rows, TextTable table) {
-        json.objects(field, rows);
-        if (!rows.isEmpty()) text.append(table.text());
+    /** Adds a field that people are told in other words. */
+    Summary put(String field, JsonObject value, String words) {
+        json.put(field, value);
+        return line(field, words);
+    }
+
+    Summary put(String field, long value, String words) {
+        json.put(field, value);
+        return line(field, words);
+    }
+
+    Summary time(String field, Instant time) {
+        json.put(field, time.toString());
+        return line(field, Wording.time(time));
+    }
+
+    /** Adds a moment's revision and time. The history inside a later base has no times. */
+    Summary moment(Plan plan, long revision, Instant time) {
+        put("revision", revision);
+        if (!plan.rewinds()) return time("time", time);
+        json.put("time", time.toString()).put("timeRecorded", false);
+        return line("time", "not recorded; before " + Wording.time(time.plusSeconds(1)));
+    }
+
+    /** Adds a field that would only mislead people. */
+    Summary forPrograms(String field, String value) {
+        json.put(field, value);
+        return this;
+    }
+
+    /** Adds objects, which people get as a paragraph of printable lines. */
+    Summary list(String field, List<JsonObject> objects, List<String> lines) {
+        json.objects(field, objects);
+        if (!lines.isEmpty()) text.append('\n');
+        for (String line : lines) text.append(line).append('\n');
+        return this;
     }
 
     private Summary line(String field, String value) {

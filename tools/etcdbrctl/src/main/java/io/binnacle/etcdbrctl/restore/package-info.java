@@ -1,6 +1,7 @@
 /**
- * Gets the past back out of an archive: the commands {@code restore}, {@code verify}, {@code compact}, {@code diff} and
- * {@code put-back}. All of them begin with the {@code Replayer}, which turns a plan into a local database.
+ * Gets the past back out of an archive: the commands {@code log}, {@code restore}, {@code verify}, {@code compact},
+ * {@code diff} and {@code put-back}. All but the first use the {@code Replayer}, which turns a plan into a local
+ * database.
  *
  * <p>Other commands use {@link io.binnacle.etcdbrctl.restore.Restore} and
  * {@link io.binnacle.etcdbrctl.restore.Verification}. Everything but the download of deltas runs on the caller's

@@ -112,6 +112,16 @@ final class RestoreTest {
     }
 
     @Test
+    void aLostLogIsRefusedWithTheFlagThatGoesOn() throws IOException {
+        site.run("restore -d d").json();
+        Path log = site.root.resolve("d/member/wal");
+        new SystemDisk().deleteTree(log);
+        assertThat(site.run("restore -d d").failure()).contains("if the log is lost, add --wal-dir " + log);
+        site.run("restore -d d --wal-dir " + log).json();
+        assertThat(log).isDirectoryContaining("glob:**0.wal");
+    }
+
+    @Test
     void readOnlyCredentialsSuffice() throws IOException {
         FaultyStore store = new FaultyStore(site.store());
         store.inject(FaultyStore.Fault.READ_ONLY);
@@ -218,7 +228,7 @@ final class RestoreTest {
         Map<String, String> refusals = Map.of(
                 "--to-revision 137", "end at revision 136",
                 "--to-revision 0", "revisions begin at 1",
-                "--to-time 2026-05-04T03:00", "a time with its zone",
+                "--to-time 2026-05-04T03:00", "has no zone: write 2026-05-04T03:00:00Z for UTC",
                 "--latest --to-revision 30", "only one of",
                 "--timeline 9", "no timeline 9",
                 "--bump-revision 5 --mark-compacted=false", "only together",

@@ -1,6 +1,5 @@
-package io.binnacle.etcdbrctl.restore;
+package io.binnacle.archive;
 
-import io.binnacle.archive.ArchiveReader;
 import io.binnacle.archive.format.DeltaReader;
 import io.binnacle.archive.journal.Item;
 import java.io.IOException;
@@ -16,7 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Downloads deltas into files, a bounded number ahead of the one thread that reads them in order. */
-final class Prefetch implements AutoCloseable {
+public final class Prefetch implements AutoCloseable {
     private record Download(Path file, Future<Item> fetched) {}
 
     private final ArchiveReader reader;
@@ -27,7 +26,8 @@ final class Prefetch implements AutoCloseable {
     private final Deque<Download> downloads = new ArrayDeque<>();
     private int started;
 
-    Prefetch(ArchiveReader reader, List<Item> deltas, Path directory, int fetchers) {
+    /** The files go into the directory, which must exist. */
+    public Prefetch(ArchiveReader reader, List<Item> deltas, Path directory, int fetchers) {
         this.reader = reader;
         this.deltas = deltas;
         this.directory = directory;
@@ -38,7 +38,7 @@ final class Prefetch implements AutoCloseable {
     }
 
     /** Waits for the next delta and opens it. */
-    DeltaReader next() throws IOException {
+    public DeltaReader next() throws IOException {
         while (downloads.size() <= fetchers && started < deltas.size()) {
             Item delta = deltas.get(started);
             Path file = directory.resolve("delta-" + started++);

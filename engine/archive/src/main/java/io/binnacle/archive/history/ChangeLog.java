@@ -1,0 +1,104 @@
+package io.binnacle.archive.history;
+
+import io.binnacle.archive.ArchiveReader;
+import io.binnacle.archive.catalog.Target;
+import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.journal.Item;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The changes of one timeline, streamed in revision order. They come from the deltas, with times. Where there is no
+ * delta they come from the history inside the next base, without times, and what that has compacted is a gap.
+ */
+public final class ChangeLog {
+    /** Revision 1 is the empty store. */
+    public static final long FIRST_REVISION = 2;
+
+    /** Receives entries. */
+    @FunctionalInterface
+    public interface Visitor {
+        /** Takes the next entry. */
+        void accept(Entry entry) throws IOException;
+    }
+
+    /**
+     * A part of a history. A change must meet all four bounds, which are inclusive; an undated one meets a time if it
+     * may have been made then.
+     *
+     * @param first the first revision
+     * @param last the last revision
+     * @param since the first time
+     * @param until the last time
+     */
+    public record Span(long first, long last, Instant since, Instant until) {}
+
+    /**
+     * What a reading covered, whatever the keys.
+     *
+     * @param first the first change, or null if there was none
+     * @param last the last change, or null if there was none
+     */
+    public record Extent(@Nullable Stamp first, @Nullable Stamp last) {}
+
+    private final ArchiveReader reader;
+    private final Timeline timeline;
+    private final BaseHistory.Opener bases;
+    private final Path scratch;
+
+    /** The scratch directory must exist, and needs room for a database if a base has to be read. */
+    public ChangeLog(ArchiveReader reader, Timeline timeline, BaseHistory.Opener bases, Path scratch) {
+        this.reader = reader;
+        this.timeline = timeline;
+        this.bases = bases;
+        this.scratch = scratch;
+    }
+
+    /** The timeline. */
+    public Timeline timeline() {
+        return timeline;
+    }
+
+    /**
+     * The part between two moments.
+     *
+     * @param since null for as far back as there are deltas, or without any for the inside of the newest base
+     */
+    public Span span(@Nullable Target since, Target until) {
+        long first = since == null ? usualFirst() : since instanceof Target.Revision(long revision) ? revision : 0;
+        long last = until instanceof Target.Revision(long revision) ? revision : timeline.last();
+        Instant from = since instanceof Target.Time(Instant time) ? time : Instant.MIN;
+        Instant to = until instanceof Target.Time(Instant time) ? time : Instant.MAX;
+        if (since instanceof Target.Latest) first = timeline.last();
+        long before = 0;
+        boolean begun = false;
+        for (Item item : timeline.items()) {
+            // A time that comes from a name has lost its fraction.
+            begun |= !item.time().plusSeconds(item.events() == 0 ? 1 : 0).isBefore(from);
+            if (!begun) before = item.last();
+            if (item.time().isAfter(to)) {
+                last = Math.min(last, item.last());
+                break;
+            }
+        }
+        first = Math.max(Math.max(first, before + 1), FIRST_REVISION);
+        return new Span(first, Math.min(last, timeline.last()), from, to);
+    }
+
+    private long usualFirst() {
+        if (!timeline.deltas().isEmpty()) return timeline.deltas().getFirst().first();
+        List<Item> all = timeline.bases();
+        return all.stream()
+                .mapToLong(Item::last)
+                .filter(last -> last < all.getLast().last())
+                .reduce(0, (_, last) -> last + 1);
+    }
+
+    /** Visits a span's changes of some keys, and the places where changes or their times are missing. */
+    public Extent read(Span span, Scope scope, Visitor visitor) throws IOException {
+        return new Reading(reader, timeline, bases, scratch, new Narrator(span, scope, visitor)).run(span);
+    }
+}

@@ -1,0 +1,38 @@
+package io.binnacle.archive.history;
+
+import io.binnacle.api.kv.KeyValue;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** A line of a {@link ChangeLog}. */
+public sealed interface Entry {
+
+    /** What happened to a key. */
+    enum Kind {
+        /** It was put and did not exist before. */
+        CREATED,
+        /** It was put again. */
+        UPDATED,
+        /** It was put as a Kubernetes object that is marked for deletion. */
+        TERMINATING,
+        /** It was deleted, or its lease ended. */
+        DELETED
+    }
+
+    /**
+     * One key's change.
+     *
+     * @param at when
+     * @param kind what happened
+     * @param pair the key as written; its bytes are valid only while the entry is visited
+     * @param object what the key says, if it is a Kubernetes object's
+     */
+    record Edit(
+            Stamp at, Kind kind, KeyValue pair, @Nullable KubernetesKey object) implements Entry {}
+
+    /** The changes of these revisions cannot be had. */
+    record Gap(long first, long last, String reason) implements Entry {}
+
+    /** The changes from a revision on have no times of their own, up to the next one that is dated. */
+    record Undated(long first, Instant latest, String reason) implements Entry {}
+}

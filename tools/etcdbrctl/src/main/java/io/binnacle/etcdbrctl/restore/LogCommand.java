@@ -1,0 +1,207 @@
+package io.binnacle.etcdbrctl.restore;
+
+import io.binnacle.archive.Archive;
+import io.binnacle.archive.catalog.Target;
+import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.history.Burst;
+import io.binnacle.archive.history.Bursts;
+import io.binnacle.archive.history.ChangeLog;
+import io.binnacle.archive.history.Entry;
+import io.binnacle.archive.history.KubernetesKey;
+import io.binnacle.archive.history.Scope;
+import io.binnacle.archive.history.Stamp;
+import io.binnacle.base.command.Command;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.FlagType;
+import io.binnacle.base.command.FlagValues;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.base.command.RawText;
+import io.binnacle.etcdbrctl.cli.JsonObject;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.cli.Options;
+import io.binnacle.etcdbrctl.cli.OutputFormat;
+import io.binnacle.etcdbrctl.inspect.ArchiveFlags;
+import io.binnacle.etcdbrctl.store.Scratch;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** {@code log}: lists the changes that a backup holds, and their bursts. */
+public final class LogCommand {
+    private static final int BURSTS_MAX = 20;
+    private static final String ROW = "%-24s  %10s  %-11s  %s";
+    private static final DateTimeFormatter MILLIS =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
+
+    private final Invocation call;
+    private final FlagValues flags;
+    private final boolean json;
+    private final Scope scope;
+    private final Bursts bursts;
+    private final Map<Entry.Kind, Long> counts = new EnumMap<>(Entry.Kind.class);
+    private boolean headed;
+
+    private LogCommand(Invocation call) throws CommandFailure {
+        this.call = call;
+        flags = call.flags();
+        json = OutputFormat.of(flags) == OutputFormat.JSON;
+        scope = KeySelection.read(flags).scope(flags);
+        bursts = new Bursts(scope);
+    }
+
+    /** The command. */
+    public static Command command() {
+        return new Command("log", "List what changed when, to find the moment of an accident")
+                .describes("""
+                    Lists the changes in the backups, oldest first, and sums up their bursts. It never shows values.
+                    --since and --until take a revision, a time such as 2026-05-04T03:00:00Z, or "10m ago".\
+                    """)
+                .flags(ArchiveFlags.flags())
+                .flags(KeySelection.flags())
+                .flags(
+                        Flag.of(
+                                FlagType.STRING,
+                                "since",
+                                "",
+                                "the first revision or time; by default the oldest delta"),
+                        Flag.of(FlagType.STRING, "until", "latest", "the last revision or time"),
+                        Flag.bool("summary", "print only the totals and the bursts"),
+                        Flag.bool("deletions", "list only deletions, and Kubernetes' marks for them"),
+                        Moment.TIMELINE)
+                .exactly(0)
+                .runs(ArchiveAction.of((call, archive) -> new LogCommand(call).run(archive)));
+    }
+
+    private void run(Archive archive) throws IOException, CommandFailure {
+        List<Timeline> timelines = archive.catalog().timelines();
+        if (timelines.isEmpty()) throw CommandFailure.of(1, "there is no backup in " + archive.location());
+        Target since = flags.given("since") ? Moment.parse(flags.string("since"), timelines) : null;
+        Target until = Moment.parse(flags.string("until"), timelines);
+        if (isReversed(since, until)) throw Options.invalid("--since lies after --until");
+        Timeline timeline = choose(timelines, until);
+        try (Scratch scratch = Scratch.in(ArchiveAction.tempDirectory(call))) {
+            ChangeLog log = Histories.log(archive, timeline, scratch.path());
+            ChangeLog.Span span = log.span(since, until);
+            ChangeLog.Extent extent = log.read(span, scope, this::print);
+            if (headed) call.out().line("");
+            summarize(timeline, extent);
+            if (counts.isEmpty()) adviseOnNothing(since == null && span.first() > ChangeLog.FIRST_REVISION);
+        }
+        if (timelines.size() > 1 && !flags.given(Moment.TIMELINE.name())) {
+            Log.of(call)
+                    .info("timeline " + timeline.id() + " began at "
+                            + Wording.time(timeline.origin().time()) + "; for the others, see list and --timeline");
+        }
+    }
+
+    private static boolean isReversed(@Nullable Target since, Target until) {
+        if (since instanceof Target.Time(Instant first) && until instanceof Target.Time(Instant last)) {
+            return first.isAfter(last);
+        }
+        return since instanceof Target.Revision(long first)
+                && until instanceof Target.Revision(long last)
+                && first > last;
+    }
+
+    private Timeline choose(List<Timeline> timelines, Target until) throws CommandFailure {
+        long id = flags.number(Moment.TIMELINE.name());
+        Instant time = until instanceof Target.Time(Instant then) ? then : Instant.MAX;
+        for (Timeline timeline : timelines.reversed()) {
+            if (id == 0 ? !timeline.origin().time().isAfter(time) : timeline.id() == id) return timeline;
+        }
+        if (id == 0) return timelines.getFirst();
+        throw CommandFailure.of(1, "there is no timeline " + id + ": list shows those that there are");
+    }
+
+    private void print(Entry entry) {
+        switch (entry) {
+            case Entry.Edit edit -> {
+                counts.merge(edit.kind(), 1L, Long::sum);
+                bursts.add(edit);
+                boolean deletion = edit.kind() == Entry.Kind.DELETED || edit.kind() == Entry.Kind.TERMINATING;
+                if (flags.bool("summary") || (flags.bool("deletions") && !deletion)) return;
+                line(json ? json(edit).toString() : row(edit));
+            }
+            case Entry.Gap gap -> {
+                JsonObject fields = new JsonObject()
+                        .put("firstRevision", gap.first())
+                        .put("lastRevision", gap.last())
+                        .put("reason", gap.reason());
+                note("gap", fields, Wording.sentence(gap));
+            }
+            case Entry.Undated(long first, Instant latest, String reason) -> {
+                JsonObject fields = new JsonObject()
+                        .put("firstRevision", first)
+                        .put("timeAtLatest", latest.toString())
+                        .put("reason", reason);
+                note("undated", fields, "no times from revision " + first + " on: " + Summary.printable(reason));
+            }
+        }
+    }
+
+    private void note(String name, JsonObject fields, String text) {
+        line(json ? new JsonObject().put(name, fields).toString() : "-- " + text);
+    }
+
+    private void line(String text) {
+        if (!json && !headed && !flags.bool("summary")) {
+            call.out().line(ROW.formatted("TIME", "REVISION", "CHANGE", "KEY"));
+        }
+        headed = !json;
+        call.out().line(text);
+    }
+
+    private static String row(Entry.Edit edit) {
+        Stamp at = edit.at();
+        return ROW.formatted(
+                at.dated()
+                        ? MILLIS.format(at.time())
+                        : "<" + Wording.time(at.time().plusSeconds(1)),
+                Long.toString(at.revision()),
+                Wording.word(edit.kind()),
+                Rows.text(edit.pair().key()));
+    }
+
+    private static JsonObject json(Entry.Edit edit) {
+        JsonObject json = Wording.put(Rows.json(edit.pair().key()), edit.at()).put("change", Wording.word(edit.kind()));
+        KubernetesKey object = edit.object();
+        if (object != null) json.put("kind", RawText.shown(object.kind()));
+        if (object != null && !object.namespace().isEmpty()) json.put("namespace", RawText.shown(object.namespace()));
+        if (edit.kind() == Entry.Kind.DELETED) return json;
+        return json.put("valueBytes", edit.pair().value().length());
+    }
+
+    private void summarize(Timeline timeline, ChangeLog.Extent extent) throws CommandFailure {
+        Summary summary = new Summary(call).put("timeline", timeline.id());
+        Stamp first = extent.first();
+        Stamp last = extent.last();
+        if (first != null && last != null) {
+            summary.put(
+                    "searched",
+                    new JsonObject().put("first", Wording.json(first)).put("last", Wording.json(last)),
+                    Wording.times(first, last) + " (" + Wording.revisions(first.revision(), last.revision()) + ")");
+        }
+        summary.time("backedUpUntil", timeline.time());
+        for (Entry.Kind kind : Entry.Kind.values()) summary.put(Wording.word(kind), counts.getOrDefault(kind, 0L));
+        List<Burst> largest = bursts.largest(extent, BURSTS_MAX);
+        List<String> sentences = largest.stream().map(Wording::sentence).toList();
+        summary.list(
+                        "bursts",
+                        largest.stream().map(Wording::json).toList(),
+                        sentences.isEmpty() ? List.of("No bursts.") : sentences)
+                .print(call.out());
+    }
+
+    private void adviseOnNothing(boolean older) {
+        String advice = "no change was found";
+        if (scope.shape() == Scope.Shape.NAMESPACE) advice += "; check the name and --kubernetes-prefix";
+        if (older) advice += "; --since 1 also reads the older history inside full snapshots";
+        Log.of(call).info(advice);
+    }
+}

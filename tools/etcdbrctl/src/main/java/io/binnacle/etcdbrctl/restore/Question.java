@@ -1,0 +1,39 @@
+package io.binnacle.etcdbrctl.restore;
+
+import io.binnacle.base.Threads;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.etcdbrctl.cli.Log;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+
+/** Asks the operator for a yes. */
+final class Question {
+    private static final int ANSWER_BYTES_MAX = 64;
+
+    private Question() {}
+
+    static boolean ask(Invocation call, String question) throws IOException, InterruptedException {
+        call.err().print(question + " [y/N] ").flush();
+        // A read of standard input cannot be interrupted, but the wait for it can.
+        FutureTask<String> answer =
+                new FutureTask<>(() -> readLine(call.console().in()));
+        Threads.platform("answer", Log.of(call)::error).daemon().start(answer);
+        try {
+            return Set.of("y", "yes").contains(answer.get());
+        } catch (ExecutionException e) {
+            throw new IOException("cannot read the answer from standard input: add --yes", e);
+        }
+    }
+
+    private static String readLine(InputStream in) throws IOException {
+        StringBuilder line = new StringBuilder();
+        for (int read; line.length() < ANSWER_BYTES_MAX && (read = in.read()) >= 0 && read != '\n'; ) {
+            line.append((char) read);
+        }
+        return line.toString().strip().toLowerCase(Locale.ROOT);
+    }
+}

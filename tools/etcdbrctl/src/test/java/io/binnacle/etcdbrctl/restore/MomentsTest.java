@@ -1,0 +1,109 @@
+package io.binnacle.etcdbrctl.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.binnacle.api.kv.KeyValue;
+import io.binnacle.archive.BaseFile;
+import io.binnacle.archive.catalog.Target;
+import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.journal.Observation;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.SharedFolder;
+import io.binnacle.base.command.CommandFailure;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Finding and naming a moment, in a bucket of etcd-backup-restore and in a snapshot of a real Kubernetes cluster. */
+final class MomentsTest {
+    private static final Instant TAKEN = Instant.parse("2026-12-26T08:27:23Z");
+
+    private final Site site;
+
+    MomentsTest(@TempDir Path temp) throws IOException {
+        site = new Site(temp, "gzip-3.7");
+    }
+
+    /** Replaces the bucket with the snapshot, whose history has no times. */
+    private void kubernetes(long namedRevision) throws IOException {
+        for (var object : site.store().list("", "")) site.store().delete(object.name());
+        Path file = site.root.resolve("kubernetes.db");
+        try (InputStream in =
+                new GZIPInputStream(Files.newInputStream(SharedFolder.file("golden/kubernetes/snapshot.db.gz")))) {
+            Files.copy(in, file);
+        }
+        site.archive().beginTimeline(0, 7, "", new BaseFile(file, true, namedRevision, TAKEN, false), Observation.NONE);
+    }
+
+    @Test
+    void aKeysChangesHaveTheTimesThatRestoreThem() throws IOException {
+        Site.Run run = site.run("log --etcd-key /leased");
+        assertThat(run.number("updated")).isOne();
+        String time = run.out().replaceAll("(?s).*?\"revision\":65,\"time\":\"([^\"]*)\".*", "$1");
+        assertThat(site.run("restore --dry-run --to-time " + time).number("revision"))
+                .isEqualTo(65);
+        assertThat(site.run("log --etcd-key /leased --since 1 --output table").out())
+                .containsPattern("(?m)^-- no times from revision 2 on: they come from v2/Full")
+                .containsPattern("(?m)^<\\S+Z +22  created +/leased$")
+                .containsPattern("(?m)^\\S+\\.\\d{3}Z +65  updated +/leased$")
+                .doesNotContain("two");
+        assertThat(site.run("log --prefix /typo").err()).contains("no change was found", "--since 1");
+        assertThat(site.run("log --since 9 --until 5").failure()).contains("lies after");
+        assertThat(site.run("log --until 2026-05-04T03:00").failure()).contains("has no zone");
+    }
+
+    @Test
+    void theSummaryShowsANamespacesDeletionAndKeysStayText() throws IOException {
+        kubernetes(1056);
+        assertThat(site.run("log --summary --output table").out())
+                .contains("namespace staging marked for deletion, and 16 keys of it deleted (revisions 954 to 1000)")
+                .doesNotContain("/registry/leases");
+        assertThat(site.run("log --deletions --namespace staging --output table")
+                        .out())
+                .containsPattern("KEY\n-- no times.*\n\\S+ +954  terminating  /registry/namespaces/staging\n");
+        assertThat(site.run("log --since 1052 --until 1055 --output table").out())
+                .contains("\\xff")
+                .doesNotContain("\uFFFD");
+        assertThat(site.run("log --since 1052 --until 1055").out()).contains("keyBase64");
+    }
+
+    @Test
+    void aRehearsalPrintsNoTimeAndNoClusterIdThatItDoesNotKnow() throws IOException {
+        kubernetes(1056);
+        assertThat(site.run("restore --dry-run --to-revision 953 --bump-revision 0 --output table")
+                        .out())
+                .containsPattern("time +not recorded; before 2026-12-26T08:27:24Z")
+                .containsPattern("compact revision +none")
+                .containsPattern("(?m)^staging +16$")
+                .doesNotContain("cluster id");
+        JsonNode whole = site.run("restore --dry-run").json();
+        assertThat(whole.get("time").asText()).isEqualTo(TAKEN.toString());
+    }
+
+    @Test
+    void aLargeNumberIsUnixTimeUnlessABackupHasThatRevision() throws IOException, CommandFailure {
+        long seconds = 1_700_000_000;
+        List<Timeline> small = site.archive().catalog().timelines();
+        assertThat(Moment.parse("1700000000", small)).isEqualTo(new Target.Time(Instant.ofEpochSecond(seconds)));
+        assertThat(Moment.parse("9000000000", small)).isEqualTo(new Target.Revision(9_000_000_000L));
+        kubernetes(seconds + 5);
+        List<Timeline> large = site.archive().catalog().timelines();
+        assertThat(Moment.parse("1700000000", large)).isEqualTo(new Target.Revision(seconds));
+        assertThat(Moment.parse("@1700000000", large)).isInstanceOf(Target.Time.class);
+    }
+
+    @Test
+    void rowsLineUpOnATerminal() {
+        Rows rows = new Rows(Rows.Layout.COLUMNS, false);
+        KeyValue pair = new KeyValue(Bytes.utf8("/k\033"), 2, 2, 1, Bytes.utf8("v"), 0);
+        String added = rows.line(new Difference(null, pair));
+        assertThat(added).endsWith("  \"/k\\x1b\"").hasSameSizeAs(rows.skipped(pair.key(), "it changed"));
+    }
+}
