@@ -36,11 +36,11 @@ final class Comparison {
         }
         Compare.Builder compare = Compare.newBuilder().setKey(KeyRanges.bytes(key));
         switch (target) {
-            case "ver", "version" -> compare.setTarget(CompareTarget.VERSION).setVersion(number());
-            case "c", "create" -> compare.setTarget(CompareTarget.CREATE).setCreateRevision(number());
-            case "m", "mod" -> compare.setTarget(CompareTarget.MOD).setModRevision(number());
+            case "ver", "version" -> compare.setTarget(CompareTarget.VERSION).setVersion(number(10));
+            case "c", "create" -> compare.setTarget(CompareTarget.CREATE).setCreateRevision(number(10));
+            case "m", "mod" -> compare.setTarget(CompareTarget.MOD).setModRevision(number(10));
             case "val", "value" -> compare.setTarget(CompareTarget.VALUE).setValue(KeyRanges.bytes(value));
-            case "lease" -> throw crash(err, "bad value"); // never worked in etcd; scripts expect this exit code
+            case "lease" -> compare.setTarget(CompareTarget.LEASE).setLease(number(16));
             default -> throw invalid("malformed comparison: " + line + " (unknown target " + target + ")");
         }
         return compare.setResult(
@@ -83,9 +83,9 @@ final class Comparison {
         return true;
     }
 
-    private long number() throws CommandFailure {
+    private long number(int radix) throws CommandFailure {
         try {
-            return GoNumbers.parseInt(value, 10);
+            return GoNumbers.parseInt(value, radix);
         } catch (GoNumbers.Malformed e) {
             throw invalid("invalid txn compare request: " + line);
         }

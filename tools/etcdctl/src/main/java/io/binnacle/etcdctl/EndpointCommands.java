@@ -244,7 +244,6 @@ final class EndpointCommands {
         printer.field("Leader", Long.toUnsignedString(s.getLeader()));
         printer.field("IsLearner", s.getIsLearner());
         printer.field("RaftIndex", Long.toUnsignedString(s.getRaftIndex()));
-        printer.field("RaftTerm", Long.toUnsignedString(s.getRaftTerm()));
         printer.field("RaftAppliedIndex", Long.toUnsignedString(s.getRaftAppliedIndex()));
         printer.field("Errors", "[" + String.join(" ", s.getErrorsList()) + "]");
         printer.quoted("Endpoint", one.endpoint());

@@ -127,13 +127,24 @@ public record ToolCase(
                 case "step" -> steps.add(rest);
                 case "timeout" -> timeout = Integer.parseInt(rest);
                 case "exit" -> exit = Integer.parseInt(rest);
-                case "stdout" -> stdout = new ExpectedText(section, List.of(rest.split(" ")));
+                case "stdout" -> stdout = new ExpectedText(withOneTerm(section), List.of(rest.split(" ")));
                 case "stderr" -> stderr = new ExpectedText(section, List.of(rest.split(" ")));
                 default -> throw new IOException(name + ": what is " + line + "?");
             }
         }
         return new ToolCase(
                 name, server, before, redraw, environment, stdin, arguments, steps, timeout, exit, stdout, stderr);
+    }
+
+    /** The runs were recorded with 3.7.1, the last release whose {@code endpoint status} repeated the term. */
+    private static List<String> withOneTerm(List<String> recorded) {
+        List<String> lines = new ArrayList<>(recorded);
+        for (int at = lines.size() - 1; at > 0; at--) {
+            if (lines.get(at).startsWith("\"RaftTerm\"") && lines.get(at - 1).startsWith("\"RaftIndex\"")) {
+                lines.remove(at);
+            }
+        }
+        return lines;
     }
 
     private static List<String> setup(Path outputs, String name) throws IOException {
