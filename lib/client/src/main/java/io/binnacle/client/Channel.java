@@ -231,6 +231,7 @@ public final class Channel implements AutoCloseable {
         void connect() {
             boolean none = connection == null || !connection.usable();
             if (none && !connecting && Channel.this.connecting < CONNECTING_MAX && System.nanoTime() - dueNanos >= 0) {
+                if (connection != null) learnFrom(connection); // its thread may not have left yet
                 connecting = true;
                 Channel.this.connecting++;
                 settings.threads().newThread(this).start();
@@ -299,10 +300,14 @@ public final class Channel implements AutoCloseable {
             return false;
         }
 
+        private void learnFrom(Connection ended) {
+            keepaliveMillis = Math.max(keepaliveMillis, ended.nextKeepaliveMillis());
+        }
+
         private void left(Connection mine) {
             synchronized (Channel.this) {
                 if (connection == mine) connection = null;
-                if (mine.toldToPingLess()) keepaliveMillis = (int) Math.min(Integer.MAX_VALUE, 2L * keepaliveMillis);
+                learnFrom(mine);
                 dueNanos = System.nanoTime();
                 Channel.this.notifyAll();
             }

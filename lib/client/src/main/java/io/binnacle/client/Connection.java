@@ -143,9 +143,9 @@ final class Connection implements AutoCloseable {
 
     // ---- calls
 
-    /** Whether the server closed the connection because of too many pings. */
-    synchronized boolean toldToPingLess() {
-        return toldToPingLess;
+    /** The keepalive interval for later connections: twice this one's if the server complained of too many pings. */
+    synchronized int nextKeepaliveMillis() {
+        return toldToPingLess ? (int) Math.min(Integer.MAX_VALUE, 2L * keepaliveMillis) : keepaliveMillis;
     }
 
     /** Whether this connection accepts new calls. */
