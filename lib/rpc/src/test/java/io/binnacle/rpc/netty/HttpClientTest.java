@@ -371,9 +371,13 @@ class HttpClientTest {
                 "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\nX-A: b\r\n\r\n5\r\nhello\r\n0\r\n\r\n",
                 "HTTP/1.1 204 No Content\r\nConnection: close\r\n\r\n",
                 "HTTP/1.0 200 OK\r\n\r\nuntil the end");
-        int whole = 0;
         try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
             NettyHttpClient client = client(server);
+            for (String sample : samples) {
+                assertThat(answerOf(client, server, sample).failure).isEmpty();
+                assertThat(answerOf(client, server, sample.substring(0, 5)).failure)
+                        .isNotEmpty();
+            }
             for (int round = 0; round < count; round++) {
                 char[] said = samples.get(random.nextInt(samples.size())).toCharArray();
                 for (int flips = random.nextInt(4); flips > 0; flips--) {
@@ -384,11 +388,8 @@ class HttpClientTest {
                 assertThat(answer.failure.isEmpty() ? answer.status : 1)
                         .as("seed %d", seed)
                         .isPositive();
-                if (answer.failure.isEmpty()) whole++;
             }
         }
-        System.out.println("answers understood: " + whole + " of " + count);
-        assertThat(whole).isBetween(1, count - 1);
     }
 
     private static Collected answerOf(NettyHttpClient client, TestServer server, String said) throws IOException {
