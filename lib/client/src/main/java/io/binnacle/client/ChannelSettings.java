@@ -1,6 +1,8 @@
 package io.binnacle.client;
 
+import io.binnacle.base.url.ProxyRules;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param keepaliveIdle whether connections without calls are pinged too
  * @param threads creates each connection's thread
  * @param gatherMillis how long small responses may pile up unread, which saves a wake-up for each; usually 0
+ * @param proxies which endpoints are behind a forward proxy
  */
 public record ChannelSettings(
         List<Endpoint> endpoints,
@@ -32,7 +35,8 @@ public record ChannelSettings(
         int keepaliveTimeoutMillis,
         boolean keepaliveIdle,
         ThreadFactory threads,
-        int gatherMillis) {
+        int gatherMillis,
+        ProxyRules proxies) {
     /** Servers treat more frequent pings as an attack. */
     private static final long KEEPALIVE_NANOS_MIN = TimeUnit.SECONDS.toNanos(10);
 
@@ -41,7 +45,7 @@ public record ChannelSettings(
         endpoints = List.copyOf(endpoints);
     }
 
-    /** Settings under which responses are read as soon as they arrive. */
+    /** Settings under which responses are read as soon as they arrive, with the proxies of this process. */
     public ChannelSettings(
             List<Endpoint> endpoints,
             @Nullable SSLContext tls,
@@ -64,11 +68,21 @@ public record ChannelSettings(
                 keepaliveTimeoutMillis,
                 keepaliveIdle,
                 threads,
-                0);
+                0,
+                new ProxyRules(System.getenv()));
     }
 
     /** A copy with another {@link #gatherMillis}. */
     public ChannelSettings gathering(int millis) {
+        return with(millis, proxies);
+    }
+
+    /** A copy with the proxies of another environment. */
+    public ChannelSettings in(Map<String, String> environment) {
+        return with(gatherMillis, new ProxyRules(environment));
+    }
+
+    private ChannelSettings with(int millis, ProxyRules rules) {
         return new ChannelSettings(
                 endpoints,
                 tls,
@@ -80,7 +94,8 @@ public record ChannelSettings(
                 keepaliveTimeoutMillis,
                 keepaliveIdle,
                 threads,
-                millis);
+                millis,
+                rules);
     }
 
     /**

@@ -51,7 +51,7 @@ final class Dialer {
         }
         Socket socket = endpoint.socketFile()
                 ? UnixSocket.open(Path.of(endpoint.target()))
-                : TcpDialer.dial(endpoint.host(), endpoint.port(), STEP_MILLIS_MAX);
+                : Tunnel.dial(endpoint, settings, STEP_MILLIS_MAX);
         SSLContext tls = settings.tls();
         boolean secured = false;
         try {
@@ -114,6 +114,7 @@ final class Dialer {
     static String trouble(Endpoint endpoint, IOException e) {
         String target = endpoint.socketFile() ? "unix " + endpoint.target() : "tcp " + endpoint.target();
         String what = String.valueOf(e.getMessage());
+        if (e instanceof Tunnel.Failure) return "transport: Error while dialing: " + what;
         if (e instanceof UnknownHostException) {
             return "transport: Error while dialing: dial tcp: lookup " + endpoint.host() + ": no such host";
         }

@@ -3,9 +3,13 @@ package io.binnacle.etcdctl;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.command.Invocation;
+import io.binnacle.base.url.ProxyRules;
+import io.binnacle.base.url.ProxyRules.Forwarder;
 import io.binnacle.client.Endpoint;
 import io.binnacle.client.etcd.ClientConfig;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -79,11 +83,17 @@ final class CheckDatascale {
         HttpClient.Builder client =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(5));
         if (secured) client.sslContext(Connector.context(config.tls(), console));
+        Forwarder proxy = new ProxyRules(console.environment()).forMember(secured, first.host(), first.port());
+        if (proxy != null) {
+            client.proxy(ProxySelector.of(InetSocketAddress.createUnresolved(proxy.host(), proxy.port())));
+        }
         try (HttpClient http = client.build()) {
-            HttpRequest request = HttpRequest.newBuilder(URI.create(url))
-                    .timeout(Duration.ofSeconds(10))
-                    .build();
-            for (String line : http.send(request, HttpResponse.BodyHandlers.ofString())
+            HttpRequest.Builder request =
+                    HttpRequest.newBuilder(URI.create(url)).timeout(Duration.ofSeconds(10));
+            if (proxy != null && proxy.authorization() != null) {
+                request.header("Proxy-Authorization", proxy.authorization());
+            }
+            for (String line : http.send(request.build(), HttpResponse.BodyHandlers.ofString())
                     .body()
                     .split("\n", -1)) {
                 if (line.startsWith(METRIC + " ")) {

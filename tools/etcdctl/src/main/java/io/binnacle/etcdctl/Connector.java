@@ -4,6 +4,7 @@ import io.binnacle.base.Release;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.pem.RotatingKey;
+import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.Peer;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.ClientConfig;
@@ -39,7 +40,10 @@ final class Connector implements Client.Observer {
                             + config.sendBytesMax() + " bytes)");
         }
         SSLContext tls = config.secured() ? context(config.tls(), console) : null;
-        return Client.connect(config, config.transport(tls, "etcdctl/" + Release.ETCD), new Connector(config, log));
+        // A resident etcdctl runs each command in its caller's environment.
+        ChannelSettings transport =
+                config.transport(tls, "etcdctl/" + Release.ETCD).in(console.environment());
+        return Client.connect(config, transport, new Connector(config, log));
     }
 
     static void check(TlsSettings tls, Console console) throws CommandFailure {

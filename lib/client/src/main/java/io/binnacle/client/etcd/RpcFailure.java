@@ -60,6 +60,9 @@ public final class RpcFailure extends Exception {
     /** A suggestion for the user if the connection failed; otherwise empty. The error line itself matches etcd's. */
     public String hint() {
         if (!description.startsWith("latest balancer error")) return "";
+        if (description.contains("HTTPS_PROXY")) {
+            return "check HTTPS_PROXY and its password, or add the member's host to NO_PROXY";
+        }
         if (description.contains("tls: certificate required")) {
             return "the member requires a client certificate: specify one with --cert and --key";
         }
