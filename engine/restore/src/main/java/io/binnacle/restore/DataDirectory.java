@@ -1,6 +1,7 @@
 package io.binnacle.restore;
 
 import io.binnacle.base.Check;
+import io.binnacle.base.Volumes;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import java.io.Closeable;
@@ -17,9 +18,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A member's data directory, as the place a restore ends in. All of a member's state is in the subdirectory
  * {@code member}, so only that is ever renamed. This also works if the directory is a mount point or a link, or its
- * parent is read-only. A log that is kept elsewhere is replaced while there is no {@code member}.
+ * parent is read-only. A log that is kept elsewhere is replaced while there is no {@code member}: as a whole,
+ * or file by file if its directory {@linkplain Volumes#isFixed must stay}.
  */
 public final class DataDirectory {
+    private static final String WORK = "restore.part";
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
@@ -45,7 +48,7 @@ public final class DataDirectory {
         this.disk = disk;
         this.root = root.toAbsolutePath();
         this.member = this.root.resolve("member");
-        this.work = this.root.resolve("restore.part");
+        this.work = this.root.resolve(WORK);
         this.staged = work.resolve("member");
         Path log = wal == null ? null : wal.toAbsolutePath();
         this.separateLog =
@@ -117,8 +120,13 @@ public final class DataDirectory {
         disk.syncDirectory(staged);
     }
 
-    private Path stagedLog() {
-        return separateLog == null ? staged.resolve("wal") : Path.of(separateLog + ".restore.part");
+    private Path stagedLog() throws IOException {
+        return separateLog == null ? staged.resolve("wal") : nearLog(separateLog, WORK);
+    }
+
+    /** A place on the log's own volume, to and from which it can be renamed. */
+    private static Path nearLog(Path log, String name) throws IOException {
+        return Volumes.isFixed(log) ? log.resolve(name) : Path.of(log + "." + name);
     }
 
     /** Files that root has made go to the owner of the old ones, or the member could not open them. */
@@ -142,15 +150,26 @@ public final class DataDirectory {
      */
     public @Nullable Path install(Instant now) throws IOException {
         Path old = setAside(now);
-        if (separateLog != null) move(stagedLog(), separateLog);
+        if (separateLog != null) installLog(separateLog);
         move(staged, member);
         disk.deleteTree(work);
         return old;
     }
 
+    private void installLog(Path log) throws IOException {
+        Path part = stagedLog();
+        if (Volumes.isFixed(log)) {
+            moveFiles(part, log);
+            disk.deleteTree(part);
+        } else {
+            move(part, log);
+        }
+    }
+
     /**
      * Moves the member's data to {@code quarantine-TIME/member}, unless a member is running on it. A separate
-     * log gets {@code .quarantine-TIME} added to its name.
+     * log gets {@code .quarantine-TIME} added to its name, or moves to {@code quarantine-TIME} inside a directory that
+     * must stay.
      *
      * @return that quarantine, which is itself a data directory, or null if there was no data
      */
@@ -167,7 +186,12 @@ public final class DataDirectory {
             disk.syncDirectory(root);
         }
         if (separateLog != null && disk.exists(separateLog)) {
-            move(separateLog, unused(Path.of(separateLog + "." + name)));
+            Path aside = unused(nearLog(separateLog, name));
+            if (Volumes.isFixed(separateLog)) {
+                moveFiles(separateLog, aside);
+            } else {
+                move(separateLog, aside);
+            }
         }
         return quarantine;
     }
@@ -176,6 +200,19 @@ public final class DataDirectory {
         Path path = wanted;
         for (int number = 2; disk.exists(path); number++) path = Path.of(wanted + "-" + number);
         return path;
+    }
+
+    /** Moves the oldest segment first, so that what an interruption leaves never passes for a whole, shorter log. */
+    private void moveFiles(Path from, Path to) throws IOException {
+        for (String name : disk.list(from)) {
+            if (Volumes.isOwnEntry(name) || disk.isDirectory(from.resolve(name))) continue;
+            if (!disk.exists(to)) {
+                disk.createDirectories(to);
+                disk.syncDirectory(Check.present(to.getParent()));
+            }
+            move(from.resolve(name), to.resolve(name));
+            disk.syncDirectory(from);
+        }
     }
 
     private void move(Path from, Path to) throws IOException {

@@ -15,6 +15,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,6 +79,34 @@ final class DataDirectoryTest {
                         .anySatisfy(entry -> assertThat(entry.resolve(DATABASE)).hasContent("old"));
             }
             SystemDisk.unsynced().deleteTree(root);
+        }
+    }
+
+    @Test
+    void aLogsDirectoryThatMustStayIsReplacedFromWithinWhereverAKillComes(@TempDir Path temp) throws Exception {
+        boolean killed = true;
+        for (int steps = 0; killed; steps++) {
+            Path home = temp.resolve("after" + steps);
+            Path root = withOldData(home.resolve("data"));
+            Path volume =
+                    Files.createDirectories(home.resolve("volume/lost+found")).getParent();
+            for (String segment : List.of("1.wal", "2.wal")) Files.writeString(volume.resolve(segment), "old");
+            Path log = Files.createSymbolicLink(home.resolve("wal"), volume);
+            try {
+                restore(new DataDirectory(new DyingDisk(steps), root, log));
+                killed = false;
+            } catch (IOException e) {
+                assertThat(e).hasStackTraceContaining("killed");
+                restore(new DataDirectory(SystemDisk.unsynced(), root, log));
+            }
+            assertThat(log).isSymbolicLink();
+            assertThat(SystemDisk.unsynced().list(volume))
+                    .filteredOn(name -> !name.startsWith("quarantine-"))
+                    .containsExactly("0000000000000000-0000000000000000.wal", "lost+found");
+            assertThat(volume)
+                    .isDirectoryRecursivelyContaining("glob:**/quarantine-*/1.wal")
+                    .isDirectoryRecursivelyContaining("glob:**/quarantine-*/2.wal");
+            SystemDisk.unsynced().deleteTree(home);
         }
     }
 

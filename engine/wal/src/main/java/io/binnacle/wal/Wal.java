@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Wal implements AutoCloseable {
 
+    /** A temporary name that the pipeline does not use. */
+    private static final String SPARE_NAME = "2.tmp";
+
     /** When reading entries back, gaps up to this size are read through rather than skipped with a seek. */
     private static final long SKIP_BYTES_MAX = 1 << 16;
 
@@ -73,7 +76,8 @@ public final class Wal implements AutoCloseable {
     }
 
     /**
-     * Creates a log in a temporary directory, renames it into place and opens it.
+     * Creates a log under a temporary name, renames it into place and opens it. A directory that exists may be the root
+     * of a volume, so it stays with all that it holds.
      *
      * @throws WalException EXISTS if the directory already has segments
      */
@@ -81,12 +85,28 @@ public final class Wal implements AutoCloseable {
         if (WalReading.exists(disk, directory)) {
             throw new WalException(WalException.Kind.EXISTS, "create " + directory + ": file already exists");
         }
-        Path parent = Objects.requireNonNull(directory.getParent(), "the log directory must have a parent");
-        Path temporary = parent.resolve(directory.getFileName() + ".tmp");
-        disk.deleteTree(temporary);
-        disk.createDirectories(temporary);
-        SegmentName first = new SegmentName(0, 0);
-        try (DiskFile file = disk.open(temporary.resolve(first.toString()), Disk.Open.CREATE_NEW)) {
+        String first = new SegmentName(0, 0).toString();
+        if (disk.isDirectory(directory)) {
+            Path temporary = directory.resolve(SPARE_NAME);
+            writeFirstSegment(disk, temporary, metadata, config);
+            disk.rename(temporary, directory.resolve(first));
+            disk.syncDirectory(directory);
+        } else {
+            Path parent = Objects.requireNonNull(directory.getParent(), "the log directory must have a parent");
+            Path temporary = parent.resolve(directory.getFileName() + ".tmp");
+            disk.deleteTree(temporary);
+            disk.createDirectories(temporary);
+            writeFirstSegment(disk, temporary.resolve(first), metadata, config);
+            disk.syncDirectory(temporary);
+            disk.deleteTree(directory);
+            disk.rename(temporary, directory);
+            disk.syncDirectory(parent);
+        }
+        return open(disk, directory, new WalSnapshot(0, 0, null), config);
+    }
+
+    private static void writeFirstSegment(Disk disk, Path path, Bytes metadata, WalConfig config) throws IOException {
+        try (DiskFile file = disk.open(path, Disk.Open.CREATE_OR_TRUNCATE)) {
             file.allocate(config.segmentBytes());
             FrameWriter head = new FrameWriter(256, 0);
             head.crcRecord();
@@ -95,11 +115,6 @@ public final class Wal implements AutoCloseable {
             file.write(0, head.encoded());
             file.sync();
         }
-        disk.syncDirectory(temporary);
-        disk.deleteTree(directory);
-        disk.rename(temporary, directory);
-        disk.syncDirectory(parent);
-        return open(disk, directory, new WalSnapshot(0, 0, null), config);
     }
 
     /** Opens a log when only the log itself indicates how far it must extend. */
@@ -295,7 +310,7 @@ public final class Wal implements AutoCloseable {
     }
 
     private SegmentPipeline.Prepared unprepared() throws IOException {
-        Path path = directory.resolve("2.tmp"); // a name that the pipeline does not use
+        Path path = directory.resolve(SPARE_NAME);
         return new SegmentPipeline.Prepared(path, disk.open(path, Disk.Open.CREATE_OR_TRUNCATE));
     }
 

@@ -117,6 +117,33 @@ class WalCrashTest {
     }
 
     @Test
+    void aLogBegunInADirectoryThatExistsIsWholeOrAbsentAfterAPowerLossAndDeletesNothing() throws IOException {
+        Random random = new Random(seed);
+        SimDisk disk = disk(random);
+        Path foreign = DIRECTORY.resolve("lost+found");
+        disk.createDirectories(foreign);
+        disk.syncDirectory(DIRECTORY);
+        disk.syncDirectory(Path.of("/m"));
+        List<SimDisk> forks = new ArrayList<>();
+        disk.faults(operation -> {
+            if (operation.kind().mutates()) forks.add(disk.fork(new Random(random.nextLong())));
+            return null;
+        });
+        Wal.create(disk, DIRECTORY, METADATA, SMALL).close();
+        forks.add(disk.fork(random));
+
+        assertThat(WalReading.exists(forks.getLast(), DIRECTORY)).isTrue();
+        for (SimDisk fork : forks) {
+            try (Wal wal = WalReading.exists(fork, DIRECTORY)
+                    ? Wal.open(fork, DIRECTORY, new WalSnapshot(0, 0, null), SMALL)
+                    : Wal.create(fork, DIRECTORY, METADATA, SMALL)) {
+                assertThat(wal.contents().metadata()).isEqualTo(METADATA);
+            }
+            assertThat(fork.isDirectory(foreign)).isTrue();
+        }
+    }
+
+    @Test
     void everyAcknowledgedEntrySurvivesAPowerLossAtEveryOperation() throws IOException {
         Random random = new Random(seed);
         SimDisk disk = disk(random);

@@ -73,6 +73,21 @@ class LifecycleTest {
     }
 
     @Test
+    void theRootsOfFreshVolumesKeepTheirOwnEntries(@TempDir Path data, @TempDir Path log) throws IOException {
+        for (Path volume : List.of(data, log)) Files.createDirectory(volume.resolve("lost+found"));
+        EtcdCluster.Builder builder =
+                EtcdCluster.builder().withDataDirectory(data).withAdditionalArgs("--wal-dir=" + log);
+        try (EtcdCluster etcd = builder.start()) {
+            put(etcd.leader(), "kept");
+            etcd.restart();
+            assertThat(keys(etcd.leader())).containsExactly("kept");
+        }
+        for (Path volume : List.of(data, log)) {
+            assertThat(volume.resolve("lost+found")).exists();
+        }
+    }
+
+    @Test
     void tenInARowLeaveNoThreadAndNoDescriptor(@TempDir Path directory) {
         EtcdCluster.Builder builder = EtcdCluster.builder().withDataDirectory(directory);
         builder.start().close();

@@ -1,6 +1,7 @@
 package io.binnacle.etcd;
 
 import io.binnacle.base.FileFault;
+import io.binnacle.base.Volumes;
 import io.binnacle.etcd.log.Markers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +40,7 @@ final class DirectoryKind {
             return failed(directory, operation + directory + ": " + FileFault.reason(failed));
         }
         for (String name : names) {
-            if (name.equals(MEMBER) || name.equals(PROXY)) continue;
+            if (name.equals(MEMBER) || name.equals(PROXY) || Volumes.isOwnEntry(name)) continue;
             LOG.atWarn()
                     .addKeyValue("filename", name)
                     .addKeyValue("data-dir", directory.toString())

@@ -1,5 +1,7 @@
 package io.binnacle.etcdutl;
 
+import io.binnacle.base.FileFault;
+import io.binnacle.base.Volumes;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.FlagValues;
 import io.binnacle.base.command.GoQuote;
@@ -16,7 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code snapshot restore}: creates a new member's data directory from a snapshot. A failed restore leaves nothing
@@ -29,6 +31,8 @@ final class SnapshotRestore {
     private final FlagValues flags;
     private final UtlLog log;
     private final List<Path> made = new ArrayList<>();
+    /** The log's directory, if it was there before and empty. */
+    private @Nullable Path logVolume;
 
     private SnapshotRestore(Invocation call) {
         this.call = call;
@@ -115,15 +119,19 @@ final class SnapshotRestore {
 
     private void checkAbsent(String dataDir, String walDir) throws CommandFailure {
         Path data = call.console().file(dataDir);
-        if (Files.exists(data)) {
-            try (Stream<Path> entries = Files.list(data)) {
-                if (entries.findAny().isPresent()) throw notEmpty(dataDir);
-            } catch (IOException e) {
-                throw notEmpty(dataDir);
-            }
+        try {
+            if (Files.exists(data) && !Volumes.isEmpty(data)) throw notEmpty(dataDir);
+        } catch (IOException e) {
+            throw notEmpty(dataDir);
         }
-        if (!flags.string("wal-dir").isEmpty() && Files.exists(call.console().file(walDir))) {
-            throw CommandFailure.of(1, "wal-dir " + GoQuote.quote(walDir) + " exists");
+        Path wal = call.console().file(walDir);
+        String exists = "wal-dir " + GoQuote.quote(walDir) + " exists";
+        try {
+            if (Files.exists(wal) && !(Volumes.isFixed(wal) && Volumes.isEmpty(wal))) {
+                throw CommandFailure.of(1, exists);
+            }
+        } catch (IOException e) {
+            throw CommandFailure.of(1, exists + " and could not be read: " + FileFault.reason(e));
         }
     }
 
@@ -136,16 +144,21 @@ final class SnapshotRestore {
         try (SnapshotFile file = SnapshotFile.open(call, source)) {
             file.check(flags.bool("skip-hash-check"));
             SystemDisk disk = new SystemDisk();
+            Path wal = call.console().file(walDir).toAbsolutePath();
+            boolean walExisted = Files.exists(wal);
             Path snap = directory(disk, call.console().file(joined(dataDir, "member/snap")));
             Path db = snap.resolve("db");
             ProgressBar progress = new ProgressBar(
                     call.console(), flags.string("progress"), "restoring", file.contentBytes(), System::nanoTime);
             file.copyTo(disk, db, flags.bool("skip-hash-check"), progress);
             progress.end();
-            Path wal = call.console().file(walDir).toAbsolutePath();
-            directory(disk, Objects.requireNonNull(wal.getParent()));
+            if (walExisted) {
+                logVolume = wal;
+            } else {
+                directory(disk, Objects.requireNonNull(wal.getParent()));
+                made.add(wal.resolveSibling(wal.getFileName() + ".tmp"));
+            }
             made.add(wal);
-            made.add(wal.resolveSibling(wal.getFileName() + ".tmp"));
             new RestoreSteps(call, log, db, cluster).run(disk, wal, snap, bump);
         } catch (WalException e) {
             throw new WalFailure(e);
@@ -166,7 +179,13 @@ final class SnapshotRestore {
         SystemDisk disk = new SystemDisk();
         for (Path path : made) {
             try {
-                disk.deleteTree(path);
+                if (path.equals(logVolume)) {
+                    for (String name : disk.list(path)) {
+                        if (name.endsWith(".wal") || name.endsWith(".tmp")) disk.delete(path.resolve(name));
+                    }
+                } else {
+                    disk.deleteTree(path);
+                }
             } catch (IOException e) {
                 call.err().line("could not remove " + path + ": " + e.getMessage());
             }

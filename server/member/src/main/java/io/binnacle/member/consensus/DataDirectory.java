@@ -73,7 +73,13 @@ public final class DataDirectory {
         writable(member(), "cannot access member directory");
         writable(snap(), "cannot access snapshot directory");
         Path aboveLog = wal.getParent();
-        if (aboveLog != null && !aboveLog.equals(member())) writable(aboveLog, "cannot access log directory");
+        if (aboveLog == null || aboveLog.equals(member())) return;
+        String what = "cannot access log directory";
+        try {
+            writable(disk.isDirectory(wal) ? wal : aboveLog, what); // the parent of a volume is often root's
+        } catch (IOException failed) {
+            throw new StartError(what + ": " + failed.getMessage(), failed);
+        }
     }
 
     /** Checks from the entry names that this is a member directory. Errors use etcd's messages. */
