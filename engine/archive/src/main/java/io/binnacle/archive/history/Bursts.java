@@ -154,11 +154,10 @@ public final class Bursts {
                 .toList();
     }
 
-    /** The last run of deletions outside a namespace's, however small. */
-    @Nullable
-    Burst lastDeletions() {
+    /** The last two runs of deletions outside a namespace's, however small. */
+    List<Burst> lastDeletions() {
         Series deletions = series.get(new Subject(Entry.Kind.DELETED, Burst.Group.ALL));
-        return deletions == null ? null : deletions.lastRun();
+        return deletions == null ? List.of() : deletions.lastRuns();
     }
 
     private List<Burst> end(ChangeLog.Extent extent) {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,8 +46,13 @@ public final class DeletionSearch {
         bursts = new Bursts(scope);
     }
 
-    /** Searches back from a revision, whose time is about {@code time}. */
-    public static Finding find(ChangeLog log, Scope scope, long revision, Instant time) throws IOException {
+    /**
+     * Searches back from a revision, whose time is about {@code time}.
+     *
+     * @param widening told each time that did not reach back far enough, since the next pass takes much longer
+     */
+    public static Finding find(ChangeLog log, Scope scope, long revision, Instant time, Consumer<Instant> widening)
+            throws IOException {
         Target until = new Target.Revision(revision);
         for (Duration window : WINDOWS) {
             Instant since = time.minus(window);
@@ -57,6 +63,7 @@ public final class DeletionSearch {
             boolean begun = finding.candidates.stream()
                     .allMatch(burst -> burst.requested().isAfter(since.plus(MARGIN)));
             if (begun && search.suffices(finding, window)) return finding;
+            widening.accept(since);
         }
         return new DeletionSearch(scope).read(log, log.span(new Target.Revision(1), until));
     }
@@ -104,8 +111,13 @@ public final class DeletionSearch {
     }
 
     /** The newest deletion of weight, and with it every other that has as good a claim. */
-    private static List<Burst> choose(List<Burst> all, @Nullable Burst lastRun) {
-        if (all.isEmpty()) return lastRun == null ? List.of() : List.of(lastRun);
+    private static List<Burst> choose(List<Burst> all, List<Burst> lastRuns) {
+        if (all.isEmpty()) {
+            // Where keys go every now and then, the last to go need not be the one that is missed.
+            return lastRuns.stream()
+                    .filter(run -> isWithin(HOUR, run, lastRuns.getLast()))
+                    .toList();
+        }
         long largest = all.stream().mapToLong(Burst::count).max().orElseThrow();
         List<Burst> weighty = all.stream()
                 .filter(one -> one.isWholeNamespace() || CHURN_FACTOR * one.count() >= largest)
@@ -114,18 +126,20 @@ public final class DeletionSearch {
         List<Burst> candidates = new ArrayList<>(weighty.stream()
                 .filter(one -> one.equals(newest) || rivals(one, newest))
                 .toList());
-        if (lastRun != null
-                && !newest.isWholeNamespace()
-                && lastRun.first().elapsedSeconds() - newest.last().elapsedSeconds() > HOUR.toSeconds()) {
-            candidates.add(lastRun);
+        if (!newest.isWholeNamespace() && !isWithin(HOUR, newest, lastRuns.getLast())) {
+            candidates.add(lastRuns.getLast());
         }
         return candidates;
+    }
+
+    private static boolean isWithin(Duration pause, Burst older, Burst newer) {
+        return newer.first().elapsedSeconds() - older.last().elapsedSeconds() <= pause.toSeconds();
     }
 
     private static boolean rivals(Burst older, Burst newest) {
         boolean larger = older.count() > 2 * newest.count();
         // A deletion that paused is several bursts, and a namespace may have been emptied before it was deleted.
-        boolean close = newest.first().elapsedSeconds() - older.last().elapsedSeconds() < MARGIN.toSeconds();
+        boolean close = isWithin(MARGIN, older, newest);
         if (!newest.isWholeNamespace()) return larger || close || older.isWholeNamespace();
         return older.isWholeNamespace() ? !older.group().equals(newest.group()) : larger && close;
     }

@@ -1,6 +1,8 @@
 package io.binnacle.archive.history;
 
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,8 @@ final class Series {
     /** Those of them up to the peak. */
     private @Nullable Burst run;
 
+    private @Nullable Burst runBefore;
+
     Series(Entry.Kind kind, Burst.Group group, Consumer<Burst> bursts) {
         this.kind = kind;
         this.group = group;
@@ -50,6 +54,7 @@ final class Series {
             if (score <= 0 || at.elapsedSeconds() - run.last().elapsedSeconds() > LULL_SECONDS_MAX) end();
         }
         total++;
+        if (rising == null) runBefore = run;
         Stamp first = rising == null || origin.revision() < rising.first().revision() ? origin : rising.first();
         rising = Burst.of(kind, group, first, at, rising == null ? 1 : rising.count() + 1);
         score++;
@@ -72,10 +77,10 @@ final class Series {
         peak = 0;
     }
 
-    /** The last run, however small; null if there was no change. */
-    @Nullable
-    Burst lastRun() {
-        return run;
+    /** The last two runs, however small, as far as there are any. */
+    List<Burst> lastRuns() {
+        return Stream.concat(Stream.ofNullable(runBefore), Stream.ofNullable(run))
+                .toList();
     }
 
     /** Whether a burst is denser than the rest. The start of steady churn looks like one until its rate is known. */

@@ -25,7 +25,7 @@ final class DeletionsTest {
     }
 
     private List<Long> starts(Scope scope) throws IOException {
-        return DeletionSearch.find(story.log(), scope, story.revision(), story.clock.now).candidates().stream()
+        return DeletionSearch.find(story.log(), scope, story.revision(), story.clock.now, _ -> {}).candidates().stream()
                 .map(burst -> burst.first().revision())
                 .toList();
     }
@@ -123,7 +123,7 @@ final class DeletionsTest {
         assertThat(starts(Story.ALL)).isEmpty();
         story.delete("/config/a0");
         story.put("/config/a0", "");
-        story.idle(60);
+        story.idle(7200);
         long deleted = story.delete("/config/a", 2, 1);
         for (int day = 0; day < 9; day++) {
             story.idle(86_400);
@@ -148,6 +148,14 @@ final class DeletionsTest {
         story.idle(5 * 3600);
         long small = story.delete("/config/a", 3, 0);
         assertThat(starts(Story.ALL)).containsExactly(large, small);
+    }
+
+    @Test
+    void theLastOfOccasionalDeletionsLeavesTheChoiceOpen() throws IOException {
+        long missed = story.delete("/registry/configmaps/shop/prices");
+        story.idle(600);
+        long routine = story.delete("/registry/pods/shop/job");
+        assertThat(starts(SHOP)).containsExactly(missed, routine);
     }
 
     @Test

@@ -6,10 +6,10 @@ import io.binnacle.archive.history.Burst;
 import io.binnacle.archive.history.DeletionSearch;
 import io.binnacle.archive.history.Entry;
 import io.binnacle.archive.history.Scope;
+import io.binnacle.etcdbrctl.cli.Log;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Finds the one deletion that {@code --before-deletion} means, or says how to choose. */
@@ -19,13 +19,13 @@ final class Deletions {
     private Deletions() {}
 
     /** Searches back from a plan's end. */
-    static Burst find(Archive archive, Plan end, Scope scope, Path scratch, Consumer<String> warnings)
-            throws IOException {
+    static Burst find(Archive archive, Plan end, Scope scope, Path scratch, Log log) throws IOException {
         DeletionSearch.Finding finding = DeletionSearch.find(
                 Histories.log(archive, Histories.timeline(archive, end.timeline()), scratch),
                 scope,
                 end.revision(),
-                end.time());
+                end.time(),
+                since -> log.info("looking for the deletion before " + Wording.time(since) + " too"));
         List<Burst> candidates = finding.candidates();
         Entry.Gap gap = finding.gap();
         if (candidates.isEmpty()) {
@@ -37,15 +37,15 @@ final class Deletions {
         }
         if (candidates.size() > 1) {
             throw new IOException("several deletions may be meant, so choose one instead of --before-deletion: "
-                    + offers(candidates));
+                    + offers(candidates) + "; log --deletions lists all");
         }
         Burst deletion = candidates.getFirst();
-        if (!finding.lesser().isEmpty()) warnings.accept("there are other deletions: " + offers(finding.lesser()));
-        if (gap != null && gap.last() >= deletion.revisionBefore()) warnings.accept(Wording.sentence(gap));
+        if (!finding.lesser().isEmpty()) log.warn("there are other deletions: " + offers(finding.lesser()));
+        if (gap != null && gap.last() >= deletion.revisionBefore()) log.warn(Wording.sentence(gap));
         if (!deletion.first().dated()
                 && scope.shape() != Scope.Shape.KEY
                 && deletion.group().type() != Burst.Type.WHOLE_NAMESPACE) {
-            warnings.accept("these changes have no times, so only their order tells where the deletion began");
+            log.warn("these changes have no times, so only their order tells where the deletion began");
         }
         return deletion;
     }
@@ -56,6 +56,6 @@ final class Deletions {
                         .skip(older)
                         .map(one -> "--to-revision " + one.revisionBefore() + " for " + Wording.sentence(one))
                         .collect(Collectors.joining("; "))
-                + (older == 0 ? "" : "; log --summary shows " + older + " older ones");
+                + (older == 0 ? "" : "; and " + older + " older ones");
     }
 }

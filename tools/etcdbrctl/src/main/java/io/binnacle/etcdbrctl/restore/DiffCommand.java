@@ -44,7 +44,7 @@ public final class DiffCommand {
                 .flags(KeySelection.flags())
                 .flags(Moment.TIMELINE, Rows.VALUES)
                 .exactly(2)
-                .runs(ArchiveAction.of((call, archive) -> new DiffCommand(call, archive).run()));
+                .runs(ArchiveAction.of((call, archive) -> new DiffCommand(call, archive.source()).run()));
     }
 
     private void run() throws IOException, CommandFailure {

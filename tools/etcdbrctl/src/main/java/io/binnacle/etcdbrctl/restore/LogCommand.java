@@ -1,6 +1,8 @@
 package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.archive.Archive;
+import io.binnacle.archive.catalog.Catalog;
+import io.binnacle.archive.catalog.Takeover;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.history.Burst;
@@ -75,11 +77,12 @@ public final class LogCommand {
                         Flag.bool("deletions", "list only deletions, and Kubernetes' marks for them"),
                         Moment.TIMELINE)
                 .exactly(0)
-                .runs(ArchiveAction.of((call, archive) -> new LogCommand(call).run(archive)));
+                .runs(ArchiveAction.of((call, archive) -> new LogCommand(call).run(archive.source())));
     }
 
     private void run(Archive archive) throws IOException, CommandFailure {
-        List<Timeline> timelines = archive.catalog().timelines();
+        Catalog catalog = archive.catalog();
+        List<Timeline> timelines = catalog.timelines();
         if (timelines.isEmpty()) throw CommandFailure.of(1, "there is no backup in " + archive.location());
         Target since = flags.given("since") ? Moment.parse(flags.string("since"), timelines) : null;
         Target until = Moment.parse(flags.string("until"), timelines);
@@ -93,11 +96,12 @@ public final class LogCommand {
             summarize(timeline, extent);
             if (counts.isEmpty()) adviseOnNothing(since == null && span.first() > ChangeLog.FIRST_REVISION);
         }
-        if (timelines.size() > 1 && !flags.given(Moment.TIMELINE.name())) {
-            Log.of(call)
-                    .info("timeline " + timeline.id() + " began at "
-                            + Wording.time(timeline.origin().time()) + "; for the others, see list and --timeline");
-        }
+        if (timelines.size() == 1 || flags.given(Moment.TIMELINE.name())) return;
+        Takeover takeover = catalog.takeover();
+        if (takeover != null) Log.of(call).warn(takeover.what());
+        String began = Wording.time(timeline.origin().time());
+        Log.of(call)
+                .info("timeline " + timeline.id() + " began at " + began + "; for the others, see list and --timeline");
     }
 
     private static boolean isReversed(@Nullable Target since, Target until) {

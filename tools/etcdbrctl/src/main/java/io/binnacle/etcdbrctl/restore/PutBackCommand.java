@@ -96,7 +96,7 @@ public final class PutBackCommand {
                         Flag.bool("delete-newer", "also delete the selected keys that did not exist at that moment"),
                         Flag.bool(ALLOW_UNUSED, "write values whose Kubernetes encryption key no live value uses"))
                 .exactly(0)
-                .runs(ArchiveAction.of((call, archive) -> new PutBackCommand(call).run(archive)));
+                .runs(ArchiveAction.of((call, archive) -> new PutBackCommand(call).run(archive.source())));
     }
 
     private void run(Archive archive) throws IOException, CommandFailure, InterruptedException {
@@ -151,7 +151,7 @@ public final class PutBackCommand {
     }
 
     private Moment beforeDeletion(Archive archive, Plan end, Path scratch, Summary summary) throws IOException {
-        Burst deletion = Deletions.find(archive, end, scope, scratch, log::warn);
+        Burst deletion = Deletions.find(archive, end, scope, scratch, log);
         summary.put("deletion", Wording.json(deletion), Wording.sentence(deletion));
         return new Moment(new Target.Revision(deletion.revisionBefore()), end.timeline(), Bytes.EMPTY);
     }

@@ -70,7 +70,7 @@ public final class RestoreCommand {
                         Flag.bool("dry-run", "only say what would come back; with --endpoints, also what differs"),
                         Flag.of(FlagType.STRING, "progress-address", "", "serve /restore/progress at this host:port"))
                 .exactly(0)
-                .runs(ArchiveAction.of((call, archive) -> new RestoreCommand(call, archive).run()));
+                .runs(ArchiveAction.of((call, archive) -> new RestoreCommand(call, archive.source()).run()));
     }
 
     private void run() throws IOException, CommandFailure {

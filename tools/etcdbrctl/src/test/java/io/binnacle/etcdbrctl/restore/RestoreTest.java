@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.archive.Archive;
+import io.binnacle.archive.BaseFile;
 import io.binnacle.archive.journal.Item;
+import io.binnacle.archive.journal.Observation;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.objects.ObjectStore;
 import io.binnacle.objects.StoredObject;
@@ -20,6 +22,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -119,6 +123,50 @@ final class RestoreTest {
         assertThat(site.run("restore -d d").failure()).contains("if the log is lost, add --wal-dir " + log);
         site.run("restore -d d --wal-dir " + log).json();
         assertThat(log).isDirectoryContaining("glob:**0.wal");
+    }
+
+    @Test
+    void anEmptiedClustersTimelineIsRestoredOnlyByName() throws IOException {
+        Archive archive = site.archive();
+        Path file = site.root.resolve("base");
+        archive.reader().readBase(Moment.LATEST.planTarget(archive).base(), file, false, _ -> {});
+        archive.adopt();
+        BaseFile smaller = new BaseFile(file, false, 22, Instant.now().plus(Duration.ofDays(1)), false);
+        archive.beginTimeline(1, 7, "emptied", smaller, Observation.NONE);
+        assertThat(site.run("restore -d d").failure()).contains("--timeline 1");
+        assertThat(site.root.resolve("d")).doesNotExist();
+        assertThat(site.run("log").err()).contains("emptied or another cluster");
+        assertThat(site.run("restore -d d --timeline 1").number("revision")).isEqualTo(136);
+        assertThat(site.run("restore --dry-run --timeline 2").number("revision"))
+                .isEqualTo(22);
+    }
+
+    @Test
+    void theSecondaryStoreServesARestoreButDoesNotSatisfyAVerification() throws IOException {
+        Site copy = new Site(site.root.resolve("copy"), "gzip-3.7");
+        String secondary = " --secondary-store " + copy.container.resolve("etcd-main");
+        Path delta = site.file("etcd-main/v2/Incr-00000123-00000136-1797829240.gz");
+        byte[] bytes = Files.readAllBytes(delta);
+        bytes[100] ^= 1;
+        Files.write(delta, bytes);
+        assertThat(site.run("restore --dry-run" + secondary).number("revision")).isEqualTo(136);
+        assertThat(site.run("verify" + secondary).failure()).contains("Incr-00000123");
+        new SystemDisk().deleteTree(site.container.resolve("etcd-main"));
+        for (String command : List.of("restore -d d", "diff 64 65", "log")) {
+            Site.Run run = site.run(command + secondary);
+            assertThat(run.json()).isNotEmpty();
+            assertThat(run.err()).contains("holds no backup; using");
+        }
+    }
+
+    @Test
+    void commandsThatOnlyLookLeaveTheStoreAsItIs() throws IOException {
+        List<StoredObject> objects = site.store().list("", "");
+        for (String command : List.of("log --since 1", "diff 22 latest", "verify --level hashes")) {
+            site.run(command).json();
+        }
+        assertThat(site.store().list("", "")).isEqualTo(objects);
+        assertThat(site.root.resolve("temp")).isEmptyDirectory();
     }
 
     @Test
