@@ -9,6 +9,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "no process is taking backups"
+      - alert: EtcdBackupUnhealthy
+        expr: etcdbr_backup_healthy{job="etcdbrctl"} == 0 and etcdbr_backup_writer{job="etcdbrctl"} == 1
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "the cluster's newest state cannot be restored; the writer's log names the remedy"
       - alert: EtcdBackupStale
         # An idle cluster's backup does not age, because idle periods are recorded too.
         expr: etcdbr_backup_age_seconds{job="etcdbrctl"} > 600

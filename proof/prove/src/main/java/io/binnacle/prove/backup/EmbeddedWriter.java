@@ -11,7 +11,12 @@ import io.binnacle.base.command.Program;
 import io.binnacle.etcdbrctl.backup.Backup;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.etcdbrctl.backup.Backups;
+import io.binnacle.etcdbrctl.backup.Stored;
+import io.binnacle.etcdbrctl.cluster.ClusterFlags;
+import io.binnacle.etcdbrctl.schedule.SystemScheduler;
+import io.binnacle.etcdbrctl.snapshot.BackupFlags;
 import io.binnacle.etcdbrctl.snapshot.SnapshotCommand;
+import io.binnacle.etcdbrctl.source.GrpcSource;
 import io.binnacle.objects.FolderStore;
 import io.binnacle.objects.sim.FaultyStore;
 import io.binnacle.prove.process.Waiting;
@@ -36,23 +41,30 @@ final class EmbeddedWriter implements Closeable {
     private final Backups backups;
     private final Backup backup;
 
-    EmbeddedWriter(BackupFolder folder, String endpoints, String... flags) throws CommandFailure {
+    EmbeddedWriter(BackupFolder folder, String endpoints, String... flags) throws CommandFailure, IOException {
         store = new FaultyStore(new FolderStore(folder.store()));
         Output nowhere = new Output(OutputStream.nullOutputStream());
         Console console =
                 new Console(Map.of(), folder.directory(), InputStream.nullInputStream(), nowhere, nowhere, false);
         Invocation call = Program.parse(SnapshotCommand.command(), folder.writerFlags(endpoints, flags), console);
-        backups = Backups.open(
-                call,
-                _ -> new Archive(
-                        store,
-                        new Archive.Settings(Codec.GZIP, () -> Keyring.NONE, endpoints, InstantSource.system())));
+        InstantSource clock = InstantSource.system();
+        backups = new Backups(
+                BackupFlags.read(call),
+                new GrpcSource(ClusterFlags.read(call)),
+                new Archive(store, new Archive.Settings(Codec.GZIP, () -> Keyring.NONE, endpoints, clock)),
+                null,
+                clock,
+                new SystemScheduler());
         backup = backups.start(event -> {
             events.add(event);
             if (event instanceof BackupEvent.Saved saved) {
                 folder.acknowledged().add(saved.object().name());
             }
         });
+    }
+
+    Stored full(boolean isFinal) throws IOException, InterruptedException {
+        return backup.full(isFinal, "it was requested");
     }
 
     FaultyStore store() {

@@ -83,7 +83,7 @@ final class Ordeal {
         return new Outcome(landmarks, Check.present(facts));
     }
 
-    private EmbeddedWriter writer(int member) throws CommandFailure {
+    private EmbeddedWriter writer(int member) throws CommandFailure, IOException {
         return new EmbeddedWriter(
                 folder,
                 cluster.address(member),
@@ -109,7 +109,7 @@ final class Ordeal {
     private static Thread request(EmbeddedWriter writer, boolean base) {
         return Thread.ofPlatform().daemon().start(() -> {
             try {
-                var _ = base ? writer.backup().full(false) : writer.backup().delta();
+                var _ = base ? writer.full(false) : writer.backup().delta();
             } catch (IOException | InterruptedException refused) {
                 // Nothing was acknowledged, so nothing is owed.
             }
@@ -199,7 +199,7 @@ final class Ordeal {
     private void noteFacts(EmbeddedWriter writer) throws IOException, InterruptedException {
         history.addUser();
         writer.settle();
-        writer.backup().full(false);
+        writer.full(false);
         history.steps(25);
         history.calm();
         history.steps(1);

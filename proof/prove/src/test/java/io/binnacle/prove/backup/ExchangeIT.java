@@ -72,7 +72,7 @@ final class ExchangeIT {
         try (var writer = new EmbeddedWriter(folder, setup.clientAddress(), "--delta-snapshot-period=1h")) {
             writer.settle();
             change();
-            writer.backup().full(false);
+            writer.full(false);
             spanned = change();
             List<String> onlyBase = folder.writerFlags(
                     setup.clientAddress(),

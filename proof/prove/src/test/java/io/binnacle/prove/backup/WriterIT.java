@@ -89,7 +89,8 @@ final class WriterIT {
 
     @Test
     void singleRunsContinueEachOtherAndDoWhatIsDue() throws Exception {
-        assertThat(once(0)).contains("saved v2/Full", "verified");
+        assertThat(once(0))
+                .contains("backing up to " + folder.store(), "saved v2/Full", "saved full snapshot at", "verified");
         RandomHistory.Moment between = history.steps(10);
         history.steps(1);
         assertThat(once(0)).contains("saved v2/Incr").doesNotContain("Full");
@@ -97,11 +98,17 @@ final class WriterIT {
 
         history.addUser();
         Path second = temp.resolve("second");
+        folder.run(
+                        "prune",
+                        folder.flags(
+                                "--set-retention",
+                                "--garbage-collection-policy=LimitBased",
+                                "--max-backups=1",
+                                "--delta-snapshot-retention-period=0s"))
+                .output();
         assertThat(once(
                         0,
                         "--garbage-collection-period=1m",
-                        "--garbage-collection-policy=LimitBased",
-                        "--max-backups=1",
                         "--secondary-backup-sync-enabled",
                         "--secondary-store-folder=" + second))
                 .containsSubsequence("users or roles changed", "saved v2/Full", "verified", "deleted old backups");
@@ -123,14 +130,19 @@ final class WriterIT {
     }
 
     @Test
-    void aFreshClusterWithTheSameIdAndAHigherRevisionGetsItsOwnTimeline() throws Exception {
+    void aFreshClusterWithTheSameIdAndAHigherRevisionIsRefusedUntilItIsAccepted() throws Exception {
         history.steps(1);
         once(0);
         wipe();
         start(Needs.etcd37());
         history.steps(1);
         RandomHistory.Moment last = history.steps(1);
-        assertThat(once(0)).contains("revision 2 differs from the stored one");
+        assertThat(once(1))
+                .containsOnlyOnce("revision 2 differs from the stored one")
+                .contains("etcdbrctl accept --timeline 2");
+        folder.requireHonest(1);
+        folder.run("accept", folder.flags("--timeline=2")).output();
+        once(0);
         folder.requireHonest(2);
         folder.requireRestores(last, "--latest");
     }
@@ -175,10 +187,10 @@ final class WriterIT {
     void aFinalBaseIsTakenOnceAndTheNextWriterTakesAnother() throws Exception {
         try (EmbeddedWriter writer = new EmbeddedWriter(folder, address)) {
             long revision = history.steps(1).revision();
-            Stored base = writer.backup().full(true);
+            Stored base = writer.full(true);
             assertThat(base.name()).endsWith(".final");
             assertThat(base.lastRevision()).isEqualTo(revision);
-            assertThat(writer.backup().full(true)).isEqualTo(base);
+            assertThat(writer.full(true)).isEqualTo(base);
             assertThat(writer.backup().delta()).isNull();
         }
         assertThat(once(0)).contains("saved v2/Full");
@@ -229,6 +241,17 @@ final class WriterIT {
             writer.await(BackupEvent.Verified.class, verified -> verified.revision() == revision);
         }
         assertThat(objects(folder.store(), "Incr")).isEmpty();
+    }
+
+    @Test
+    void aScheduleWithoutANextDateTakesOneBaseAndEnds() throws Exception {
+        once(0);
+        ToolRun run = folder.run(
+                "snapshot", folder.writerFlags(address, "--delta-snapshot-period=0s", "--schedule=0 0 31 2 *"));
+
+        assertThat(run.exit()).isOne();
+        assertThat(run.stderr()).containsSubsequence("saved full snapshot at", "verified", "has no next date");
+        assertThat(once(0, "--full")).contains("saved v2/Full");
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.binnacle.etcdbrctl.backup;
 
 import io.binnacle.archive.Archive;
-import io.binnacle.base.Check;
+import io.binnacle.etcdbrctl.schedule.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,53 +12,69 @@ import org.jspecify.annotations.Nullable;
 public final class Backup implements AutoCloseable {
     /** Each step of a request has a timeout of its own, and its failure ends the wait. */
     private static final Duration REQUEST_MAX = Duration.ofDays(1);
+
     /** For the last changes to arrive, and again for storing them. */
     private static final Duration STOP_STEP_MAX = Duration.ofSeconds(9);
 
     private final Context context;
-    private final Signals signals = Signals.create();
+    private final Signals signals;
     private final Follower follower;
-    private final @Nullable Task following;
+    private final Audit audit;
     private final Bases bases;
     private final Routine taking;
     private final Routine verifying;
+    private final Routine auditing;
     private final List<Routine> upkeep;
-    private final List<Task> tasks = new ArrayList<>();
+    private final Scheduler.@Nullable Task following;
+    private final List<Scheduler.Task> tasks = new ArrayList<>();
 
     /** Starts the deltas. */
-    Backup(Context given, @Nullable Archive secondary) {
-        context = new Context(given.cluster(), given.archive(), given.settings(), given.scratch(), event -> {
-            given.report(event);
+    Backup(Context shared, @Nullable Archive secondary, BackupListener listener) {
+        context = shared.forRun(event -> {
+            listener.on(event);
             if (event instanceof BackupEvent.Crashed) refuseRequests(event.message());
         });
+        signals = Signals.create(context.scheduler());
         follower = new Follower(context, signals);
-        bases = new Bases(context, signals, follower);
+        audit = new Audit(context, signals);
+        bases = new Bases(context, signals, follower, audit);
         taking = new Routine(context, BackupEvent.Duty.BASE, signals.bases(), bases);
         verifying = new Routine(
-                context, BackupEvent.Duty.VERIFY, signals.verifier(), new Verifier(context, signals, bases));
+                context, BackupEvent.Duty.VERIFY, signals.verifier(), new Verifier(context, signals, audit));
+        auditing = new Routine(context, BackupEvent.Duty.AUDIT, new Bell(context.scheduler()), audit);
         upkeep = new Upkeep(context, secondary).routines();
-        following = context.settings().takesDeltas() ? new Task("session", context, follower::run) : null;
+        following = context.settings().takesDeltas() ? context.start("session", follower::run) : null;
     }
 
     void startRoutines() {
-        tasks.add(taking.start());
-        tasks.add(verifying.start());
+        for (Routine routine : List.of(taking, verifying, auditing)) tasks.add(routine.start());
         for (Routine routine : upkeep) tasks.add(routine.start());
     }
 
-    /** Runs each routine once on this thread, and returns whether all succeeded. */
-    boolean runRoutines() throws InterruptedException {
-        boolean succeeded = taking.attempt() != null;
+    /** See {@link Backups#once}. The routines run on this thread. */
+    boolean runOnce(boolean full) throws InterruptedException {
+        try {
+            delta();
+        } catch (IOException reported) {
+            return false;
+        }
+        Routine first = full ? new Routine(context, taking.duty(), taking.bell(), bases::takeNow) : taking;
+        boolean succeeded = first.attempt() != null;
+        if (!context.admitted().get()) return false;
         succeeded &= verifying.attempt() != null;
-        if (bases.distrustsAny()) succeeded &= taking.attempt() != null && verifying.attempt() != null;
+        if (audit.distrust() != null) succeeded &= taking.attempt() != null && verifying.attempt() != null;
         for (Routine routine : upkeep) succeeded &= routine.attempt() != null;
-        return succeeded;
+        return auditing.attempt() != null && succeeded;
     }
 
-    /** Stores the waiting changes and then a base. A final one is not repeated while nothing changes. */
-    public Stored full(boolean isFinal) throws IOException, InterruptedException {
+    /**
+     * Stores the waiting changes and then a base. A final one is not repeated while nothing changes.
+     *
+     * @param reason for the log
+     */
+    public Stored full(boolean isFinal, String reason) throws IOException, InterruptedException {
         delta();
-        return Check.present(bases.requests(isFinal).await(REQUEST_MAX));
+        return bases.request(isFinal, reason, REQUEST_MAX);
     }
 
     /**
@@ -72,26 +88,25 @@ public final class Backup implements AutoCloseable {
     @Override
     public void close() {
         boolean interrupted = Thread.interrupted();
-        tasks.forEach(Task::interrupt);
-        try (Task deltas = following) {
+        tasks.forEach(Scheduler.Task::interrupt);
+        try (Scheduler.Task deltas = following) {
             if (follower.attached()) flushLast();
-            if (follower.stop() && deltas != null) deltas.await(STOP_STEP_MAX);
+            if (follower.stop() && deltas != null) deltas.join(STOP_STEP_MAX.toNanos());
         } catch (InterruptedException again) {
             interrupted = true;
         }
         refuseRequests("the backup has stopped");
-        tasks.forEach(Task::close);
+        tasks.forEach(Scheduler.Task::close);
         if (interrupted) Thread.currentThread().interrupt();
     }
 
     private void refuseRequests(String why) {
-        for (Requests requests : List.of(signals.flushes(), bases.requests(false), bases.requests(true))) {
-            requests.refuse(Long.MAX_VALUE, why);
-        }
+        signals.flushes().refuse(Long.MAX_VALUE, why);
+        bases.refuseAll(why);
     }
 
     private void flushLast() throws InterruptedException {
-        long began = System.nanoTime();
+        long began = context.nanoTime();
         try {
             signals.flushes().await(STOP_STEP_MAX);
         } catch (IOException e) {

@@ -16,6 +16,7 @@ public sealed interface BackupEvent {
         DELTA("store changes"),
         BASE("take a full snapshot"),
         VERIFY("verify the backup"),
+        AUDIT("find a backup that can be restored"),
         PRUNE("delete old backups"),
         SYNC("copy to the secondary store");
 
@@ -36,6 +37,10 @@ public sealed interface BackupEvent {
 
     /** A base is about to be taken. It is unexpected after a gap, a change of history or a failed verification. */
     record BaseNeeded(String reason, boolean unexpected) implements BackupEvent {
+        static BaseNeeded after(Relation.Break relation) {
+            return new BaseNeeded(relation.reason(), relation.unexpected());
+        }
+
         @Override
         public String message() {
             return "taking a full snapshot: " + reason;
@@ -67,7 +72,7 @@ public sealed interface BackupEvent {
     }
 
     /**
-     * What the store holds; sent at the start, after each base and after deletions.
+     * What the store holds; sent when its newest base or its size may have changed.
      *
      * @param base the newest base
      * @param deltas the deltas after it
@@ -84,6 +89,17 @@ public sealed interface BackupEvent {
             return "the newest full snapshot is " + base.name() + "; deltas after it: " + deltas.size();
         }
     }
+
+    /** Whether the store's journal and listing say that its newest state can be restored. */
+    record Audited(boolean restorable) implements BackupEvent {
+        @Override
+        public String message() {
+            return "the newest state in the store " + (restorable ? "can" : "cannot") + " be restored";
+        }
+    }
+
+    /** Something that is no failure, but that the operator should know. */
+    record Warning(String message) implements BackupEvent {}
 
     /** A trial restore passed. */
     record Verified(long revision, long nanos) implements BackupEvent {

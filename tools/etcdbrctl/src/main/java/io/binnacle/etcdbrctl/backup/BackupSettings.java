@@ -4,10 +4,11 @@ import io.binnacle.archive.RetentionRequest;
 import io.binnacle.etcdbrctl.schedule.Backoff;
 import io.binnacle.etcdbrctl.schedule.Schedule;
 import io.binnacle.objects.RateLimit;
+import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * What the flags say about taking backups.
+ * How backups are taken.
  *
  * @param bases when bases are due
  * @param verifications when the newest chain is verified
@@ -20,8 +21,9 @@ import java.time.Duration;
  * @param syncPeriod the time between copies to the secondary store
  * @param retention what is kept
  * @param backoff the pauses after failures
+ * @param tempDirectory where the scratch directory is made
  */
-record BackupSettings(
+public record BackupSettings(
         Schedule bases,
         Schedule verifications,
         Duration deltaPeriod,
@@ -32,8 +34,10 @@ record BackupSettings(
         Duration prunePeriod,
         Duration syncPeriod,
         RetentionRequest retention,
-        Backoff backoff) {
-    boolean takesDeltas() {
+        Backoff backoff,
+        Path tempDirectory) {
+    /** Whether changes are stored between bases. */
+    public boolean takesDeltas() {
         return deltaPeriod.isPositive();
     }
 }

@@ -6,6 +6,7 @@ import io.binnacle.archive.journal.LiveHash;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
 import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.source.Member;
 import io.binnacle.io.GradualOutput;
 import io.binnacle.io.GradualShrink;
 import io.binnacle.io.SystemDisk;
@@ -19,7 +20,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +30,10 @@ import org.jspecify.annotations.Nullable;
  * cannot keep the member's read transaction open. Used by one thread at a time.
  */
 final class Base implements Closeable {
-    private final long beganNanos = System.nanoTime();
     private final Context context;
-    private final Standing standing;
+    private final Member member;
+    private final long beganNanos;
+    private final Relation relation;
     private final long clusterId;
     private final long authState;
     private final BaseFile file;
@@ -37,32 +41,53 @@ final class Base implements Closeable {
     private final Bytes digest;
     private @Nullable LiveHash hash;
 
-    /** Fetches a snapshot from the member whose standing this is. */
-    Base(Context context, Member member, Standing standing, boolean isFinal) throws IOException, InterruptedException {
+    /** Fetches a snapshot, and throws if it shows that the cluster is a stranger after all. */
+    Base(Context context, Member member, Relation presumed, boolean isFinal) throws IOException, InterruptedException {
         this.context = context;
-        this.standing = standing;
+        this.member = member;
+        beganNanos = context.nanoTime();
         authState = member.authState(); // first, so that a change during the snapshot causes another
-        clusterId = member.head().getClusterId();
+        clusterId = member.head().clusterId();
         Path path = Files.createTempFile(context.scratch(), "base", ".db");
         try {
-            Instant taken;
-            try (GradualOutput out =
-                    new GradualOutput(FileChannel.open(path, StandardOpenOption.WRITE), GradualOutput.STEP_BYTES)) {
-                taken = member.snapshot(out, context.settings().baseLimit());
-            }
+            Instant taken = fetch(context, member, path);
             try (Database database = Database.open(path)) {
                 DatabaseFacts facts = database.facts();
                 file = new BaseFile(path, true, facts.revision(), taken, isFinal);
                 compactRevision = Math.max(0, facts.compactRevision());
                 digest = Digest.of(database, facts.revision());
+                relation = confirm(presumed, database);
             }
-        } catch (IOException e) {
-            GradualShrink.delete(new SystemDisk(), path);
-            throw new IOException("fetching a snapshot into " + context.scratch() + ": " + Log.describe(e), e);
-        } catch (InterruptedException e) {
+        } catch (IOException | InterruptedException e) {
             GradualShrink.delete(new SystemDisk(), path);
             throw e;
         }
+        if (!relation.equals(presumed)) context.report(BackupEvent.BaseNeeded.after((Relation.Break) relation));
+    }
+
+    private Relation confirm(Relation presumed, Database snapshot) throws IOException, InterruptedException {
+        try {
+            return new Continuity(context, member).confirm(presumed, snapshot);
+        } catch (IOException refused) {
+            askHash(); // a damaged member looks like a stranger
+            throw refused;
+        }
+    }
+
+    /** Returns a time by which the state in the snapshot existed. */
+    private static Instant fetch(Context context, Member member, Path path) throws IOException, InterruptedException {
+        AtomicReference<@Nullable Instant> taken = new AtomicReference<>();
+        try (GradualOutput out =
+                new GradualOutput(FileChannel.open(path, StandardOpenOption.WRITE), GradualOutput.STEP_BYTES)) {
+            member.snapshot(part -> {
+                taken.compareAndSet(null, context.now());
+                context.settings().baseLimit().await(part.remaining());
+                out.write(part);
+            });
+        } catch (IOException e) {
+            throw new IOException("fetching a snapshot into " + path.getParent() + ": " + Log.describe(e), e);
+        }
+        return Objects.requireNonNullElseGet(taken.get(), context::now);
     }
 
     long revision() {
@@ -70,23 +95,29 @@ final class Base implements Closeable {
     }
 
     /** Asks for the hash to verify against. If the member has just died, the snapshot is all the more worth storing. */
-    void askHash(Member member) throws InterruptedException {
-        long began = System.nanoTime();
+    void askHash() throws HashVote.Outvoted, InterruptedException {
+        HashVote vote;
+        long began = context.nanoTime();
         try {
-            hash = member.hash(revision());
+            vote = HashVote.take(context, member, revision());
         } catch (IOException e) {
             context.failed(
                     BackupEvent.Duty.WATCH, new IOException("no hash for the snapshot: " + e.getMessage(), e), began);
+            return;
         }
+        vote.requireTrust(member);
+        hash = vote.hash();
     }
 
     /** Uploads the snapshot; null if another writer began a timeline meanwhile. May be repeated after a failure. */
     @Nullable
     Item store() throws IOException {
         Observation seen = new Observation(Map.of(), Set.of(), false, compactRevision, authState, hash, digest);
-        Item item = standing instanceof Standing.Diverged diverged
-                ? context.archive().beginTimeline(standing.timeline(), clusterId, diverged.reason(), file, seen)
-                : context.archive().putBase(standing.timeline(), file, seen);
+        Item item = switch (relation) {
+            case Relation.Continues _, Relation.Gap _ -> context.archive().putBase(relation.timeline(), file, seen);
+            case Relation.Break other ->
+                context.archive().beginTimeline(other.timeline(), clusterId, other.reason(), file, seen);
+        };
         if (item != null) context.saved(item, beganNanos);
         return item;
     }

@@ -4,6 +4,7 @@ import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Tip;
 import io.binnacle.base.Check;
 import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.source.Member;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,92 +18,128 @@ final class Bases implements Routine.Step {
     private final Context context;
     private final Signals signals;
     private final Follower follower;
+    private final Audit audit;
     private final Members members;
     private final Requests ordinary;
     private final Requests finals;
-    /** The base of the last chain that failed its verification. */
-    private volatile String distrusted = "";
+    private volatile String requestReason = "";
 
-    private Instant extraAllowed = Instant.EPOCH;
+    private long extraAllowedNanos;
     private boolean tookAny;
 
-    Bases(Context context, Signals signals, Follower follower) {
+    Bases(Context context, Signals signals, Follower follower, Audit audit) {
         this.context = context;
         this.signals = signals;
         this.follower = follower;
-        this.members = new Members(context.cluster());
-        this.ordinary = new Requests(signals.bases()::ring);
-        this.finals = new Requests(signals.bases()::ring);
+        this.audit = audit;
+        this.members = new Members(context.source());
+        this.ordinary = new Requests(context.scheduler(), signals.bases()::ring);
+        this.finals = new Requests(context.scheduler(), signals.bases()::ring);
+        this.extraAllowedNanos = context.nanoTime();
     }
 
-    Requests requests(boolean isFinal) {
-        return isFinal ? finals : ordinary;
+    /** Has a base taken and waits for it; for any thread. */
+    Stored request(boolean isFinal, String reason, Duration most) throws IOException, InterruptedException {
+        requestReason = reason;
+        return Check.present((isFinal ? finals : ordinary).await(most));
     }
 
-    /** Asks for a new base if this is still the newest; for any thread. */
-    void distrust(Item base) {
-        distrusted = base.path();
-        signals.bases().ring();
-    }
-
-    /** Whether any verification has failed. */
-    boolean distrustsAny() {
-        return !distrusted.isEmpty();
+    /** Refuses the open requests and all to come; for any thread. */
+    void refuseAll(String why) {
+        ordinary.refuse(Long.MAX_VALUE, why);
+        finals.refuse(Long.MAX_VALUE, why);
     }
 
     @Override
     public Instant run() throws IOException, InterruptedException {
         boolean isFinal = ordinary.open() == 0 && finals.open() != 0;
-        Requests requests = requests(isFinal);
+        Requests requests = isFinal ? finals : ordinary;
         long ticket = requests.open();
-        try (Member member = members.open()) {
-            if (!context.settings().takesDeltas() && !tookAny) context.archive().adopt();
-            if (ticket == 0) return takeIfDue(member);
-            requests.stored(Stored.of(takeRequested(member, isFinal)));
+        if (ticket == 0) return withMember(this::takeIfDue);
+        try {
+            requests.stored(Stored.of(withMember(member -> takeRequested(member, requestReason, isFinal))));
             requests.serve(ticket);
             return Instant.EPOCH;
         } catch (IOException e) {
-            members.failed();
             requests.refuse(ticket, Log.describe(e));
             throw e;
         }
     }
 
-    private Item takeRequested(Member member, boolean isFinal) throws IOException, InterruptedException {
+    /** The step of a single run that must leave a new base. */
+    Instant takeNow() throws IOException, InterruptedException {
+        return withMember(member -> takeRequested(member, "it was requested", false))
+                .time();
+    }
+
+    @FunctionalInterface
+    private interface Work<T> {
+        T with(Member member) throws IOException, InterruptedException;
+    }
+
+    private <T> T withMember(Work<T> work) throws IOException, InterruptedException {
+        for (boolean first = true; ; first = false) {
+            long began = context.nanoTime();
+            try (Member member = members.open()) {
+                if (!context.settings().takesDeltas() && !tookAny) {
+                    context.archive().adopt();
+                }
+                return work.with(member);
+            } catch (IOException e) {
+                members.failed();
+                if (!(first && e instanceof HashVote.Outvoted && members.hasChoice())) throw e;
+                context.failed(BackupEvent.Duty.BASE, e, began);
+            }
+        }
+    }
+
+    private Item takeRequested(Member member, String reason, boolean isFinal) throws IOException, InterruptedException {
         Tip tip = context.archive().tip();
-        Standing standing = new Continuity(context, member).check(tip);
+        Relation relation = new Continuity(context, member).check(tip);
         Item newest = tip == null ? null : tip.base();
         if (isFinal
                 && tip != null
                 && newest != null
                 && newest.name().isFinal()
-                && standing instanceof Standing.Continues
-                && newest.last() == member.head().getRevision()
-                && tip.authRevision() == member.authState()) {
+                && relation instanceof Relation.Continues
+                && newest.last() == member.head().revision()
+                && tip.authRevision() == member.authState()
+                && audit.survey().health().restorable()) {
             return newest;
         }
-        return take(member, standing, new BackupEvent.BaseNeeded("it was requested", false), isFinal);
+        return take(member, relation, new BackupEvent.BaseNeeded(reason, false), isFinal);
     }
 
     private Instant takeIfDue(Member member) throws IOException, InterruptedException {
-        boolean attaching = context.settings().takesDeltas() && !follower.settled();
+        boolean takesDeltas = context.settings().takesDeltas();
+        boolean attaching = takesDeltas && !follower.settled();
         Tip tip = context.archive().tip();
-        Instant now = Instant.now();
-        Instant scheduled = scheduled(tip == null ? null : tip.base(), now);
-        BackupEvent.BaseNeeded need = new BackupEvent.BaseNeeded("it is due", false);
+        Item newest = tip == null ? null : tip.base();
+        Instant now = context.now();
+        Instant scheduled = scheduled(newest, now);
         boolean extra = now.isBefore(scheduled);
-        if (extra) {
-            need = extraNeed(member, Check.present(tip));
-            if (need == null) return scheduled;
-            if (now.isBefore(extraAllowed)) return extraAllowed.isBefore(scheduled) ? extraAllowed : scheduled;
+        BackupEvent.BaseNeeded need =
+                extra ? extraNeed(member, Check.present(tip)) : new BackupEvent.BaseNeeded("it is due", false);
+        Instant allowed = now.plusNanos(extraAllowedNanos - context.nanoTime());
+        boolean waits = need == null || (extra && now.isBefore(allowed));
+        Instant later = need != null && allowed.isBefore(scheduled) ? allowed : scheduled;
+        if (waits && takesDeltas) return later;
+        // Without deltas there is no follower to notice another history.
+        Relation relation = new Continuity(context, member).check(tip);
+        if (waits && (relation instanceof Relation.Continues || relation instanceof Relation.Gap)) {
+            Item base = Check.present(newest);
+            context.report(new BackupEvent.Fresh(base.last(), base.time()));
+            return later;
         }
-        Standing standing = new Continuity(context, member).check(tip);
-        if (attaching && !(standing instanceof Standing.Continues)) {
+        if (attaching && !(relation instanceof Relation.Continues)) {
             return now.plus(context.settings().deltaPeriod()); // the follower takes this one
         }
-        take(member, standing, need, false);
-        if (extra) extraAllowed = Instant.now().plus(context.settings().extraBaseInterval());
-        return context.settings().bases().next(Instant.now());
+        take(member, relation, need == null ? BackupEvent.BaseNeeded.after((Relation.Break) relation) : need, false);
+        if (extra) {
+            extraAllowedNanos =
+                    context.nanoTime() + context.settings().extraBaseInterval().toNanos();
+        }
+        return context.settings().bases().next(context.now());
     }
 
     private Instant scheduled(@Nullable Item newest, Instant now) {
@@ -114,28 +151,35 @@ final class Bases implements Routine.Step {
     }
 
     private BackupEvent.@Nullable BaseNeeded extraNeed(Member member, Tip tip) throws IOException {
-        if (Check.present(tip.base()).path().equals(distrusted)) {
-            return new BackupEvent.BaseNeeded("the newest backup failed its verification", true);
+        Audit.Distrust distrust = audit.distrust();
+        if (distrust != null && distrust.base().equals(tip.base())) {
+            return new BackupEvent.BaseNeeded(distrust.reason(), true);
         }
         if (member.authState() == tip.authRevision()) return null;
         String why = tip.authRevision() == 0 ? "the stored users and roles may be outdated" : "users or roles changed";
         return new BackupEvent.BaseNeeded(why, false);
     }
 
-    private Item take(Member member, Standing standing, BackupEvent.BaseNeeded need, boolean isFinal)
+    private Item take(Member member, Relation relation, BackupEvent.BaseNeeded need, boolean isFinal)
             throws IOException, InterruptedException {
         context.report(
-                standing instanceof Standing.Diverged other
-                        ? new BackupEvent.BaseNeeded(other.reason(), other.unexpected())
-                        : need);
-        Instant asOf = Instant.now();
-        try (Base base = new Base(context, member, standing, isFinal)) {
-            base.askHash(member);
+                switch (relation) {
+                    case Relation.Continues _, Relation.Gap _ -> need;
+                    case Relation.Break other -> BackupEvent.BaseNeeded.after(other);
+                });
+        long clusterId = member.head().clusterId();
+        int voters = member.voters().size();
+        Instant asOf = context.now();
+        try (Base base = new Base(context, member, relation, isFinal)) {
+            base.askHash();
             Item item = base.store();
             if (item == null) throw new IOException("a new timeline began while the snapshot was being taken");
             tookAny = true;
-            if (!context.settings().takesDeltas()) context.report(new BackupEvent.Fresh(item.last(), asOf));
             signals.verifier().ring();
+            if (!context.settings().takesDeltas()) {
+                context.archive().recordMembers(clusterId, voters);
+                context.report(new BackupEvent.Fresh(item.last(), asOf));
+            }
             return item;
         }
     }

@@ -1,19 +1,25 @@
 package io.binnacle.etcdbrctl.backup;
 
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
+import io.binnacle.etcdbrctl.schedule.Scheduler;
 
 /** Wakes one thread, at once or when it next waits. Any thread may ring. */
 final class Bell {
-    private final BlockingQueue<Boolean> rung = new ArrayBlockingQueue<>(1);
+    private final Scheduler scheduler;
+    private boolean rung;
 
-    void ring() {
-        var _ = rung.offer(true);
+    Bell(Scheduler scheduler) {
+        this.scheduler = scheduler;
+    }
+
+    synchronized void ring() {
+        rung = true;
+        notifyAll();
     }
 
     /** Returns false on timeout. */
-    boolean await(long nanos) throws InterruptedException {
-        return rung.poll(nanos, TimeUnit.NANOSECONDS) != null;
+    synchronized boolean await(long nanos) throws InterruptedException {
+        boolean woken = scheduler.await(this, () -> rung, nanos);
+        rung = false;
+        return woken;
     }
 }

@@ -6,8 +6,11 @@ import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.source.Changes;
 import java.io.Closeable;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +55,7 @@ final class Capture implements Closeable {
 
     /** Reads until the watch fails, is closed, or withholds revisions that the cluster has. */
     void read(Changes changes) throws IOException, InterruptedException {
-        for (long silentNanos = 0; silentNanos <= context.cluster().callNanos(); ) {
+        for (long silentNanos = 0; silentNanos <= context.source().callNanos(); ) {
             spool.awaitRoom();
             Changes.Response response = changes.next(POLL_NANOS);
             if (response != null) accept(response);
@@ -64,11 +67,12 @@ final class Capture implements Closeable {
 
     synchronized void accept(Changes.Response response) throws IOException {
         if (closed) return;
+        long arrivalNanos = wallNanos();
         // If the connection ends among fragments, the open delta is lost, so nothing older may be in it.
         if (response.fragment() && whole && delta != null) seal(LeaseLedger.News.NONE, null);
         for (Change change : response.changes()) {
             if (change.revision() <= storedRevision) continue;
-            if (change.revision() != revision || whole) begin(change);
+            if (change.revision() != revision || whole) begin(change, arrivalNanos);
             write(new Change(change.delete(), change.pair(), revisionNanos));
             digest.add(change.pair());
             if (change.pair().lease() != 0) leases.saw(change.pair().lease());
@@ -80,7 +84,7 @@ final class Capture implements Closeable {
         try {
             if (delta == null) {
                 delta = context.archive().newDelta(context.scratch());
-                openedNanos = System.nanoTime();
+                openedNanos = context.nanoTime();
             }
             delta.add(change);
         } catch (IOException e) {
@@ -92,22 +96,26 @@ final class Capture implements Closeable {
         return new IOException("writing to --snapstore-temp-directory: " + Log.describe(cause), cause);
     }
 
-    private void begin(Change first) throws IOException {
+    private void begin(Change first, long arrivalNanos) throws IOException {
         whole = true;
         if (first.revision() != revision + 1) throw new Jump(revision, first.revision());
         sealIfDue();
         whole = false;
         revision++;
-        revisionNanos = times.date(revision, first.timeNanos());
+        revisionNanos = times.date(revision, arrivalNanos);
         digest = new Digest();
     }
 
     /** Notes that the cluster has reached this revision by now. */
     void sighted(long clusterRevision) {
-        long nowNanos = EventTimes.nowNanos();
+        long nowNanos = wallNanos();
         synchronized (this) {
             times.sighted(clusterRevision, nowNanos);
         }
+    }
+
+    private long wallNanos() {
+        return ChronoUnit.NANOS.between(Instant.EPOCH, context.now());
     }
 
     /** Whether the watch has yet to reach the last mark. */
@@ -129,7 +137,7 @@ final class Capture implements Closeable {
             mark = null;
         } else if (delta != null) {
             // No mark comes while the member is silent or without a quorum.
-            boolean overdue = System.nanoTime() - openedNanos
+            boolean overdue = context.nanoTime() - openedNanos
                     > context.settings().deltaPeriod().toNanos() + POLL_NANOS;
             boolean full = delta.rawBytes() >= context.settings().deltaBytesMax();
             if ((full && spool.hasRoom()) || (overdue && !spool.backlogged())) seal(LeaseLedger.News.NONE, null);

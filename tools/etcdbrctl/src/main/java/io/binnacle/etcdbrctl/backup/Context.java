@@ -1,48 +1,68 @@
 package io.binnacle.etcdbrctl.backup;
 
 import io.binnacle.archive.Archive;
-import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Timeline;
-import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.etcdbrctl.cli.Log;
-import io.binnacle.etcdbrctl.cluster.Cluster;
+import io.binnacle.etcdbrctl.schedule.Scheduler;
+import io.binnacle.etcdbrctl.source.Source;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.concurrent.atomic.AtomicBoolean;
 
-/** What all parts of a running backup share. */
-record Context(Cluster cluster, Archive archive, BackupSettings settings, Path scratch, BackupListener listener) {
+/**
+ * What all parts of a running backup share.
+ *
+ * @param admitted whether the store has been up to date with the cluster in this run. Until then the cluster may be a
+ *     stranger, and an empty store is no fault
+ */
+record Context(
+        BackupSettings settings,
+        Source source,
+        Archive archive,
+        InstantSource clock,
+        Scheduler scheduler,
+        Workspace workspace,
+        BackupListener listener,
+        AtomicBoolean admitted) {
+
+    /** The wall clock, which dates what is stored and may step either way. */
+    Instant now() {
+        return clock.instant();
+    }
+
+    long nanoTime() {
+        return scheduler.nanoTime();
+    }
+
+    Path scratch() throws IOException {
+        return workspace.path();
+    }
+
+    Scheduler.Task start(String name, Scheduler.Work work) {
+        return scheduler.start(name, (reason, cause) -> report(new BackupEvent.Crashed(reason, cause)), work);
+    }
+
+    Context forRun(BackupListener other) {
+        return new Context(settings, source, archive, clock, scheduler, workspace, other, new AtomicBoolean());
+    }
 
     void report(BackupEvent event) {
+        if (event instanceof BackupEvent.Fresh) admitted.set(true);
         listener.on(event);
     }
 
-    /** Reports the failure of an attempt that began at this {@link System#nanoTime}, unless stopping caused it. */
+    /** Reports the failure of an attempt that began at this {@link #nanoTime}, unless stopping caused it. */
     void failed(BackupEvent.Duty duty, IOException cause, long beganNanos) throws InterruptedException {
         if (Thread.interrupted()) throw new InterruptedException();
-        report(new BackupEvent.Failed(duty, Log.describe(cause), System.nanoTime() - beganNanos));
+        report(new BackupEvent.Failed(duty, Log.describe(cause), nanoTime() - beganNanos));
     }
 
-    /** Lists the store and reports what it holds. */
-    Catalog survey() throws IOException {
-        Catalog catalog = archive.catalog();
-        Timeline timeline = catalog.current();
-        if (timeline != null && !timeline.bases().isEmpty()) {
-            Item base = timeline.bases().getLast();
-            Fact.Verified verdict = catalog.lastVerdict();
-            report(new BackupEvent.Surveyed(
-                    Stored.of(base),
-                    timeline.deltasAfter(base.last()).stream().map(Stored::of).toList(),
-                    catalog.storedBytes(),
-                    verdict != null && verdict.passed() ? verdict.time() : null));
-        }
-        return catalog;
-    }
-
-    /** Reports an object whose making began at this {@link System#nanoTime}. */
+    /** Reports an object whose making began at this {@link #nanoTime}. */
     Stored saved(Item item, long beganNanos) {
         Stored stored = Stored.of(item);
-        report(new BackupEvent.Saved(stored, System.nanoTime() - beganNanos));
+        report(new BackupEvent.Saved(stored, nanoTime() - beganNanos));
         return stored;
     }
 }

@@ -1,6 +1,5 @@
 package io.binnacle.etcdbrctl.backup;
 
-import io.binnacle.api.etcdserverpb.ResponseHeader;
 import io.binnacle.archive.format.Change;
 import io.binnacle.archive.format.DamagedObject;
 import io.binnacle.archive.format.DeltaReader;
@@ -9,63 +8,100 @@ import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Tip;
 import io.binnacle.base.Bytes;
 import io.binnacle.etcdbrctl.cli.Log;
-import io.binnacle.io.GradualShrink;
-import io.binnacle.io.SystemDisk;
+import io.binnacle.etcdbrctl.source.Changes;
+import io.binnacle.etcdbrctl.source.Member;
 import io.binnacle.restore.Database;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out whether a member continues the history that the store holds. */
+/**
+ * Finds out whether a member continues the history that the store holds, and refuses a stranger: a cluster that neither
+ * continues it nor was restored from it. An id alone proves nothing: a cluster made anew gets its old one.
+ */
 record Continuity(Context context, Member member) {
-
-    /** The tip must have been read before this call, so that the cluster cannot merely seem to be behind. */
-    Standing check(@Nullable Tip tip) throws IOException, InterruptedException {
-        ResponseHeader live = member.head();
-        if (tip == null) return new Standing.Diverged(0, "the store has none", false);
+    /**
+     * Judges by what the member tells without a snapshot. The tip must have been read before this call, so that the
+     * cluster cannot merely seem to be behind.
+     */
+    Relation check(@Nullable Tip tip) throws IOException, InterruptedException {
+        Member.Head live = member.head();
+        if (tip == null && context.admitted().get()) {
+            return new Relation.Begins(0, "the store has lost its backups; check its mount or its expiry rules", true);
+        }
+        if (tip == null) return new Relation.Begins(0, "it is the first in this store", false);
+        context.archive().requireKeys();
         Item base = tip.base();
-        if (base == null) return diverged(tip, "the store has only deltas");
-        long end = Math.max(tip.revision(), base.last());
-        Fact.Restored restored = tip.restored();
-        boolean sameId = restored != null && restored.clusterId() == live.getClusterId();
-        if (restored != null
-                && sameId
-                && end <= restored.newRevision()
-                && restored.newRevision() <= live.getRevision()) {
-            return new Standing.Diverged(
-                    tip.timeline(), "the cluster was restored from revision " + restored.revision(), false);
+        long end = Math.max(tip.revision(), base == null ? 0 : base.last());
+        Fact.Restored restore = tip.restoreOf(live.clusterId(), live.revision());
+        if (restore != null && end <= restore.newRevision()) return new Relation.Restored(tip.timeline(), restore);
+        if (tip.clusterId() != 0 && tip.clusterId() != live.clusterId()) {
+            return other(tip, restore, "its id is %x, not %x".formatted(live.clusterId(), tip.clusterId()));
         }
-        if (tip.clusterId() != 0 && tip.clusterId() != live.getClusterId()) {
-            return diverged(
-                    tip, "the cluster's id changed from %x to %x".formatted(tip.clusterId(), live.getClusterId()));
+        if (live.revision() < end) {
+            return other(tip, restore, "it went back from revision " + end + " to " + live.revision());
         }
-        if (live.getRevision() < end) {
-            return diverged(tip, "the cluster went back from revision " + end + " to " + live.getRevision());
-        }
+        if (base == null) return new Relation.Begins(tip.timeline(), "the store has only deltas", true);
         long compacted = member.compactRevision();
-        if (compacted > end) return gap(tip, end, compacted);
         try {
+            if (compacted > end) throw new Changes.Compacted(compacted);
             if (!agree(tip, base, end, compacted == end)) {
-                return diverged(tip, "the cluster's revision " + end + " differs from the stored one");
+                // The digest is blinded with a key, which someone has given up with `accept --other-key`.
+                if (lacksKey(tip)) return new Relation.Begins(tip.timeline(), "the key has changed", false);
+                return other(tip, restore, "its revision " + end + " differs from the stored one");
             }
         } catch (Changes.Compacted e) {
-            return gap(tip, end, e.revision());
+            if (restore != null) return new Relation.Restored(tip.timeline(), restore);
+            return new Relation.Gap(tip.timeline(), end, e.revision());
         } catch (DamagedObject e) {
-            return diverged(tip, Log.describe(e));
+            return new Relation.Begins(tip.timeline(), Log.describe(e), true);
         }
-        return new Standing.Continues(tip.timeline(), compacted <= tip.revision() ? tip.revision() : end);
+        return new Relation.Continues(tip.timeline(), compacted <= tip.revision() ? tip.revision() : end);
     }
 
-    private static Standing diverged(Tip tip, String reason) {
-        return new Standing.Diverged(tip.timeline(), reason, true);
+    /** Settles, by the member's snapshot, what {@link #check} had to leave open. */
+    Relation confirm(Relation relation, Database snapshot) throws IOException {
+        return switch (relation) {
+            case Relation.Continues _, Relation.Begins _ -> relation;
+            case Relation.Restored(long timeline, Fact.Restored restore) ->
+                new Ancestry(context, snapshot).contradicts(restore.revision(), id -> id == restore.timeline())
+                        ? stranger(timeline, "its keys are not those that were restored for its id")
+                        : relation;
+            case Relation.Gap gap -> confirm(gap, snapshot);
+        };
     }
 
-    private static Standing gap(Tip tip, long end, long compacted) {
-        return new Standing.Gap(
-                tip.timeline(),
-                "the cluster was compacted at revision " + compacted + " while the backup ended at " + end
-                        + ", so the changes between them are missing");
+    private Relation confirm(Relation.Gap gap, Database snapshot) throws IOException {
+        // Only a restore that bumps the revision writes a record without a key.
+        long bump = snapshot.lastChange(Long.MAX_VALUE, Bytes::isEmpty);
+        boolean restored = bump > gap.end();
+        if (new Ancestry(context, snapshot).contradicts(gap.end(), id -> restored || id == gap.timeline())) {
+            return stranger(gap.timeline(), "its keys from before revision " + gap.end() + " are not the stored ones");
+        }
+        if (!restored) return gap;
+        return new Relation.Begins(
+                gap.timeline(), "the cluster was restored without a record, and began at revision " + bump, false);
+    }
+
+    private boolean lacksKey(Tip tip) throws IOException {
+        Item last = tip.delta() != null && tip.delta().last() >= tip.digestRevision() ? tip.delta() : tip.base();
+        return last != null
+                && !last.keyId().isEmpty()
+                && !context.archive().keys().has(last.keyId());
+    }
+
+    /** For a cluster that does not continue the timeline. A restore of the past without a bump looks like that. */
+    private Relation other(Tip tip, Fact.@Nullable Restored restore, String difference) throws IOException {
+        return restore != null ? new Relation.Restored(tip.timeline(), restore) : stranger(tip.timeline(), difference);
+    }
+
+    private Relation stranger(long timeline, String difference) throws IOException {
+        if (context.archive().profile().accepted() > timeline) {
+            return new Relation.Begins(timeline, "another cluster was accepted: " + difference, false);
+        }
+        throw new IOException("the cluster at " + member.url() + " is not the one that "
+                + context.archive().location() + " holds: " + difference
+                + ". Check --endpoints and the store's prefix. If the cluster has lost its data, restore it. To back"
+                + " it up here as it is, run `etcdbrctl accept --timeline " + (timeline + 1) + "` on this store");
     }
 
     private boolean agree(Tip tip, Item base, long revision, boolean compacted)
@@ -84,7 +120,7 @@ record Continuity(Context context, Member member) {
         Digest digest = new Digest();
         try (Changes changes = member.watch(revision)) {
             for (boolean more = true; more; ) {
-                Changes.Response response = changes.next(context.cluster().callNanos());
+                Changes.Response response = changes.next(context.source().callNanos());
                 if (response == null) {
                     if (compacted) break; // older servers drop the deletions at the compact revision
                     throw new IOException("etcd at " + member.url() + " did not send revision " + revision);
@@ -113,14 +149,6 @@ record Continuity(Context context, Member member) {
     }
 
     private Bytes baseDigest(Item base) throws IOException {
-        Path file = Files.createTempFile(context.scratch(), "stored", ".db");
-        try {
-            context.archive().reader().readBase(base, file, false, _ -> {});
-            try (Database database = Database.open(file)) {
-                return Digest.of(database, base.last());
-            }
-        } finally {
-            GradualShrink.delete(new SystemDisk(), file);
-        }
+        return Ancestry.read(context, base, database -> Digest.of(database, base.last()));
     }
 }

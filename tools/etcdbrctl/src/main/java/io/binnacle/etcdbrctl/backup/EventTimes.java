@@ -1,27 +1,24 @@
 package io.binnacle.etcdbrctl.backup;
 
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Dates revisions. etcd keeps no times, so a revision gets the earliest time at which it was known to exist: when it
- * arrived or, if the watch is behind, when a read first found the cluster that far. Times never decrease. Not
- * thread-safe.
+ * arrived or, if the watch is behind, when a read first found the cluster that far. Times decrease only when the
+ * clock has stepped back: holding them would carry one wrong reading into all later changes. Not thread-safe.
  */
 final class EventTimes {
     /** Further sightings are dropped, which only makes times later. */
     private static final int SIGHTINGS_MAX = 100_000;
 
+    /** Smaller steps back are evened out. */
+    private static final long STEP_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
+
     private record Sighting(long revision, long nanos) {}
 
     private final ArrayDeque<Sighting> sightings = new ArrayDeque<>();
     private long lastNanos;
-
-    static long nowNanos() {
-        Instant now = Instant.now();
-        return TimeUnit.SECONDS.toNanos(now.getEpochSecond()) + now.getNano();
-    }
 
     /** Notes that the revision existed at this time. */
     void sighted(long revision, long nanos) {
@@ -35,7 +32,7 @@ final class EventTimes {
         long known = sightings.isEmpty()
                 ? arrivalNanos
                 : Math.min(arrivalNanos, sightings.getFirst().nanos());
-        lastNanos = Math.max(lastNanos, known);
+        if (known > lastNanos || lastNanos - known >= STEP_NANOS_MIN) lastNanos = known;
         return lastNanos;
     }
 }

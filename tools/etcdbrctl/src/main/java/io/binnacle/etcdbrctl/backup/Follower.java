@@ -2,6 +2,8 @@ package io.binnacle.etcdbrctl.backup;
 
 import io.binnacle.archive.journal.Tip;
 import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.source.Changes;
+import io.binnacle.etcdbrctl.source.Member;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -25,12 +27,12 @@ final class Follower {
     Follower(Context context, Signals signals) {
         this.context = context;
         this.signals = signals;
-        this.members = new Members(context.cluster());
+        this.members = new Members(context.source());
     }
 
     void run() throws InterruptedException {
         while (!stopping && !Thread.interrupted()) {
-            long began = System.nanoTime();
+            long began = context.nanoTime();
             try {
                 attach();
                 if (++lostRaces > LOST_RACES_MAX) throw new IOException("another writer is always ahead of this one");
@@ -39,8 +41,9 @@ final class Follower {
                 boolean needsBase = e instanceof Changes.Compacted || e instanceof Capture.Jump;
                 if (++failures == 1 && needsBase) continue; // the next attempt says so
                 context.failed(duty, e, began);
-                signals.flushes().refuse(signals.flushes().open(), Log.describe(e));
                 members.failed();
+                if (failures == 1 && e instanceof HashVote.Outvoted && members.hasChoice()) continue;
+                signals.flushes().refuse(signals.flushes().open(), Log.describe(e));
                 adopted = false;
                 if (!stopping) {
                     signals.retry().await(context.settings().backoff().nanos(failures));
@@ -76,32 +79,30 @@ final class Follower {
             adopted = true;
             Tip tip = context.archive().tip();
             duty = BackupEvent.Duty.WATCH;
-            Standing standing = new Continuity(context, member).check(tip);
-            if (!jump.isEmpty() && standing instanceof Standing.Continues) {
-                standing = new Standing.Diverged(standing.timeline(), jump, true);
+            Relation relation = new Continuity(context, member).check(tip);
+            if (!jump.isEmpty() && relation instanceof Relation.Continues) {
+                relation = new Relation.Begins(relation.timeline(), jump, true);
             }
             jump = "";
-            switch (standing) {
-                case Standing.Continues from -> follow(member, from, from.revision(), null);
-                case Standing.Gap gap -> rebase(member, gap, gap.reason(), true);
-                case Standing.Diverged other -> rebase(member, other, other.reason(), other.unexpected());
+            switch (relation) {
+                case Relation.Continues from -> follow(member, from, from.revision(), null);
+                case Relation.Break broken -> rebase(member, broken);
             }
         }
     }
 
-    private void rebase(Member member, Standing standing, String reason, boolean unexpected)
-            throws IOException, InterruptedException {
+    private void rebase(Member member, Relation.Break relation) throws IOException, InterruptedException {
         duty = BackupEvent.Duty.BASE;
-        context.report(new BackupEvent.BaseNeeded(reason, unexpected));
-        try (Base base = new Base(context, member, standing, false)) {
-            follow(member, standing, base.revision(), base);
+        context.report(BackupEvent.BaseNeeded.after(relation));
+        try (Base base = new Base(context, member, relation, false)) {
+            follow(member, relation, base.revision(), base);
         }
     }
 
-    private void follow(Member member, Standing standing, long revision, @Nullable Base base)
+    private void follow(Member member, Relation relation, long revision, @Nullable Base base)
             throws IOException, InterruptedException {
         duty = BackupEvent.Duty.WATCH;
-        Session next = new Session(context, signals, member, new Upload(context, signals, standing), revision);
+        Session next = new Session(context, signals, member, new Uploader(context, signals, relation), revision);
         session = next;
         try {
             next.run(base);

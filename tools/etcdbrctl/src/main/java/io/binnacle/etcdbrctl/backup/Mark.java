@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param asOf when the member was asked
  * @param leases the leases that came and went
  * @param compactRevision the cluster's compact revision
+ * @param clusterId the cluster that was asked
+ * @param voters the number of voting members
  * @param hash a hash to verify against, or null
  * @param ticket the newest request that this serves, or 0
  */
@@ -19,5 +21,7 @@ record Mark(
         Instant asOf,
         LeaseLedger.News leases,
         long compactRevision,
+        long clusterId,
+        int voters,
         @Nullable LiveHash hash,
         long ticket) {}

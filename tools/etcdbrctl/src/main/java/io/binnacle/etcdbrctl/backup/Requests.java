@@ -1,9 +1,9 @@
 package io.binnacle.etcdbrctl.backup;
 
 import io.binnacle.base.command.GoDuration;
+import io.binnacle.etcdbrctl.schedule.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * it began. Thread-safe.
  */
 final class Requests {
+    private final Scheduler scheduler;
     private final Runnable wake;
     private long drawn;
     private long served;
@@ -19,7 +20,8 @@ final class Requests {
     private @Nullable Stored newest;
     private long objects;
 
-    Requests(Runnable wake) {
+    Requests(Scheduler scheduler, Runnable wake) {
+        this.scheduler = scheduler;
         this.wake = wake;
     }
 
@@ -27,14 +29,11 @@ final class Requests {
     synchronized @Nullable Stored await(Duration most) throws IOException, InterruptedException {
         long ticket = ++drawn;
         long objectsBefore = objects;
-        long deadline = System.nanoTime() + most.toNanos();
         wake.run();
-        while (served < ticket) {
-            if (refused >= ticket) throw new IOException(refusal);
-            long left = deadline - System.nanoTime();
-            if (left <= 0) throw new IOException("not stored within " + GoDuration.format(most.toNanos()));
-            TimeUnit.NANOSECONDS.timedWait(this, left);
+        if (!scheduler.await(this, () -> Math.max(served, refused) >= ticket, most.toNanos())) {
+            throw new IOException("not stored within " + GoDuration.format(most.toNanos()));
         }
+        if (served < ticket) throw new IOException(refusal);
         return objects == objectsBefore ? null : newest;
     }
 

@@ -1,5 +1,6 @@
 package io.binnacle.etcdbrctl.backup;
 
+import io.binnacle.etcdbrctl.schedule.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Repeats a duty whenever it is due or its bell rings, and retries it with growing pauses. */
 record Routine(Context context, BackupEvent.Duty duty, Bell bell, Step step) {
-    /** The wall clock can jump, so it is read at least this often. */
+    /** The wall clock can step, so it is read at least this often. */
     private static final Duration NAP_MAX = Duration.ofMinutes(1);
 
     @FunctionalInterface
@@ -17,19 +18,20 @@ record Routine(Context context, BackupEvent.Duty duty, Bell bell, Step step) {
         Instant run() throws IOException, InterruptedException;
     }
 
-    Task start() {
-        return new Task(duty.name().toLowerCase(Locale.ROOT), context, this::repeat);
+    Scheduler.Task start() {
+        return context.start(duty.name().toLowerCase(Locale.ROOT), this::repeat);
     }
 
     private void repeat() throws InterruptedException {
         int failures = 0;
         while (!Thread.interrupted()) {
+            Instant began = context.now();
             Instant due = attempt();
             if (due == null) {
                 bell.await(context.settings().backoff().nanos(++failures));
             } else {
                 failures = 0;
-                sleepUntil(due);
+                sleep(began, due);
             }
         }
     }
@@ -37,7 +39,7 @@ record Routine(Context context, BackupEvent.Duty duty, Bell bell, Step step) {
     /** Runs the step once; null if it failed, which is reported. */
     @Nullable
     Instant attempt() throws InterruptedException {
-        long began = System.nanoTime();
+        long began = context.nanoTime();
         try {
             return step.run();
         } catch (IOException e) {
@@ -46,10 +48,13 @@ record Routine(Context context, BackupEvent.Duty duty, Bell bell, Step step) {
         }
     }
 
-    private void sleepUntil(Instant due) throws InterruptedException {
-        for (Instant now = Instant.now(); now.isBefore(due); now = Instant.now()) {
+    /** Ends early if the clock goes back, since the wrong one may have put {@code due} months away. */
+    private void sleep(Instant since, Instant due) throws InterruptedException {
+        Instant last = since;
+        for (Instant now = context.now(); now.isBefore(due) && !now.isBefore(last); now = context.now()) {
             Duration left = Duration.between(now, due);
             if (bell.await((left.compareTo(NAP_MAX) < 0 ? left : NAP_MAX).toNanos())) return;
+            last = now;
         }
     }
 }

@@ -1,9 +1,11 @@
 package io.binnacle.etcdbrctl.backup;
 
 import io.binnacle.archive.journal.LiveHash;
+import io.binnacle.etcdbrctl.schedule.Scheduler;
+import io.binnacle.etcdbrctl.source.Changes;
+import io.binnacle.etcdbrctl.source.Member;
 import java.io.IOException;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -27,20 +29,20 @@ final class Session {
     private final Spool spool;
     private final LeaseLedger leases;
     private final Capture capture;
-    private final Upload upload;
+    private final Uploader uploader;
     /** Completed by whoever ends the session first, with a failure or without. */
     private final CompletableFuture<Optional<IOException>> outcome = new CompletableFuture<>();
 
     private long authState = -1;
     private long markedTicket;
 
-    Session(Context context, Signals signals, Member member, Upload upload, long storedRevision) {
+    Session(Context context, Signals signals, Member member, Uploader uploader, long storedRevision) {
         this.context = context;
         this.signals = signals;
         this.member = member;
-        this.upload = upload;
+        this.uploader = uploader;
         this.storedRevision = storedRevision;
-        this.spool = new Spool(context.settings().spoolBytesMax());
+        this.spool = new Spool(context.scheduler(), context.settings().spoolBytesMax());
         this.leases = new LeaseLedger(signals.session()::ring);
         this.capture = new Capture(context, spool, leases, storedRevision);
     }
@@ -51,18 +53,18 @@ final class Session {
     void run(@Nullable Base base) throws IOException, InterruptedException {
         signals.hash().set(null); // it may be of another timeline
         try (spool;
-                Task uploader = new Task("upload", context, () -> store(base))) {
+                Scheduler.Task storing = context.start("upload", () -> store(base))) {
             // Older servers lose the deletions at the compact revision. Starting one revision early makes them refuse
             // such a watch.
             try (Changes changes = member.watch(storedRevision);
-                    Task _ = new Task("capture", context, () -> read(changes))) {
+                    var _ = context.start("capture", () -> read(changes))) {
                 context.report(new BackupEvent.Following(member.url(), storedRevision));
                 pace();
             } catch (IOException e) {
                 end(e);
             }
             spool.end();
-            uploader.await(ChronoUnit.FOREVER.getDuration());
+            storing.join(Long.MAX_VALUE);
         }
         Optional<IOException> failure = outcome.join();
         if (failure.isPresent()) throw failure.get();
@@ -70,7 +72,7 @@ final class Session {
 
     /** Whether the backup has been complete at some point; for any thread. */
     boolean caughtUp() {
-        return upload.caughtUp();
+        return uploader.caughtUp();
     }
 
     /** Stops reading from the member; for any thread. */
@@ -92,11 +94,11 @@ final class Session {
         try {
             if (base != null) {
                 try (base) {
-                    base.askHash(member);
-                    if (!upload.begin(base)) return;
+                    base.askHash();
+                    if (!uploader.begin(base)) return;
                 }
             }
-            upload.drain(spool);
+            uploader.drain(spool);
         } catch (IOException e) {
             end(e);
         } finally {
@@ -105,15 +107,15 @@ final class Session {
     }
 
     private void pace() throws IOException, InterruptedException {
-        long dueNanos = System.nanoTime();
+        long dueNanos = context.nanoTime();
         boolean owed = false;
         // The capture ends before its thread is interrupted, which would close the open delta's file.
         try (capture) {
             while (!outcome.isDone()) {
-                if (System.nanoTime() - dueNanos >= 0) {
-                    dueNanos =
-                            System.nanoTime() + context.settings().deltaPeriod().toNanos();
-                    context.report(new BackupEvent.Observed(clusterRevision(), upload.revision()));
+                if (context.nanoTime() - dueNanos >= 0) {
+                    dueNanos = context.nanoTime()
+                            + context.settings().deltaPeriod().toNanos();
+                    context.report(new BackupEvent.Observed(sight().revision(), uploader.revision()));
                     owed = true;
                 }
                 long ticket = signals.flushes().open();
@@ -121,7 +123,7 @@ final class Session {
                     mark(ticket);
                     owed = false;
                 } else if (!askAboutLease()) {
-                    signals.session().await(dueNanos - System.nanoTime());
+                    signals.session().await(dueNanos - context.nanoTime());
                 }
             }
         }
@@ -134,19 +136,23 @@ final class Session {
         authState = auth;
         long[] listed = member.leases();
         Set<Long> ended = leases.listed(listed);
-        long until = System.nanoTime() + (ticket == 0 ? ASKING_NANOS_MAX : REQUESTED_ASKING_NANOS_MAX);
-        for (boolean more = true; more && until - System.nanoTime() > 0; ) more = askAboutLease();
+        long until = context.nanoTime() + (ticket == 0 ? ASKING_NANOS_MAX : REQUESTED_ASKING_NANOS_MAX);
+        for (boolean more = true; more && until - context.nanoTime() > 0; ) more = askAboutLease();
         long compactRevision = member.compactRevision();
         LiveHash hash = signals.hash().getAndSet(null);
-        Instant asOf = Instant.now();
-        capture.mark(new Mark(clusterRevision(), asOf, leases.news(listed, ended), compactRevision, hash, ticket));
+        Instant asOf = context.now();
+        int voters = member.voters().size();
+        Member.Head head = sight();
+        LeaseLedger.News news = leases.news(listed, ended);
+        capture.mark(new Mark(head.revision(), asOf, news, compactRevision, head.clusterId(), voters, hash, ticket));
         markedTicket = ticket;
     }
 
-    private long clusterRevision() throws IOException, InterruptedException {
-        long revision = member.head().getRevision();
-        capture.sighted(revision);
-        return revision;
+    /** Reads the cluster's revision, which also dates the changes that the watch has yet to bring. */
+    private Member.Head sight() throws IOException, InterruptedException {
+        Member.Head head = member.head();
+        capture.sighted(head.revision());
+        return head;
     }
 
     /** Returns false if all are known. */

@@ -1,6 +1,7 @@
 package io.binnacle.etcdbrctl.backup;
 
 import io.binnacle.archive.journal.LiveHash;
+import io.binnacle.etcdbrctl.schedule.Scheduler;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -21,13 +22,13 @@ record Signals(
         Bell verifier,
         Requests flushes,
         AtomicReference<@Nullable LiveHash> hash) {
-    static Signals create() {
-        Bell session = new Bell();
-        Bell retry = new Bell();
-        Requests flushes = new Requests(() -> {
+    static Signals create(Scheduler scheduler) {
+        Bell session = new Bell(scheduler);
+        Bell retry = new Bell(scheduler);
+        Requests flushes = new Requests(scheduler, () -> {
             session.ring();
             retry.ring();
         });
-        return new Signals(session, retry, new Bell(), new Bell(), flushes, new AtomicReference<>());
+        return new Signals(session, retry, new Bell(scheduler), new Bell(scheduler), flushes, new AtomicReference<>());
     }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.etcdbrctl.backup;
 
+import io.binnacle.etcdbrctl.schedule.Scheduler;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -13,12 +14,14 @@ final class Spool implements Closeable {
     /** Each holds an open file. */
     private static final int BATCHES_MAX = 128;
 
+    private final Scheduler scheduler;
     private final long bytesMax;
     private final ArrayDeque<Batch> batches = new ArrayDeque<>();
     private long bytes;
     private boolean ended;
 
-    Spool(long bytesMax) {
+    Spool(Scheduler scheduler, long bytesMax) {
+        this.scheduler = scheduler;
         this.bytesMax = bytesMax;
     }
 
@@ -37,9 +40,9 @@ final class Spool implements Closeable {
         return bytes <= bytesMax && batches.size() < BATCHES_MAX;
     }
 
-    /** Waits for as long as the store is away. */
+    /** Waits without a timeout: room comes only when the store takes a batch. */
     synchronized void awaitRoom() throws InterruptedException {
-        while (!hasRoom() && !ended) wait();
+        scheduler.await(this, () -> hasRoom() || ended, Long.MAX_VALUE);
     }
 
     /** Whether batches wait. Ending deltas by the clock would then only give a slow store more objects to write. */
@@ -49,7 +52,7 @@ final class Spool implements Closeable {
 
     /** Hands over the oldest batch; null after the last. */
     synchronized @Nullable Batch take() throws InterruptedException {
-        while (batches.isEmpty() && !ended) wait();
+        scheduler.await(this, () -> !batches.isEmpty() || ended, Long.MAX_VALUE);
         Batch batch = batches.poll();
         if (batch != null) bytes -= batch.rawBytes();
         notifyAll();

@@ -5,13 +5,16 @@ import io.binnacle.archive.Copier;
 import io.binnacle.archive.Pruner;
 import io.binnacle.archive.format.ObjectName;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Deletes old backups and keeps the secondary store up to date. */
+/** Deletes old backups and keeps the secondary store up to date. A stranger's flags must touch neither store. */
 record Upkeep(Context context, @Nullable Archive secondary) {
+    private static final Duration ADMISSION_POLL = Duration.ofSeconds(1);
+
     /** Each upload has buffers of its own, and the deltas need their share of the heap. */
     private static final int COPIES_MAX = 2;
 
@@ -19,36 +22,53 @@ record Upkeep(Context context, @Nullable Archive secondary) {
     List<Routine> routines() {
         List<Routine> routines = new ArrayList<>();
         Archive second = secondary;
-        if (second != null) routines.add(new Routine(context, BackupEvent.Duty.SYNC, new Bell(), () -> sync(second)));
-        if (prunes()) routines.add(new Routine(context, BackupEvent.Duty.PRUNE, new Bell(), this::prune));
+        if (second != null) {
+            Pruner pruner = new Pruner(second, context.settings().retention());
+            routines.add(routine(BackupEvent.Duty.SYNC, () -> sync(second, pruner)));
+        }
+        if (prunes()) {
+            Pruner pruner = new Pruner(context.archive(), context.settings().retention());
+            routines.add(routine(BackupEvent.Duty.PRUNE, () -> prune(pruner)));
+        }
         return routines;
+    }
+
+    private Routine routine(BackupEvent.Duty duty, Routine.Step step) {
+        return new Routine(
+                context,
+                duty,
+                new Bell(context.scheduler()),
+                () -> context.admitted().get() ? step.run() : context.now().plus(ADMISSION_POLL));
     }
 
     private boolean prunes() {
         return context.settings().prunePeriod().isPositive();
     }
 
-    private Instant prune() throws IOException, InterruptedException {
-        List<ObjectName> deleted = new Pruner(
-                        context.archive(), context.settings().retention())
-                .prune()
-                .deleted();
+    private Instant prune(Pruner pruner) throws IOException {
+        Pruner.Result result = pruner.prune();
+        List<ObjectName> deleted = result.deleted();
         if (!deleted.isEmpty()) {
             int bases = (int) deleted.stream().filter(ObjectName::base).count();
             context.report(new BackupEvent.Pruned(bases, deleted.size() - bases));
-            context.survey();
         }
-        return Instant.now().plus(context.settings().prunePeriod());
+        judge(result);
+        return context.now().plus(context.settings().prunePeriod());
     }
 
-    private Instant sync(Archive second) throws IOException, InterruptedException {
+    private void judge(Pruner.Result result) throws IOException {
+        for (String note : result.notes()) context.report(new BackupEvent.Warning(note));
+        if (!result.failures().isEmpty()) throw new IOException(String.join("; ", result.failures()));
+    }
+
+    private Instant sync(Archive second, Pruner pruner) throws IOException, InterruptedException {
         Copier.Result result = new Copier(context.archive(), second, COPIES_MAX).copy(-1, Instant.MIN);
         if (!result.damaged().isEmpty()) {
             throw new IOException("damaged objects: " + result.damaged().size() + "; the first: "
                     + result.damaged().getFirst());
         }
         context.report(new BackupEvent.Synced(result.copied(), result.bytes()));
-        if (prunes()) new Pruner(second, context.settings().retention()).prune();
-        return Instant.now().plus(context.settings().syncPeriod());
+        if (prunes()) judge(pruner.prune());
+        return context.now().plus(context.settings().syncPeriod());
     }
 }

@@ -11,6 +11,7 @@ import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.restore.Verdict;
 import io.binnacle.etcdbrctl.restore.Verification;
 import io.binnacle.etcdbrctl.schedule.Schedule;
+import io.binnacle.etcdbrctl.source.Member;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,28 +26,26 @@ final class Verifier implements Routine.Step {
 
     private final Context context;
     private final Signals signals;
-    private final Bases bases;
+    private final Audit audit;
     private final Members members;
-    private @Nullable Instant chainDue;
+    private @Nullable Instant chainVerified;
 
-    Verifier(Context context, Signals signals, Bases bases) {
+    Verifier(Context context, Signals signals, Audit audit) {
         this.context = context;
         this.signals = signals;
-        this.bases = bases;
-        this.members = new Members(context.cluster());
+        this.audit = audit;
+        this.members = new Members(context.source());
     }
 
     @Override
     public Instant run() throws IOException, InterruptedException {
         Schedule schedule = context.settings().verifications();
-        Catalog catalog = context.survey();
+        Catalog catalog = audit.survey().catalog();
         Timeline timeline = catalog.current();
-        if (timeline == null || timeline.bases().isEmpty()) return schedule.next(Instant.now());
-        Instant due = chainDue == null ? schedule.next(chainVerified(catalog, timeline)) : chainDue;
-        chainDue = due;
+        if (timeline == null || timeline.bases().isEmpty()) return schedule.next(context.now());
+        Instant last = chainVerified == null ? chainVerified(catalog, timeline) : chainVerified;
+        chainVerified = last;
         Item newest = timeline.bases().getLast();
-        Fact.Verified verdict = catalog.verdict(newest);
-        if (verdict != null && !verdict.passed()) bases.distrust(newest);
         List<Item> unverified = timeline.bases().reversed().stream()
                 .limit(BACKLOG_MAX)
                 .takeWhile(base -> catalog.verdict(base) == null)
@@ -54,14 +53,15 @@ final class Verifier implements Routine.Step {
         for (Item base : unverified.reversed()) {
             if (!catalog.missing(base)) requireSound(verify(new Target.Base(base.path()), base));
         }
-        if (catalog.missing(newest)) bases.distrust(newest);
-        if (Instant.now().isBefore(due)) return due;
+        // A verification dated in the future was made with a wrong clock, and must not put off the next one.
+        Instant due = last.isAfter(context.now()) ? Instant.EPOCH : schedule.next(last);
+        if (context.now().isBefore(due)) return due;
         if (context.settings().takesDeltas()) recordHash();
         String failure = verify(new Target.Latest(), newest);
-        Instant next = schedule.next(Instant.now());
-        chainDue = next;
+        Instant now = context.now();
+        chainVerified = now;
         requireSound(failure);
-        return next;
+        return schedule.next(now);
     }
 
     /** When deltas were last verified, as far as the journal tells. */
@@ -76,14 +76,16 @@ final class Verifier implements Routine.Step {
     /** Records the cluster's hash, and stores the changes up to it. */
     private void recordHash() throws IOException, InterruptedException {
         try (Member member = members.open()) {
-            signals.hash().set(member.hash(member.head().getRevision()));
+            signals.hash()
+                    .set(HashVote.take(context, member, member.head().revision())
+                            .hash());
         }
-        signals.flushes().await(Duration.ofNanos(context.cluster().snapshotNanos()));
+        signals.flushes().await(Duration.ofNanos(context.source().snapshotNanos()));
     }
 
     /** Returns what is wrong, or nothing. Throws if it cannot tell. */
     private String verify(Target target, Item base) throws IOException, InterruptedException {
-        long began = System.nanoTime();
+        long began = context.nanoTime();
         String failure;
         try {
             Plan plan = context.archive().plan(target, base.timeline(), Set.of());
@@ -92,13 +94,13 @@ final class Verifier implements Routine.Step {
             if (!verdict.sound() && replaced(base)) return "";
             context.archive().verified(plan, verdict.failure());
             if (verdict.sound()) {
-                context.report(new BackupEvent.Verified(verdict.revision(), System.nanoTime() - began));
+                context.report(new BackupEvent.Verified(verdict.revision(), context.nanoTime() - began));
             }
             failure = verdict.failure();
         } catch (Unrestorable e) {
             failure = replaced(base) ? "" : Log.describe(e);
         }
-        if (!failure.isEmpty()) bases.distrust(base);
+        audit.survey();
         return failure;
     }
 

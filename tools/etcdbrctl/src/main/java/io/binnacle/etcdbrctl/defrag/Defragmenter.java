@@ -69,6 +69,7 @@ public final class Defragmenter {
             for (Instant now = Instant.now(); now.isBefore(due); now = Instant.now()) {
                 Thread.sleep(
                         now.plus(PAUSE).isBefore(due) ? PAUSE : Duration.between(now, due)); // the clock may be set
+                if (Instant.now().isBefore(now)) return; // and was set back, so plan again
             }
             if (responsible.getAsBoolean() && round()) afterwards.run();
         });

@@ -2,8 +2,8 @@ package io.binnacle.etcdbrctl.report;
 
 import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.etcdbrctl.backup.BackupListener;
+import io.binnacle.etcdbrctl.backup.Readiness;
 import io.binnacle.etcdbrctl.backup.Stored;
-import java.time.Instant;
 
 /** Turns the events of a running backup into log lines, metrics and calls of the webhook. Thread-safe. */
 public final class BackupReport implements BackupListener {
@@ -12,22 +12,34 @@ public final class BackupReport implements BackupListener {
 
     private final Monitor monitor;
     private final Metrics metrics;
+    private final String location;
 
     // Guarded by this.
+    private final Readiness readiness;
     private long baseRevision;
     private long storedRevision;
     private long clusterRevision;
 
-    /** Marks this process as the writer. */
-    public BackupReport(Monitor monitor) {
+    /** Marks this process as the writer, and logs where it stores. */
+    public BackupReport(Monitor monitor, String location, boolean takesDeltas) {
+        this.location = location;
+        this.readiness = new Readiness(takesDeltas);
         this.monitor = monitor;
         this.metrics = monitor.metrics();
         metrics.writing(true);
+        monitor.log().info("backing up to " + location);
+    }
+
+    /** See {@link Readiness}. */
+    public synchronized boolean isGreen() {
+        return readiness.isGreen();
     }
 
     @Override
     public synchronized void on(BackupEvent event) {
         measure(event);
+        readiness.on(event);
+        metrics.set(Metric.BACKUP_HEALTHY, readiness.isGreen() ? 1 : 0);
         metrics.set(Metric.BACKUP_LAG_REVISIONS, Math.max(0, clusterRevision - storedRevision));
         metrics.set(Metric.SNAPSHOT_REQUIRED, clusterRevision > storedRevision ? 1 : 0, DELTA);
         metrics.set(Metric.SNAPSHOT_REQUIRED, Math.max(clusterRevision, storedRevision) > baseRevision ? 1 : 0, FULL);
@@ -36,7 +48,16 @@ public final class BackupReport implements BackupListener {
             case BackupEvent.Crashed crashed -> monitor.crashed(crashed.reason(), crashed.cause());
             case BackupEvent.Failed failed -> monitor.failed(classOf(failed.duty()), event.message());
             case BackupEvent.BaseNeeded base when base.unexpected() -> monitor.failed(Failure.GAP, event.message());
-            case BackupEvent.Observed _, BackupEvent.Fresh _, BackupEvent.Surveyed _ ->
+            case BackupEvent.Warning _ -> monitor.log().warn(event.message());
+            case BackupEvent.Saved saved
+            when saved.object().full() -> {
+                monitor.log().info(event.message());
+                // Scripts that were written for etcd-backup-restore look for these words.
+                monitor.log()
+                        .info("Successfully saved full snapshot at: " + location.replaceFirst("/?$", "/")
+                                + saved.object().name());
+            }
+            case BackupEvent.Observed _, BackupEvent.Fresh _, BackupEvent.Surveyed _, BackupEvent.Audited _ ->
                 monitor.log().debug(event.message());
             case BackupEvent _ -> monitor.log().info(event.message());
         }
@@ -51,13 +72,18 @@ public final class BackupReport implements BackupListener {
                 storedRevision = observed.storedRevision();
             }
             case BackupEvent.Fresh fresh -> metrics.storedUpTo(fresh.asOf());
-            case BackupEvent.Verified _ -> verified(Instant.now());
+            case BackupEvent.Verified _ -> metrics.set(Metric.VERIFICATION_FAILED, 0);
             case BackupEvent.Pruned pruned -> {
                 metrics.add(Metric.SNAPSHOT_GC_TOTAL, pruned.fulls(), FULL, "true");
                 metrics.add(Metric.SNAPSHOT_GC_TOTAL, pruned.deltas(), DELTA, "true");
             }
             case BackupEvent.Failed failed -> failed(failed);
-            case BackupEvent.Following _, BackupEvent.BaseNeeded _, BackupEvent.Synced _, BackupEvent.Crashed _ -> {}
+            case BackupEvent.Following _,
+                    BackupEvent.BaseNeeded _,
+                    BackupEvent.Synced _,
+                    BackupEvent.Crashed _,
+                    BackupEvent.Audited _,
+                    BackupEvent.Warning _ -> {}
         }
     }
 
@@ -80,7 +106,10 @@ public final class BackupReport implements BackupListener {
         if (!survey.deltas().isEmpty()) newest(survey.deltas().getLast());
         metrics.set(Metric.SNAPSTORE_LATEST_DELTAS_TOTAL, survey.deltas().size());
         metrics.set(Metric.SNAPSTORE_SIZE_BYTES, survey.storedBytes());
-        if (survey.verified() != null) verified(survey.verified());
+        metrics.storedAtLeastUpTo(survey.base().created());
+        if (survey.verified() != null) {
+            metrics.set(Metric.VERIFICATION_LATEST_TIMESTAMP, survey.verified().getEpochSecond());
+        }
     }
 
     private void newest(Stored object) {
@@ -88,12 +117,6 @@ public final class BackupReport implements BackupListener {
         storedRevision = Math.max(storedRevision, object.lastRevision());
         metrics.set(Metric.SNAPSHOT_LATEST_REVISION, object.lastRevision(), kindOf(object));
         metrics.set(Metric.SNAPSHOT_LATEST_TIMESTAMP, object.created().getEpochSecond(), kindOf(object));
-        if (object.full()) metrics.storedUpTo(object.created());
-    }
-
-    private void verified(Instant at) {
-        metrics.set(Metric.VERIFICATION_FAILED, 0);
-        metrics.set(Metric.VERIFICATION_LATEST_TIMESTAMP, at.getEpochSecond());
     }
 
     private void failed(BackupEvent.Failed failed) {
@@ -102,7 +125,7 @@ public final class BackupReport implements BackupListener {
             case DELTA -> metrics.took(Metric.SNAPSHOT_DURATION_SECONDS, failed.nanos(), false, DELTA);
             case VERIFY -> metrics.set(Metric.VERIFICATION_FAILED, 1);
             case PRUNE -> metrics.add(Metric.SNAPSHOT_GC_TOTAL, 1, FULL, "false");
-            case WATCH, SYNC -> {}
+            case WATCH, AUDIT, SYNC -> {}
         }
     }
 
@@ -114,7 +137,7 @@ public final class BackupReport implements BackupListener {
         return switch (duty) {
             case WATCH -> Failure.CLUSTER;
             case BASE -> Failure.SNAPSHOT;
-            case DELTA -> Failure.STORE;
+            case DELTA, AUDIT -> Failure.STORE;
             case VERIFY -> Failure.VERIFICATION;
             case PRUNE -> Failure.COLLECTION;
             case SYNC -> Failure.COPY;

@@ -8,7 +8,7 @@ public enum Failure {
     CLUSTER,
     /** A full snapshot could not be taken or stored. */
     SNAPSHOT,
-    /** Changes could not be stored. */
+    /** Changes could not be stored, or the store cannot restore its newest state. */
     STORE,
     /** The history broke off, so a new base was needed. */
     GAP,

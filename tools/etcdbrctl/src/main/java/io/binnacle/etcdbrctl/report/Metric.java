@@ -28,6 +28,7 @@ public enum Metric {
 
     // etcd-backup-restore lacks the rest.
     BACKUP_WRITER("gauge", "", "1 while it is this process's turn to take backups."),
+    BACKUP_HEALTHY("gauge", "", "1 while the writer keeps up and the newest state in the store can be restored."),
     BACKUP_AGE_SECONDS("gauge", "", "Age of the newest moment that can be restored; 0 unless this is the writer."),
     BACKUP_LAG_REVISIONS("gauge", "", "Revisions that the cluster has and the store lacks."),
     SNAPSHOT_RAW_BYTES_TOTAL("counter", "kind", "Bytes backed up, before compression."),

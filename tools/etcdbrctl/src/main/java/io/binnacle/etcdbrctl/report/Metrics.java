@@ -12,10 +12,10 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /** The values of all {@link Metric}s. Thread-safe. */
 public final class Metrics {
@@ -35,14 +35,19 @@ public final class Metrics {
     }
 
     private final InstantSource clock;
+    private final LongSupplier nanoTime;
 
     // Guarded by this.
     private final Map<Metric, Map<String, Sample>> samples = new EnumMap<>(Metric.class);
-    private @Nullable Instant storedUpTo;
-    private @Nullable Instant writerSince;
+    private boolean writing;
+    private boolean ageKnown;
 
-    Metrics(InstantSource clock) {
+    /** The newest moment that can be restored, in monotonic time, so that no step of the clock hides its age. */
+    private long storedUpToNanos;
+
+    Metrics(InstantSource clock, LongSupplier nanoTime) {
         this.clock = clock;
+        this.nanoTime = nanoTime;
         for (Metric metric : Metric.values()) {
             metric.initialSeries().forEach(labels -> set(metric, 0, labels.toArray(String[]::new)));
         }
@@ -60,14 +65,14 @@ public final class Metrics {
 
     /** Runs work and records its duration in a histogram whose last label is {@code succeeded}. */
     public <T> T timed(Metric metric, Work<T> work, String... otherLabels) throws IOException, InterruptedException {
-        long began = System.nanoTime();
+        long began = nanoTime.getAsLong();
         boolean succeeded = false;
         try {
             T result = work.run();
             succeeded = true;
             return result;
         } finally {
-            took(metric, System.nanoTime() - began, succeeded, otherLabels);
+            took(metric, nanoTime.getAsLong() - began, succeeded, otherLabels);
         }
     }
 
@@ -78,15 +83,26 @@ public final class Metrics {
         sample(metric, labels).durations.observeNanos(nanos);
     }
 
-    /** Records that every change up to a time is stored. */
+    /** Records that every change up to a time is stored. A future time says nothing. */
     synchronized void storedUpTo(Instant at) {
-        if (storedUpTo == null || at.isAfter(storedUpTo)) storedUpTo = at;
+        Duration age = Duration.between(at, clock.instant());
+        if (age.isNegative()) return;
+        storedUpToNanos = nanoTime.getAsLong() - TimeUnit.NANOSECONDS.convert(age);
+        ageKnown = true;
+    }
+
+    /** Like {@link #storedUpTo}, for a time that is read from the store. It counts only while nothing else is known. */
+    synchronized void storedAtLeastUpTo(Instant at) {
+        if (!ageKnown) storedUpTo(at);
     }
 
     /** Records that this process's turn begins or ends. A writer that knows of no backup ages from its start. */
     public synchronized void writing(boolean writing) {
+        this.writing = writing;
+        ageKnown = false;
+        storedUpToNanos = nanoTime.getAsLong();
         set(Metric.BACKUP_WRITER, writing ? 1 : 0);
-        writerSince = writing ? clock.instant() : null;
+        set(Metric.BACKUP_HEALTHY, 0);
     }
 
     /** The page that Prometheus scrapes. */
@@ -100,9 +116,8 @@ public final class Metrics {
     }
 
     private synchronized void write(StringBuilder out) {
-        Instant now = clock.instant();
-        Instant newest = writerSince == null ? now : Objects.requireNonNullElse(storedUpTo, writerSince);
-        set(Metric.BACKUP_AGE_SECONDS, Math.max(0, Duration.between(newest, now).toSeconds()));
+        long ageNanos = writing ? nanoTime.getAsLong() - storedUpToNanos : 0;
+        set(Metric.BACKUP_AGE_SECONDS, TimeUnit.NANOSECONDS.toSeconds(ageNanos));
         samples.forEach((metric, series) -> {
             Series.head(out, metric.served(), metric.type, metric.help);
             series.forEach((labels, sample) -> {

@@ -24,7 +24,7 @@ public final class Monitor implements AutoCloseable {
     private static final String ADDRESS = "metrics-address";
 
     private final Log log;
-    private final Metrics metrics = new Metrics(InstantSource.system());
+    private final Metrics metrics = new Metrics(InstantSource.system(), System::nanoTime);
     private final BlockingQueue<String> firstCrash = new ArrayBlockingQueue<>(1);
 
     // Set only while opening.
@@ -83,6 +83,11 @@ public final class Monitor implements AutoCloseable {
     /** Logs a failure, counts it and calls the webhook, without waiting for it. */
     public void failed(Failure kind, String message) {
         log.error(message);
+        count(kind, message);
+    }
+
+    /** Like {@link #failed} without the log, for a failure that ends the command and is logged then. */
+    public void count(Failure kind, String message) {
         metrics.add(Metric.ERRORS_TOTAL, 1, kind.label());
         metrics.add(Metric.SNAPSHOTTER_FAILURE, 1, kind.label());
         if (webhook != null) webhook.post(kind, message);

@@ -35,7 +35,7 @@ final class Webhook implements AutoCloseable {
     private final ExecutorService sender;
 
     // Guarded by this.
-    private final Map<Failure, Instant> quietUntil = new EnumMap<>(Failure.class);
+    private final Map<Failure, Instant> posted = new EnumMap<>(Failure.class);
 
     /** The URL comes from a file because it is often a secret. It is read anew for each call. */
     Webhook(Path urlFile, String source, WebClient client, InstantSource clock, Log log) {
@@ -54,8 +54,10 @@ final class Webhook implements AutoCloseable {
 
     synchronized void post(Failure kind, String message) {
         Instant now = clock.instant();
-        if (sender.isShutdown() || now.isBefore(quietUntil.getOrDefault(kind, Instant.MIN))) return;
-        quietUntil.put(kind, now.plus(QUIET));
+        // A clock that has stepped back must not lengthen the quiet.
+        Duration since = Duration.between(posted.getOrDefault(kind, Instant.EPOCH), now);
+        if (sender.isShutdown() || (posted.containsKey(kind) && since.abs().compareTo(QUIET) < 0)) return;
+        posted.put(kind, now);
         JsonObject body = new JsonObject()
                 .put("text", "etcdbrctl (" + source + "): " + message)
                 .put("class", kind.label())

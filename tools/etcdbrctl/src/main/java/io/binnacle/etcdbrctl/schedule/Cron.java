@@ -13,7 +13,7 @@ import java.util.List;
  */
 record Cron(CronField minutes, CronField hours, CronField days, CronField months, CronField weekdays, ZoneId zone)
         implements Schedule {
-    private static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");
+    static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");
     /** February 29 can be eight years away. */
     private static final int SEARCHED_DAYS_MAX = 8 * 366 + 2;
 

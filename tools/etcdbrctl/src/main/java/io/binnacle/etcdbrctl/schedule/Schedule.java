@@ -14,6 +14,11 @@ public sealed interface Schedule permits Cron, Interval {
     /** The first moment later than the given one; millennia away for a date that never comes, such as February 30. */
     Instant next(Instant after);
 
+    /** Whether no moment will ever follow. */
+    default boolean endsBy(Instant time) {
+        return next(time).equals(Cron.NEVER);
+    }
+
     /** Reads a flag. Local time is that of the variable {@code TZ}, or else the system's. */
     static Schedule read(Invocation call, String flag) throws CommandFailure {
         String named = call.console().environment().getOrDefault("TZ", "");

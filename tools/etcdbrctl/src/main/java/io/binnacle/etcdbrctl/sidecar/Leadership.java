@@ -3,7 +3,6 @@ package io.binnacle.etcdbrctl.sidecar;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.etcdbrctl.backup.Backup;
-import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.etcdbrctl.backup.BackupListener;
 import io.binnacle.etcdbrctl.backup.Backups;
 import io.binnacle.etcdbrctl.cli.Log;
@@ -29,7 +28,7 @@ final class Leadership implements AutoCloseable {
 
     private volatile @Nullable StatusResponse status;
     private volatile @Nullable Backup backup;
-    private volatile boolean backupWorks;
+    private volatile @Nullable BackupReport report;
     private volatile boolean learner;
     private boolean polled;
 
@@ -62,33 +61,15 @@ final class Leadership implements AutoCloseable {
             close();
         } else if (backups != null && backup == null) {
             monitor.log().info("The member leads: starting backups");
-            BackupReport report = new BackupReport(monitor);
-            backupWorks = false;
+            BackupReport started = new BackupReport(
+                    monitor, backups.archive().location(), backups.settings().takesDeltas());
+            report = started;
             backup = backups.start(event -> {
-                report.on(event);
+                started.on(event);
                 leases.on(event);
-                judge(event);
             });
         }
         Thread.sleep(period);
-    }
-
-    private void judge(BackupEvent event) {
-        boolean takesDeltas = backups != null && backups.takesDeltas();
-
-        switch (event) {
-            case BackupEvent.Fresh _ -> backupWorks = true;
-            case BackupEvent.Surveyed _ when !takesDeltas -> backupWorks = true;
-            case BackupEvent.Failed failed -> {
-                boolean fallsBehind = switch (failed.duty()) {
-                    case WATCH, DELTA -> true;
-                    case BASE -> !takesDeltas;
-                    case VERIFY, PRUNE, SYNC -> false;
-                };
-                if (fallsBehind) backupWorks = false;
-            }
-            case BackupEvent _ -> {}
-        }
     }
 
     /** What the member said last, or null if it did not respond. */
@@ -113,7 +94,8 @@ final class Leadership implements AutoCloseable {
     }
 
     boolean isHealthy() {
-        return leads() && (backups == null || (backup != null && backupWorks));
+        BackupReport latest = report;
+        return leads() && (backups == null || (backup != null && latest != null && latest.isGreen()));
     }
 
     /** Stops the backup, if it runs. */

@@ -3,13 +3,13 @@ package io.binnacle.etcdbrctl.sidecar;
 import io.binnacle.base.command.Command;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Invocation;
-import io.binnacle.etcdbrctl.backup.BackupFlags;
 import io.binnacle.etcdbrctl.backup.Backups;
 import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.defrag.Defragmenter;
 import io.binnacle.etcdbrctl.initialize.Initializer;
 import io.binnacle.etcdbrctl.kubernetes.SnapshotLeases;
 import io.binnacle.etcdbrctl.report.Monitor;
+import io.binnacle.etcdbrctl.snapshot.BackupFlags;
 import io.binnacle.etcdbrctl.store.StoreFlags;
 import java.io.IOException;
 
@@ -42,7 +42,7 @@ public final class ServerCommand {
         ServerSettings settings = ServerSettings.read(call);
         boolean hasStore = StoreFlags.PRIMARY.read(call.flags(), call.console()).isConfigured();
         try (Monitor monitor = Monitor.open(call);
-                Backups backups = hasStore ? Backups.open(call) : null) {
+                Backups backups = hasStore ? BackupFlags.open(call) : null) {
             if (!hasStore) {
                 monitor.log().warn("No snapstore storage provider configured. Will not start backup schedule.");
             }

@@ -43,7 +43,7 @@ final class SnapshotPaths {
         try {
             String word = request.parameter("final");
             boolean isFinal = !word.isEmpty() && GoNumbers.parseBool(word);
-            return serve(request, (backup, _) -> json(backup.full(isFinal)));
+            return serve(request, (backup, _) -> json(backup.full(isFinal, "it was requested")));
         } catch (GoNumbers.Malformed e) {
             log.warn("Could not parse request parameter 'final' to bool: " + e.getMessage());
             return Response.empty(400);

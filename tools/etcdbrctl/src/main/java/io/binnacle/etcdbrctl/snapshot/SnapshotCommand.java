@@ -6,22 +6,27 @@ import io.binnacle.base.command.Flag;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.etcdbrctl.backup.Backup;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
-import io.binnacle.etcdbrctl.backup.BackupFlags;
 import io.binnacle.etcdbrctl.backup.BackupListener;
+import io.binnacle.etcdbrctl.backup.BackupSettings;
 import io.binnacle.etcdbrctl.backup.Backups;
 import io.binnacle.etcdbrctl.backup.Stored;
 import io.binnacle.etcdbrctl.cli.JsonObject;
 import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.cli.Options;
 import io.binnacle.etcdbrctl.cli.OutputFormat;
+import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.etcdbrctl.defrag.Defragmenter;
 import io.binnacle.etcdbrctl.report.BackupReport;
 import io.binnacle.etcdbrctl.report.Failure;
 import io.binnacle.etcdbrctl.report.Monitor;
 import io.binnacle.etcdbrctl.report.Worker;
 import java.io.IOException;
+import java.time.Instant;
 
 /** {@code snapshot}: backs up a cluster until it is stopped, or once. */
 public final class SnapshotCommand {
+    private static final String NO_NEXT_DATE = "--schedule has no next date";
+
     private SnapshotCommand() {}
 
     /** The command with its flags. */
@@ -34,6 +39,7 @@ public final class SnapshotCommand {
                     """)
                 .example("  etcdbrctl snapshot --endpoints http://127.0.0.1:2379 --store-folder /var/backups/etcd")
                 .flags(Flag.bool("once", "catch up, do what is due except defragmenting, and exit; for timers"))
+                .flags(Flag.bool("full", "with --once, take a full snapshot even if none is due"))
                 .flags(BackupFlags.flags())
                 .flags(Monitor.flags())
                 .flags(Defragmenter.flags())
@@ -43,21 +49,32 @@ public final class SnapshotCommand {
 
     private static void run(Invocation call) throws CommandFailure, InterruptedException {
         OutputFormat format = OutputFormat.of(call.flags());
-        try (Backups backups = Backups.open(call);
+        boolean once = call.flags().bool("once");
+        boolean full = call.flags().bool("full");
+        if (full && !once) throw Options.invalid("--full needs --once");
+        try (Backups backups = BackupFlags.open(call);
                 Monitor monitor = Monitor.open(call)) {
-            Defragmenter defragmenter = new Defragmenter(call, backups.cluster(), monitor);
-            BackupListener report = new BackupReport(monitor);
+            Defragmenter defragmenter = new Defragmenter(call, ClusterFlags.read(call), monitor);
+            BackupSettings settings = backups.settings();
+            BackupListener report = new BackupReport(monitor, backups.archive().location(), settings.takesDeltas());
             BackupListener listener = event -> {
                 report.on(event);
                 if (format == OutputFormat.JSON && event instanceof BackupEvent.Saved saved) {
                     print(call, saved.object());
                 }
             };
-            if (call.flags().bool("once")) {
-                if (!backups.once(listener)) throw CommandFailure.of(1, "a part of the backup failed; see above");
+            if (once) {
+                runOnce(backups, listener, full);
                 return;
             }
             requireCluster(backups, monitor);
+            if (settings.bases().endsBy(Instant.now())) {
+                if (!settings.takesDeltas()) {
+                    runOnce(backups, listener, true);
+                    throw CommandFailure.of(1, NO_NEXT_DATE + "; to take one snapshot and succeed, use --once --full");
+                }
+                monitor.log().warn(NO_NEXT_DATE + ", so deltas will pile up on one full snapshot");
+            }
             try (Backup backup = backups.start(listener);
                     Worker _ = defragmenter.start(() -> true, () -> afterDefragmentation(backup, monitor))) {
                 monitor.awaitStop();
@@ -67,19 +84,25 @@ public final class SnapshotCommand {
         }
     }
 
+    /** Each failure is in the log already. */
+    private static void runOnce(Backups backups, BackupListener listener, boolean full)
+            throws CommandFailure, InterruptedException {
+        if (!backups.once(listener, full)) throw CommandFailure.silent(1);
+    }
+
     /** Wrong settings must fail the start. Later outages are waited out. */
     private static void requireCluster(Backups backups, Monitor monitor) throws IOException, InterruptedException {
         try {
             backups.requireCluster();
         } catch (IOException e) {
-            monitor.failed(Failure.CLUSTER, Log.describe(e));
+            monitor.count(Failure.CLUSTER, Log.describe(e));
             throw new IOException("failed to get etcd latest revision: " + Log.describe(e), e);
         }
     }
 
     private static void afterDefragmentation(Backup backup, Monitor monitor) throws InterruptedException {
         try {
-            backup.full(false);
+            backup.full(false, "the members were defragmented");
         } catch (IOException e) {
             monitor.log().warn("no full snapshot after the defragmentation: " + Log.describe(e));
         }

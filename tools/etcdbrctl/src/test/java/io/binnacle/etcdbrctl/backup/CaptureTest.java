@@ -15,16 +15,24 @@ import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.Output;
 import io.binnacle.base.command.Program;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
+import io.binnacle.etcdbrctl.schedule.SystemScheduler;
+import io.binnacle.etcdbrctl.snapshot.BackupFlags;
+import io.binnacle.etcdbrctl.source.Changes;
+import io.binnacle.etcdbrctl.source.GrpcSource;
 import io.binnacle.objects.FolderStore;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,14 +41,14 @@ class CaptureTest {
     private static final long STORED = 10;
 
     private final Path temp;
-    private final Spool spool = new Spool(Long.MAX_VALUE);
+    private final Spool spool = new Spool(new SystemScheduler(), Long.MAX_VALUE);
     private final LeaseLedger leases = new LeaseLedger(() -> {});
 
     CaptureTest(@TempDir Path temp) {
         this.temp = temp;
     }
 
-    private Capture capture(long deltaBytesMax) throws CommandFailure {
+    private Capture capture(long deltaBytesMax) throws CommandFailure, IOException {
         Output nowhere = new Output(OutputStream.nullOutputStream());
         Invocation call = Program.parse(
                 new Command("test", "").flags(BackupFlags.flags()),
@@ -48,7 +56,15 @@ class CaptureTest {
                 new Console(Map.of(), temp, InputStream.nullInputStream(), nowhere, nowhere, false));
         Archive archive = new Archive(new FolderStore(temp), Archive.Settings.plain());
         return new Capture(
-                new Context(ClusterFlags.read(call), archive, BackupFlags.read(call), temp, _ -> {}),
+                new Context(
+                        BackupFlags.read(call),
+                        new GrpcSource(ClusterFlags.read(call)),
+                        archive,
+                        InstantSource.system(),
+                        new SystemScheduler(),
+                        new Workspace(temp),
+                        _ -> {},
+                        new AtomicBoolean()),
                 spool,
                 leases,
                 STORED);
@@ -73,7 +89,7 @@ class CaptureTest {
     }
 
     private static Mark mark(long revision) {
-        return new Mark(revision, Instant.EPOCH, LeaseLedger.News.NONE, 0, null, 0);
+        return new Mark(revision, Instant.EPOCH, LeaseLedger.News.NONE, 0, 1, 1, null, 0);
     }
 
     @Test
@@ -132,6 +148,13 @@ class CaptureTest {
         assertThat(LongStream.rangeClosed(4, 8).map(revision -> times.date(revision, 900)))
                 .containsExactly(100L, 100L, 200L, 200L, 900L);
         assertThat(times.date(9, 800)).as("after the clock went back").isEqualTo(900);
+    }
+
+    @Test
+    void timesFollowAClockThatIsSetBack() {
+        EventTimes times = new EventTimes();
+        times.date(2, TimeUnit.HOURS.toNanos(2));
+        assertThat(times.date(3, 900)).isEqualTo(900);
     }
 
     @Test

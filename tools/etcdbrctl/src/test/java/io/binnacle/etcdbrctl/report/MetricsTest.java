@@ -14,13 +14,16 @@ import java.nio.file.Files;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class MetricsTest {
     private final AtomicReference<Instant> now = new AtomicReference<>(Instant.ofEpochSecond(1000));
-    private final Metrics metrics = new Metrics(now::get);
+    private final AtomicLong nanos = new AtomicLong();
+    private final Metrics metrics = new Metrics(now::get, nanos::get);
 
     private static List<String> lines(Metrics metrics) {
         return metrics.page().body().toUtf8().lines().toList();
@@ -66,18 +69,45 @@ class MetricsTest {
     void theBackupAgesWhileTheWriterIsSilentButNotOnAFollower() {
         metrics.writing(true);
         now.set(Instant.ofEpochSecond(1100));
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(100));
         assertThat(lines(metrics)).contains("etcdbr_backup_age_seconds 100");
         metrics.storedUpTo(Instant.ofEpochSecond(1090));
-        metrics.storedUpTo(Instant.ofEpochSecond(5));
+        metrics.storedAtLeastUpTo(Instant.ofEpochSecond(5));
         assertThat(lines(metrics)).contains("etcdbr_backup_age_seconds 10");
         metrics.writing(false);
         assertThat(lines(metrics)).contains("etcdbr_backup_age_seconds 0", "etcdbr_backup_writer 0");
     }
 
     @Test
+    void aClockThatWasAheadDoesNotHideTheAge() {
+        metrics.writing(true);
+        metrics.storedAtLeastUpTo(Instant.ofEpochSecond(9000));
+        now.set(Instant.ofEpochSecond(8200));
+        metrics.storedUpTo(now.get());
+        now.set(Instant.ofEpochSecond(1700));
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(700));
+        assertThat(lines(metrics)).contains("etcdbr_backup_age_seconds 700");
+    }
+
+    @Test
+    void theBackupIsHealthyOnlyWhileItKeepsUpAndCanBeRestored() throws CommandFailure {
+        try (Monitor monitor = Monitor.open(Invocations.of(Monitor.flags(), Map.of()))) {
+            BackupReport report = new BackupReport(monitor, "memory", true);
+            report.on(new BackupEvent.Audited(false));
+            report.on(new BackupEvent.Fresh(7, Instant.now()));
+            assertThat(lines(monitor.metrics())).contains("etcdbr_backup_healthy 0");
+            report.on(new BackupEvent.Audited(true));
+            report.on(new BackupEvent.Failed(BackupEvent.Duty.PRUNE, "denied", 1));
+            assertThat(lines(monitor.metrics())).contains("etcdbr_backup_healthy 1");
+            report.on(new BackupEvent.Failed(BackupEvent.Duty.WATCH, "a stranger", 1));
+            assertThat(lines(monitor.metrics())).contains("etcdbr_backup_healthy 0");
+        }
+    }
+
+    @Test
     void theEventsOfABackupShowAsLagSizeAndErrors() throws CommandFailure {
         try (Monitor monitor = Monitor.open(Invocations.of(Monitor.flags(), Map.of()))) {
-            BackupReport report = new BackupReport(monitor);
+            BackupReport report = new BackupReport(monitor, "memory", true);
             report.on(new BackupEvent.Surveyed(
                     new Stored("base", true, 0, 10, Instant.EPOCH, 900, 300),
                     List.of(),

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -46,10 +47,13 @@ class WebhookTest {
             webhook.post(Failure.GAP, "other");
             now.set(Instant.EPOCH.plus(Webhook.QUIET));
             webhook.post(Failure.STORE, "later");
+            now.set(Instant.EPOCH.minus(Duration.ofDays(60)));
+            webhook.post(Failure.STORE, "set back");
 
             assertThat(received.poll(2, TimeUnit.MINUTES)).isEqualTo("store etcdbrctl (pod): \"first\"\n");
             assertThat(received.poll(2, TimeUnit.MINUTES)).isEqualTo("gap etcdbrctl (pod): other");
             assertThat(received.poll(2, TimeUnit.MINUTES)).isEqualTo("store etcdbrctl (pod): later");
+            assertThat(received.poll(2, TimeUnit.MINUTES)).isEqualTo("store etcdbrctl (pod): set back");
         }
     }
 

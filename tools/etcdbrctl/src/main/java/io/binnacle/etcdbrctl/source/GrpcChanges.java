@@ -1,4 +1,4 @@
-package io.binnacle.etcdbrctl.backup;
+package io.binnacle.etcdbrctl.source;
 
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
@@ -15,14 +15,15 @@ import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.etcdbrctl.cluster.Cluster;
+import io.binnacle.etcdbrctl.http.Response;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** A watch on all keys, over a connection of its own. One thread reads; any may close it. */
-final class Changes implements AutoCloseable {
+/** A watch over a connection of its own. */
+final class GrpcChanges implements Changes {
     /** Delays the time of an event by about this much, and bounds the wake-ups at any write rate. */
     private static final int GATHER_MILLIS = 10;
     /** Lets the connection deliver the rest of what it gathered, instead of waking the reader for each response. */
@@ -36,29 +37,11 @@ final class Changes implements AutoCloseable {
     private static final int EVENT_TYPE = 1 << 3 | Wire.VARINT;
     private static final int EVENT_PAIR = 2 << 3 | Wire.BYTES;
 
-    /** Changes with the time of their arrival. The last revision of a fragment may go on in the next response. */
-    record Response(List<Change> changes, boolean fragment) {}
-
-    /** The member no longer has the revisions that the watch needs. */
-    static final class Compacted extends IOException {
-        private static final long serialVersionUID = 1;
-        private final long revision;
-
-        private Compacted(long revision) {
-            super("the cluster was compacted at revision " + revision + " before the backup had read that far");
-            this.revision = revision;
-        }
-
-        long revision() {
-            return revision;
-        }
-    }
-
     private final Cluster cluster;
     private final Client client;
     private final Client.Stream<WatchRequest, WatchResponse> stream;
 
-    private Changes(Cluster cluster, Client client, long revision)
+    private GrpcChanges(Cluster cluster, Client client, long revision)
             throws RpcFailure, IOException, InterruptedException {
         this.cluster = cluster;
         this.client = client;
@@ -80,15 +63,14 @@ final class Changes implements AutoCloseable {
     /** Returns once the member has confirmed the watch. */
     static Changes open(Cluster cluster, long revision) throws IOException, InterruptedException {
         try {
-            return new Changes(cluster, cluster.connect(cluster.endpoints(), GATHER_MILLIS), revision);
+            return new GrpcChanges(cluster, cluster.connect(cluster.endpoints(), GATHER_MILLIS), revision);
         } catch (RpcFailure e) {
             throw new IOException(cluster.explain(e), e);
         }
     }
 
-    /** The next response; null on timeout. */
-    @Nullable
-    Response next(long nanos) throws IOException, InterruptedException {
+    @Override
+    public @Nullable Response next(long nanos) throws IOException, InterruptedException {
         if (!stream.await(0)) {
             if (!stream.await(nanos)) return null;
             LockSupport.parkNanos(SETTLE_NANOS);
@@ -105,7 +87,6 @@ final class Changes implements AutoCloseable {
     }
 
     private static Response decode(ProtoReader reader) throws Compacted, RpcFailure {
-        long nowNanos = EventTimes.nowNanos();
         List<Change> changes = new ArrayList<>();
         boolean fragment = false;
         boolean canceled = false;
@@ -113,7 +94,7 @@ final class Changes implements AutoCloseable {
         String reason = "no reason given";
         for (int tag; (tag = reader.next()) != 0; ) {
             switch (tag) {
-                case EVENT -> changes.add(change(new ProtoReader(reader.bytes()), nowNanos));
+                case EVENT -> changes.add(change(new ProtoReader(reader.bytes())));
                 case FRAGMENT -> fragment = reader.bool();
                 case CANCELED -> canceled = reader.bool();
                 case COMPACT_REVISION -> compactRevision = reader.varint();
@@ -126,7 +107,7 @@ final class Changes implements AutoCloseable {
         return new Response(changes, fragment);
     }
 
-    private static Change change(ProtoReader event, long nowNanos) {
+    private static Change change(ProtoReader event) {
         boolean delete = false;
         Bytes pair = Bytes.EMPTY;
         for (int tag; (tag = event.next()) != 0; ) {
@@ -136,7 +117,7 @@ final class Changes implements AutoCloseable {
                 default -> event.skip(tag);
             }
         }
-        return new Change(delete, KeyValue.decode(pair), nowNanos);
+        return new Change(delete, KeyValue.decode(pair), 0);
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Stores a session's batches in order, retrying each for as long as the store fails. Run by one thread. */
-final class Upload {
+final class Uploader {
     /** With a short period, an idle cluster would otherwise fill the journal. */
     private static final long IDLE_RECORD_NANOS_MIN = TimeUnit.SECONDS.toNanos(15);
 
@@ -23,16 +23,18 @@ final class Upload {
     private final Context context;
     private final Signals signals;
     private long timeline;
-    private long recordedNanos = System.nanoTime() - IDLE_RECORD_NANOS_MIN;
+    private long recordedNanos;
     private long compactRevision;
+    private int voters;
     private volatile long revision;
     private volatile boolean caughtUp;
 
-    Upload(Context context, Signals signals, Standing standing) {
+    Uploader(Context context, Signals signals, Relation relation) {
+        this.recordedNanos = context.nanoTime() - IDLE_RECORD_NANOS_MIN;
         this.context = context;
         this.signals = signals;
-        this.timeline = standing.timeline();
-        this.revision = standing instanceof Standing.Continues from ? from.revision() : 0;
+        this.timeline = relation.timeline();
+        this.revision = relation instanceof Relation.Continues from ? from.revision() : 0;
     }
 
     /** The last stored revision; for any thread. */
@@ -77,7 +79,12 @@ final class Upload {
     }
 
     private boolean store(Batch batch, boolean repeated) throws IOException {
-        long began = System.nanoTime();
+        long began = context.nanoTime();
+        Mark mark = batch.mark();
+        if (mark != null && mark.voters() != voters) {
+            context.archive().recordMembers(mark.clusterId(), mark.voters());
+            voters = mark.voters();
+        }
         DeltaWriter delta = batch.delta();
         if (delta == null && !repeated && !worthRecording(batch)) return true;
         recordedNanos = began;
@@ -98,7 +105,7 @@ final class Upload {
                 || mark.hash() != null
                 || !mark.leases().equals(LeaseLedger.News.NONE)
                 || mark.compactRevision() != compactRevision
-                || System.nanoTime() - recordedNanos >= IDLE_RECORD_NANOS_MIN;
+                || context.nanoTime() - recordedNanos >= IDLE_RECORD_NANOS_MIN;
     }
 
     /** The delta, if an attempt that seemed to fail did store it, though perhaps without what was seen beside it. */
@@ -111,7 +118,7 @@ final class Upload {
 
     private boolean persist(BackupEvent.Duty duty, Attempt attempt) throws InterruptedException {
         for (int failures = 0; ; ) {
-            long began = System.nanoTime();
+            long began = context.nanoTime();
             long ticket = signals.flushes().open();
             try {
                 return attempt.run(failures > 0);

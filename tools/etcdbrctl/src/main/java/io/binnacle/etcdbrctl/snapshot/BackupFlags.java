@@ -1,25 +1,35 @@
-package io.binnacle.etcdbrctl.backup;
+package io.binnacle.etcdbrctl.snapshot;
 
+import io.binnacle.archive.Archive;
 import io.binnacle.archive.RetentionRequest;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Flag;
 import io.binnacle.base.command.FlagType;
 import io.binnacle.base.command.FlagValues;
 import io.binnacle.base.command.Invocation;
+import io.binnacle.etcdbrctl.backup.BackupSettings;
+import io.binnacle.etcdbrctl.backup.Backups;
+import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.cli.Options;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.etcdbrctl.inspect.ArchiveFlags;
 import io.binnacle.etcdbrctl.inspect.RetentionFlags;
 import io.binnacle.etcdbrctl.schedule.Backoff;
 import io.binnacle.etcdbrctl.schedule.Schedule;
+import io.binnacle.etcdbrctl.schedule.SystemScheduler;
+import io.binnacle.etcdbrctl.source.GrpcSource;
+import io.binnacle.etcdbrctl.source.Source;
+import io.binnacle.etcdbrctl.store.StoreFlags;
+import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The flags of the commands that take backups. */
 public final class BackupFlags {
-    static final String SYNC = "secondary-backup-sync-enabled";
+    private static final String SYNC = "secondary-backup-sync-enabled";
 
     private static final long DELTA_BYTES_DEFAULT = 10 << 20;
 
@@ -29,7 +39,7 @@ public final class BackupFlags {
 
     private BackupFlags() {}
 
-    /** Every flag that {@link Backups#open} needs, including those of the cluster and the stores. */
+    /** Every flag that {@link #open} needs, including those of the cluster and the stores. */
     public static Flag[] flags() {
         return Stream.of(own(), ClusterFlags.flags(), ArchiveFlags.flags(), RetentionFlags.flags(), Backoff.flags())
                 .flatMap(Arrays::stream)
@@ -80,7 +90,25 @@ public final class BackupFlags {
         };
     }
 
-    static BackupSettings read(Invocation call) throws CommandFailure {
+    /** Checks the flags and opens the stores. */
+    public static Backups open(Invocation call) throws CommandFailure {
+        Source source = new GrpcSource(ClusterFlags.read(call));
+        BackupSettings settings = read(call);
+        Archive archive = ArchiveFlags.open(call);
+        boolean syncs = call.flags().bool(SYNC);
+        Archive secondary = syncs ? ArchiveFlags.openSecondary(call) : null;
+        if (syncs && secondary == null) {
+            throw Options.invalid("--" + SYNC + " needs --secondary-storage-provider or --secondary-store-folder");
+        }
+        try {
+            return new Backups(settings, source, archive, secondary, InstantSource.system(), new SystemScheduler());
+        } catch (IOException e) {
+            throw CommandFailure.of(1, "--snapstore-temp-directory must be writable: " + Log.describe(e));
+        }
+    }
+
+    /** Checks the flags that say how backups are taken. */
+    public static BackupSettings read(Invocation call) throws CommandFailure {
         FlagValues flags = call.flags();
         Duration delta = period(flags, "delta-snapshot-period");
         Duration prune = period(flags, "garbage-collection-period");
@@ -103,7 +131,8 @@ public final class BackupFlags {
                 prune.compareTo(SECOND) <= 0 ? Duration.ZERO : prune,
                 sync,
                 retention,
-                Backoff.read(flags));
+                Backoff.read(flags),
+                StoreFlags.PRIMARY.read(flags, call.console()).tempDirectory());
     }
 
     private static Duration period(FlagValues flags, String name) {

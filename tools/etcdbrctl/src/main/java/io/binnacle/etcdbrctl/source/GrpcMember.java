@@ -1,4 +1,4 @@
-package io.binnacle.etcdbrctl.backup;
+package io.binnacle.etcdbrctl.source;
 
 import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.AuthStatusRequest;
@@ -8,6 +8,7 @@ import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.api.etcdserverpb.LeaseLeasesRequest;
 import io.binnacle.api.etcdserverpb.LeaseStatus;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
+import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.ResponseHeader;
 import io.binnacle.api.etcdserverpb.SnapshotRequest;
@@ -22,18 +23,12 @@ import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.etcdbrctl.cluster.Cluster;
-import io.binnacle.io.GradualOutput;
-import io.binnacle.objects.RateLimit;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One run of one member. A member that restarts may come back with another history, so {@link #head} fails once the
- * first connection has ended, and thereby vouches for all responses before it. Thread-safe.
- */
-final class Member implements AutoCloseable {
+/** A member over one gRPC connection. */
+final class GrpcMember implements Member {
     private static final RangeRequest PROBE =
             RangeRequest.newBuilder().setKey(KeyRanges.ZERO).setCountOnly(true).build();
 
@@ -44,7 +39,7 @@ final class Member implements AutoCloseable {
 
     private long compactRevision;
 
-    private Member(Cluster cluster, Client client) throws RpcFailure, InterruptedException {
+    private GrpcMember(Cluster cluster, Client client) throws RpcFailure, InterruptedException {
         this.cluster = cluster;
         this.client = client;
         try {
@@ -58,30 +53,39 @@ final class Member implements AutoCloseable {
     /** Connects to the cluster's only endpoint. */
     static Member open(Cluster cluster) throws IOException, InterruptedException {
         try {
-            return new Member(cluster, cluster.connect());
+            return new GrpcMember(cluster, cluster.connect());
         } catch (RpcFailure e) {
             throw new IOException(cluster.explain(e), e);
         }
     }
 
-    String url() {
+    @Override
+    public String url() {
         return cluster.endpoints().getFirst();
     }
 
-    /** The cluster's id and revision, confirmed by a quorum. The member has applied everything up to it. */
-    ResponseHeader head() throws IOException, InterruptedException {
+    @Override
+    public Head head() throws IOException, InterruptedException {
         ResponseHeader head = ask(Rpc.range(), PROBE).getHeader();
         requireSameRun();
-        return head;
+        return new Head(head.getClusterId(), head.getMemberId(), head.getRevision());
+    }
+
+    @Override
+    public List<Voter> voters() throws IOException {
+        return ask(Rpc.memberList(), MemberListRequest.getDefaultInstance()).getMembersList().stream()
+                .filter(member -> !member.getIsLearner())
+                .map(member -> new Voter(member.getID(), member.getClientURLsList()))
+                .toList();
     }
 
     private void requireSameRun() throws IOException, InterruptedException {
         if (tether.await(0)) throw new IOException("etcd at " + url() + ": the connection was lost");
     }
 
-    /** Watches all keys from a revision on. */
-    Changes watch(long revision) throws IOException, InterruptedException {
-        Changes changes = Changes.open(cluster, revision);
+    @Override
+    public Changes watch(long revision) throws IOException, InterruptedException {
+        Changes changes = GrpcChanges.open(cluster, revision);
         try {
             head();
             return changes;
@@ -91,8 +95,9 @@ final class Member implements AutoCloseable {
         }
     }
 
-    /** The compact revision, or 0. Costs one read of a single key unless it has moved. */
-    synchronized long compactRevision() throws IOException, InterruptedException {
+    /** Costs one read of a single key unless it has moved. */
+    @Override
+    public synchronized long compactRevision() throws IOException, InterruptedException {
         long oldest = Math.max(1, compactRevision);
         try {
             client.unary(
@@ -112,31 +117,30 @@ final class Member implements AutoCloseable {
         }
     }
 
-    /** A number that changes with users and roles, and when logins are turned on, which no revision reflects. */
-    long authState() throws IOException {
+    @Override
+    public long authState() throws IOException {
         AuthStatusResponse status = ask(Rpc.authStatus(), AuthStatusRequest.getDefaultInstance());
         return 2 * status.getAuthRevision() + (status.getEnabled() ? 1 : 0);
     }
 
-    /** The ids of all leases, sorted. */
-    long[] leases() throws IOException {
+    @Override
+    public long[] leases() throws IOException {
         return ask(Rpc.leaseLeases(), LeaseLeasesRequest.getDefaultInstance()).getLeasesList().stream()
                 .mapToLong(LeaseStatus::getID)
                 .sorted()
                 .toArray();
     }
 
-    /** The time to live that a lease was granted; 0 if it has ended. */
-    long grantedSeconds(long lease) throws IOException {
+    @Override
+    public long grantedSeconds(long lease) throws IOException {
         return ask(
                         Rpc.leaseTimeToLive(),
                         LeaseTimeToLiveRequest.newBuilder().setID(lease).build())
                 .getGrantedTTL();
     }
 
-    /** HashKV at a revision; null once a compaction has reached it, as the member may then repeat an older answer. */
-    @Nullable
-    LiveHash hash(long revision) throws IOException, InterruptedException {
+    @Override
+    public @Nullable LiveHash hash(long revision) throws IOException, InterruptedException {
         try {
             HashKVResponse hash = client.unary(
                     Rpc.hashKv(),
@@ -151,21 +155,15 @@ final class Member implements AutoCloseable {
         }
     }
 
-    /** Copies a snapshot, and returns a time by which the state in it existed. */
-    Instant snapshot(GradualOutput file, RateLimit limit) throws IOException, InterruptedException {
+    @Override
+    public void snapshot(Sink sink) throws IOException, InterruptedException {
         try (Client.Stream<SnapshotRequest, SnapshotResponse> stream =
                 client.stream(Rpc.snapshot(), false, cluster.callNanos(), cluster.snapshotNanos())) {
             stream.send(SnapshotRequest.getDefaultInstance());
             stream.halfClose();
             SnapshotResponse part = stream.next();
-            Instant taken = Instant.now();
             requireSameRun();
-            for (; part != null; part = stream.next()) {
-                ByteBuffer bytes = part.getBlob().asReadOnlyByteBuffer();
-                limit.await(bytes.remaining());
-                file.write(bytes);
-            }
-            return taken;
+            for (; part != null; part = stream.next()) sink.write(part.getBlob().asReadOnlyByteBuffer());
         } catch (RpcFailure e) {
             if (e.code() != Code.DEADLINE_EXCEEDED) throw explained(e);
             throw new IOException(
@@ -188,7 +186,6 @@ final class Member implements AutoCloseable {
         return new IOException(cluster.explain(failure), failure);
     }
 
-    /** Also ends the calls of other threads. */
     @Override
     public void close() {
         client.close();

@@ -1,4 +1,4 @@
-package io.binnacle.etcdbrctl.backup;
+package io.binnacle.etcdbrctl.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -36,7 +36,7 @@ class BackupFlagsTest {
                 new Command("test", "").flags(BackupFlags.flags()).flags(Log.FLAG),
                 List.of((words + " --store-folder=store").split(" ", -1)),
                 new Console(Map.of(), temp, InputStream.nullInputStream(), nowhere, nowhere, false));
-        assertThatThrownBy(() -> Backups.open(call))
+        assertThatThrownBy(() -> BackupFlags.open(call))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageContaining(why);
     }

@@ -1,0 +1,207 @@
+package io.binnacle.etcdbrctl.backup;
+
+import io.binnacle.api.kv.KeyValue;
+import io.binnacle.archive.format.Change;
+import io.binnacle.archive.journal.LiveHash;
+import io.binnacle.base.Check;
+import io.binnacle.etcdbrctl.http.Response;
+import io.binnacle.etcdbrctl.source.Changes;
+import io.binnacle.etcdbrctl.source.Member;
+import io.binnacle.etcdbrctl.source.Source;
+import io.binnacle.restore.Database;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The addresses at which one cluster after another runs. Calls take a little time, in which other threads run. */
+final class ModelSite implements Source {
+    private static final long CALL_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** An idle watch times out late, which spares the simulation most of its turns. */
+    private static final long IDLE_NANOS_MIN = TimeUnit.SECONDS.toNanos(20);
+
+    private final String name;
+    private final SeededScheduler scheduler;
+    private final Random random;
+    private final Path temp;
+
+    /** Replacing it ends all connections. */
+    ModelCluster cluster;
+
+    ModelSite(String name, ModelCluster cluster, SeededScheduler scheduler, Random random, Path temp) {
+        this.name = name;
+        this.cluster = cluster;
+        this.scheduler = scheduler;
+        this.random = random;
+        this.temp = temp;
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+
+    @Override
+    public List<String> endpoints() {
+        return IntStream.range(0, cluster.size).mapToObj(at -> name + at).toList();
+    }
+
+    @Override
+    public Role role(String url) {
+        return url.equals(endpoints().getLast()) ? Role.LEADER : Role.FOLLOWER;
+    }
+
+    @Override
+    public Member open(String url) {
+        return new Connection(cluster, endpoints().indexOf(url));
+    }
+
+    @Override
+    public long callNanos() {
+        return CALL_NANOS;
+    }
+
+    @Override
+    public long snapshotNanos() {
+        return CALL_NANOS;
+    }
+
+    private final class Connection implements Member {
+        private final ModelCluster run;
+        private final int member;
+        private boolean closed;
+
+        Connection(ModelCluster run, int member) {
+            this.run = run;
+            this.member = member;
+        }
+
+        private void call() throws IOException, InterruptedException {
+            scheduler.pass(Duration.ofMillis(random.nextInt(20)));
+            if (closed || run != cluster) throw new IOException(url() + ": the connection was lost");
+        }
+
+        @Override
+        public String url() {
+            return name + member;
+        }
+
+        @Override
+        public Head head() throws IOException, InterruptedException {
+            call();
+            return new Head(run.id, member + 1L, run.revision());
+        }
+
+        @Override
+        public List<Voter> voters() {
+            return IntStream.range(0, run.size)
+                    .mapToObj(at -> new Voter(at + 1L, List.of(name + at)))
+                    .toList();
+        }
+
+        @Override
+        public Changes watch(long revision) throws IOException, InterruptedException {
+            call();
+            return new Watch(run, revision);
+        }
+
+        @Override
+        public long compactRevision() {
+            return run.compactRevision;
+        }
+
+        @Override
+        public long authState() {
+            return 2;
+        }
+
+        @Override
+        public long[] leases() {
+            return new long[0];
+        }
+
+        @Override
+        public long grantedSeconds(long lease) {
+            return 0;
+        }
+
+        @Override
+        public @Nullable LiveHash hash(long revision) throws IOException, InterruptedException {
+            call();
+            if (run.compactRevision >= revision) return null;
+            long compacted = run.compactRevision == 0 ? -1 : run.compactRevision;
+            try (Database database = database()) {
+                return new LiveHash(
+                        revision, compacted, Integer.toUnsignedLong(database.hash(revision, compacted, temp)));
+            }
+        }
+
+        @Override
+        public void snapshot(Sink sink) throws IOException, InterruptedException {
+            call();
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            try (Database database = database()) {
+                database.writeSnapshot(bytes);
+            }
+            sink.write(ByteBuffer.wrap(bytes.toByteArray()));
+        }
+
+        private Database database() throws IOException {
+            Path file = temp.resolve("member.db");
+            Files.deleteIfExists(file);
+            run.save(member, file);
+            return Database.open(file);
+        }
+
+        @Override
+        public void close() {
+            closed = true;
+        }
+    }
+
+    private final class Watch implements Changes {
+        private final ModelCluster run;
+        private long next;
+        private boolean closed;
+
+        Watch(ModelCluster run, long next) {
+            this.run = run;
+            this.next = next;
+        }
+
+        @Override
+        public @Nullable Response next(long nanos) throws IOException, InterruptedException {
+            long most = Math.max(nanos, IDLE_NANOS_MIN);
+            if (!scheduler.until(() -> ended() || next < run.compactRevision || run.from(next) != null, most)) {
+                return null;
+            }
+            if (ended()) throw new IOException(name + ": the watch ended");
+            if (next < run.compactRevision) throw new Compacted(run.compactRevision);
+            Map.Entry<Long, List<KeyValue>> entry = Check.present(run.from(next));
+            next = entry.getKey() + 1;
+            return new Response(
+                    entry.getValue().stream()
+                            .map(pair -> new Change(false, pair, 0))
+                            .toList(),
+                    false);
+        }
+
+        private boolean ended() {
+            return closed || run != cluster;
+        }
+
+        @Override
+        public void close() {
+            closed = true;
+        }
+    }
+}

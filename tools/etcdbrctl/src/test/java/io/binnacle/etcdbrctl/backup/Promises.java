@@ -1,0 +1,146 @@
+package io.binnacle.etcdbrctl.backup;
+
+import io.binnacle.archive.Archive;
+import io.binnacle.archive.Health;
+import io.binnacle.archive.catalog.Catalog;
+import io.binnacle.archive.catalog.Plan;
+import io.binnacle.archive.catalog.Planner;
+import io.binnacle.archive.catalog.Retention;
+import io.binnacle.archive.catalog.Target;
+import io.binnacle.archive.catalog.Unrestorable;
+import io.binnacle.base.Check;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What must hold of a {@link World}'s store after every step. It is judged as a new process sees it. */
+final class Promises {
+    /**
+     * A state that was called restorable.
+     *
+     * @param written the true time of its last write
+     */
+    record Moment(Plan plan, Map<String, String> keys, Instant written) {}
+
+    private final World world;
+    private final List<Moment> moments = new ArrayList<>();
+    private @Nullable Moment newest;
+
+    /** The clusters that may begin a timeline although they do not descend from the newest state. */
+    private final Set<ModelCluster> restored = new HashSet<>();
+
+    private boolean anyMayBegin;
+
+    /** The least that the archive has been told to keep. */
+    Duration window = Retention.DEFAULT.deltas();
+
+    Promises(World world) {
+        this.world = world;
+    }
+
+    List<Moment> moments() {
+        return moments;
+    }
+
+    void restored(ModelCluster cluster) {
+        restored.add(cluster);
+    }
+
+    void accepted() {
+        anyMayBegin = true;
+    }
+
+    /** Objects were damaged or deleted from outside. If records were too, the archive may have lost its settings. */
+    void lost(boolean records) {
+        moments.clear();
+        if (!records) return;
+        newest = null;
+        if (window.compareTo(Retention.DEFAULT.deltas()) > 0) window = Retention.DEFAULT.deltas();
+    }
+
+    /** Checks everything, and returns the newest state if it is called restorable. */
+    @Nullable
+    Moment check() throws IOException {
+        if (!world.crashes.isEmpty()) throw new AssertionError("the writer crashed", world.crashes.getFirst());
+        Archive archive = world.archive();
+        Catalog catalog = archive.catalog();
+        checkWindow(archive, catalog);
+        Health health = archive.health(catalog);
+        if (!health.restorable()) {
+            world.log("status: " + health.faults());
+            return null;
+        }
+        Plan plan = Check.present(health.plan());
+        Map<String, String> keys = world.restore(archive, plan);
+        List<ModelCluster> origins = world.clusters.stream()
+                .filter(cluster -> keys.equals(cluster.keys(plan.revision())))
+                .toList();
+        require(!origins.isEmpty(), "what status calls restorable is no cluster's state: " + keys);
+        Instant written = keys.keySet().stream()
+                .map(key -> world.written.getOrDefault(key, Instant.EPOCH))
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
+        Moment moment = new Moment(plan, keys, written);
+        if (newest != null) checkDescent(newest, moment, origins);
+        if (moments.isEmpty() || !moments.getLast().keys.equals(keys)) moments.add(moment);
+        newest = moment;
+        return moment;
+    }
+
+    private void checkDescent(Moment before, Moment after, List<ModelCluster> origins) {
+        require(
+                after.plan.items().getLast().name().encrypted()
+                        || !before.plan.items().getLast().name().encrypted(),
+                "an encrypted archive was continued in the clear");
+        boolean descends = after.keys.keySet().containsAll(before.keys.keySet());
+        if (after.plan.timeline() == before.plan.timeline()) {
+            require(descends, "one timeline holds two histories");
+            return;
+        }
+        require(
+                descends || anyMayBegin || origins.stream().anyMatch(restored::contains),
+                "a stranger has displaced the archive's cluster");
+        anyMayBegin &= world.services.size() > 1; // a timeline in between may have gone unseen
+    }
+
+    private void checkWindow(Archive archive, Catalog catalog) throws IOException {
+        Planner planner =
+                new Planner(catalog, archive.location(), item -> !catalog.missing(item), archive.reader()::openDelta);
+        moments.removeIf(moment -> moment.written.isBefore(world.now().minus(window)));
+        Moment sample = moments.isEmpty() ? null : moments.get(world.random.nextInt(moments.size()));
+        for (Moment moment : moments) {
+            long revision = moment.plan.revision();
+            String lost = "revision " + revision + " of " + moment.written + " is lost from a window of " + window;
+            try {
+                Plan plan = planner.plan(new Target.Revision(revision), moment.plan.timeline());
+                require(!plan.rewinds(), lost);
+                if (moment.equals(sample)) require(world.restore(archive, plan).equals(moment.keys), lost);
+            } catch (Unrestorable e) {
+                throw new AssertionError(lost, e);
+            }
+        }
+    }
+
+    /** A writer has reported success. */
+    void checkGreen(ModelSite site) throws IOException {
+        requireState(check(), site);
+    }
+
+    static void requireState(@Nullable Moment moment, ModelSite site) {
+        require(moment != null, "the writer is green, but status is not");
+        require(
+                Check.present(moment).keys.equals(site.cluster.keys(site.cluster.revision())),
+                "the writer is green, but a restore does not give its cluster's keys");
+    }
+
+    static void require(boolean holds, String otherwise) {
+        if (!holds) throw new AssertionError(otherwise);
+    }
+}

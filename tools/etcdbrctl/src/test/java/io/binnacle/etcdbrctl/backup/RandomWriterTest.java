@@ -1,0 +1,33 @@
+package io.binnacle.etcdbrctl.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.base.Seed;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The real writer against {@link Operators}, judged by {@link Promises}. */
+class RandomWriterTest {
+    private static final int STEPS = 30;
+
+    private static List<String> play(long seed, Path temp) throws InterruptedException {
+        return World.play(seed, temp, world -> {
+            new Operators(world).act(STEPS);
+            return List.copyOf(world.trace);
+        });
+    }
+
+    @Test
+    void whatIsCalledRestorableRestoresAndTheWindowIsKept(@TempDir Path temp) throws InterruptedException {
+        long first = Seed.value();
+        for (int run = 0; run < Seed.count(8); run++) play(first + run, temp);
+    }
+
+    @Test
+    void aSeedReplaysExactly(@TempDir Path temp) throws InterruptedException {
+        long seed = Seed.value();
+        assertThat(play(seed, temp)).hasSizeGreaterThan(STEPS).isEqualTo(play(seed, temp));
+    }
+}

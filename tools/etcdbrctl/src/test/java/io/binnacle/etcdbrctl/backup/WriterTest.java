@@ -1,0 +1,241 @@
+package io.binnacle.etcdbrctl.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.archive.RetentionRequest;
+import io.binnacle.archive.catalog.Plan;
+import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.format.Keyring;
+import io.binnacle.archive.journal.Tip;
+import io.binnacle.base.Check;
+import io.binnacle.base.Seed;
+import io.binnacle.objects.StoredObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Single accidents, played on the real writer in a {@link World}. */
+class WriterTest {
+    private static final RetentionRequest NO_FLAGS = RetentionRequest.none(RetentionRequest.Caller.ONE_OFF);
+
+    @FunctionalInterface
+    private interface Story {
+        void tell(World world, ModelSite site) throws IOException, InterruptedException;
+    }
+
+    private final Path temp;
+
+    WriterTest(@TempDir Path temp) {
+        this.temp = temp;
+    }
+
+    /** The site has three members, and three writes. */
+    private void play(Story story) throws InterruptedException {
+        World.play(Seed.value(), temp, world -> {
+            ModelSite site = world.sites.getFirst();
+            write(world, site, 3);
+            story.tell(world, site);
+            assertThat(world.crashes).isEmpty();
+            return world;
+        });
+    }
+
+    private static void write(World world, ModelSite site, int revisions) throws InterruptedException {
+        for (int done = 0; done < revisions; done++) world.write(site);
+    }
+
+    private static World.Run backUp(World world, ModelSite site) throws IOException, InterruptedException {
+        World.Run run = world.run(site, world.keys, NO_FLAGS);
+        assertThat(run.once(false)).isTrue();
+        new Promises(world).checkGreen(site);
+        return run;
+    }
+
+    /** Returns the failures. */
+    private static List<String> fail(World world, ModelSite site, Keyring keys)
+            throws IOException, InterruptedException {
+        World.Run run = world.run(site, keys, NO_FLAGS);
+        assertThat(run.once(false)).isFalse();
+        return run.failures;
+    }
+
+    private static World.Run serve(World world, ModelSite site) throws IOException, InterruptedException {
+        World.Run service = world.run(site, world.keys, NO_FLAGS).serve();
+        world.scheduler.pass(World.SETTLING);
+        return service;
+    }
+
+    private static void requireGreen(World world, World.Run service) throws IOException, InterruptedException {
+        write(world, service.site, 1);
+        world.scheduler.pass(World.SETTLING);
+        assertThat(service.readiness.isGreen()).isTrue();
+        new Promises(world).checkGreen(service.site);
+    }
+
+    private static List<Timeline> timelines(World world) throws IOException {
+        return world.archive().catalog().timelines();
+    }
+
+    @Test
+    void ofTwoClustersTheSecondIsRefusedUntilItIsAcceptedAndThenTheFirst() throws InterruptedException {
+        play((world, site) -> {
+            World.Run first = serve(world, site);
+            World.Run second = serve(world, world.sites.getLast());
+            requireGreen(world, first);
+            assertThat(second.readiness.isGreen()).isFalse();
+            assertThat(second.failures.getLast()).contains("its id is b, not a", "accept --timeline 2");
+            assertThat(world.archive().profile().members()).isEqualTo(3);
+
+            world.archive().accept(2);
+            requireGreen(world, second);
+            assertThat(first.readiness.isGreen()).isFalse();
+            assertThat(timelines(world)).hasSize(2);
+            assertThat(world.archive().profile().members()).isOne();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"went back", "differs from the stored one", "are not the stored ones"})
+    void aClusterThatIsMadeAnewWithItsOldIdChangesNothingInTheStore(String difference) throws InterruptedException {
+        play((world, site) -> {
+            backUp(world, site);
+            List<String> stored = world.store.names();
+            world.replace(site, new ModelCluster(site.cluster.id, 3));
+            if (!difference.startsWith("went")) write(world, site, 6);
+            if (difference.startsWith("are")) site.cluster.compactRevision = 6;
+
+            assertThat(fail(world, site, world.keys)).singleElement().asString().contains(difference);
+            assertThat(world.store.names()).isEqualTo(stored);
+        });
+    }
+
+    @Test
+    void theSameClusterGoesOnAfterAGap() throws InterruptedException {
+        play((world, site) -> {
+            backUp(world, site);
+            write(world, site, 3);
+            site.cluster.compactRevision = 6;
+            backUp(world, site);
+            assertThat(timelines(world)).hasSize(1);
+        });
+    }
+
+    @Test
+    void aRestoreGoesOnByItselfEvenIfARehearsalWasRecordedAfterIt() throws InterruptedException {
+        play((world, site) -> {
+            backUp(world, site);
+            Plan plan = Check.present(world.archive().health().plan());
+            write(world, site, 2);
+            backUp(world, site);
+            world.replace(site, site.cluster.restored(0xc, 4, 4));
+            world.archive().restored(plan, 4, 0xc);
+            world.archive().restored(plan, 1000, 0xd);
+
+            backUp(world, site);
+            assertThat(timelines(world)).hasSize(2);
+        });
+    }
+
+    @Test
+    void aRestoreWithoutARecordBeginsATimeline() throws InterruptedException {
+        play((world, site) -> {
+            backUp(world, site);
+            write(world, site, 2);
+            backUp(world, site);
+            world.replace(site, site.cluster.restored(site.cluster.id, 4, 1000));
+
+            backUp(world, site);
+            assertThat(timelines(world)).extracting(Timeline::last).containsExactly(6L, 1000L);
+        });
+    }
+
+    @Test
+    void aDamagedFollowerIsOutvotedAndAnotherMemberIsUsed() throws InterruptedException {
+        play((world, site) -> {
+            site.cluster.damaged = 0;
+            assertThat(backUp(world, site).failures)
+                    .singleElement()
+                    .asString()
+                    .contains("the data of a0 differs from that of a1 and a2");
+        });
+    }
+
+    @Test
+    void twoMembersThatDisagreeGiveABaseThatFailsItsVerification() throws InterruptedException {
+        play((world, site) -> {
+            world.replace(site, new ModelCluster(0xa, 2));
+            write(world, site, 1);
+            site.cluster.damaged = 0;
+            assertThat(fail(world, site, world.keys).getFirst()).contains("HashKV at revision 2");
+            assertThat(world.archive().health().restorable()).isFalse();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "v2/", "binnacle/"})
+    void aServiceWhoseObjectsVanishSaysSoAndTakesANewBase(String folder) throws InterruptedException {
+        play((world, site) -> {
+            World.Run service = serve(world, site);
+            for (StoredObject object : world.store.list(folder, "")) world.store.delete(object.name());
+            requireGreen(world, service);
+            assertThat(world.trace).anyMatch(line -> line.contains("failed to") || line.contains("has lost"));
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "v2/"})
+    void aRunWhoseObjectsCannotBeFoundAgainFails(String folder) throws InterruptedException {
+        play((world, site) -> {
+            world.dropped = folder;
+            assertThat(fail(world, site, world.keys)).isNotEmpty();
+            assertThat(serve(world, site).readiness.isGreen()).isFalse();
+        });
+    }
+
+    @Test
+    void aRunWithoutTheKeyBlamesTheKeyAndGoesOnOnlyWhenItIsGivenUp() throws InterruptedException {
+        play((world, site) -> {
+            backUp(world, site);
+            List<String> stored = world.store.names();
+            assertThat(fail(world, site, Keyring.NONE))
+                    .singleElement()
+                    .asString()
+                    .contains("--encryption-key-file");
+            assertThat(world.store.names()).isEqualTo(stored);
+
+            world.archive().acceptOtherKey();
+            assertThat(world.run(site, Keyring.NONE, NO_FLAGS).once(false)).isTrue();
+        });
+    }
+
+    @Test
+    void aScratchDirectoryThatIsDeletedIsMadeAgain() throws InterruptedException {
+        play((world, site) -> {
+            World.Run service = serve(world, site);
+            world.removeScratch();
+            requireGreen(world, service);
+        });
+    }
+
+    @Test
+    void dutiesThatWerePlannedByAClockThatWasAheadResumeWhenItIsSetBack() throws InterruptedException {
+        play((world, site) -> {
+            World.Run service = serve(world, site);
+            world.clockError = Duration.ofDays(60);
+            requireGreen(world, service);
+            world.clockError = Duration.ZERO;
+            Instant corrected = world.now();
+            requireGreen(world, service);
+
+            Tip tip = Check.present(world.archive().tip());
+            assertThat(Check.present(tip.delta()).time()).isBetween(corrected, world.now());
+            assertThat(Check.present(tip.base()).time()).isBetween(corrected, world.now());
+        });
+    }
+}
