@@ -4,12 +4,16 @@ import static java.util.Map.entry;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.FileFault;
+import io.binnacle.base.TextFile;
 import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.Json;
+import io.binnacle.base.json.JsonValues;
 import io.binnacle.base.pem.PemFile;
+import io.binnacle.cloud.azure.ConnectionString;
 import io.binnacle.cloud.bucket.CloudSettings;
 import io.binnacle.cloud.bucket.Credentials;
 import io.binnacle.cloud.bucket.Environment;
+import io.binnacle.cloud.s3.AwsSettings;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -22,15 +26,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds a provider's credentials: in the file or directory that a variable names, or else in the provider's usual
- * variables. It looks nowhere else.
+ * Finds a provider's credentials: in the file or directory that a variable names, or else where the provider's own
+ * tools look. It asks no service.
  */
 final class CredentialSearch {
     private static final int CUSTOMER_KEY_BYTES = 32;
     private static final Pattern ALIBABA_REGION = Pattern.compile("oss-([a-z0-9-]+?)(?:-internal)?\\.");
+    private static final Pattern AZURE_ACCOUNT = Pattern.compile("https://([a-z0-9]+)\\.blob\\.");
+    private static final String GCLOUD_LOGIN = "application_default_credentials.json";
+    private static final String OR_VARIABLES = ", or the provider's usual variables";
+    private static final String OR_MACHINE = OR_VARIABLES + ", or give --store-login machine";
 
     /** Files that have no variable. */
     private static final Set<String> OPTION_FILES = Set.of(
@@ -41,11 +50,11 @@ final class CredentialSearch {
             "accessKeyID", "AWS_ACCESS_KEY_ID",
             "secretAccessKey", "AWS_SECRET_ACCESS_KEY",
             "sessionToken", "AWS_SESSION_TOKEN",
-            "region", "AWS_REGION",
             "roleARN", "AWS_ROLE_ARN",
-            "tokenPath", "AWS_WEB_IDENTITY_TOKEN_FILE",
-            "endpoint", "AWS_ENDPOINT_URL",
-            "s3ForcePathStyle", "AWS_S3_FORCE_PATH_STYLE");
+            "tokenPath", "AWS_WEB_IDENTITY_TOKEN_FILE");
+    private static final Set<String> AWS_FILES = Stream.concat(
+                    AWS.keySet().stream(), Stream.of("region", "endpoint", "s3ForcePathStyle"))
+            .collect(Collectors.toUnmodifiableSet());
     private static final Map<String, String> ECS = Map.of(
             "endpoint", "ECS_ENDPOINT",
             "accessKeyID", "ECS_ACCESS_KEY_ID",
@@ -59,6 +68,8 @@ final class CredentialSearch {
     private static final Map<String, String> AZURE = Map.of(
             "storageAccount", "AZURE_STORAGE_ACCOUNT",
             "storageKey", "AZURE_STORAGE_KEY",
+            "sasToken", "AZURE_STORAGE_SAS_TOKEN",
+            "clientSecret", "AZURE_CLIENT_SECRET",
             "clientID", "AZURE_CLIENT_ID",
             "tenantID", "AZURE_TENANT_ID",
             "tokenPath", "AZURE_FEDERATED_TOKEN_FILE");
@@ -68,6 +79,9 @@ final class CredentialSearch {
             entry("domainName", "OS_DOMAIN_NAME"),
             entry("userDomainName", "OS_USER_DOMAIN_NAME"),
             entry("projectDomainName", "OS_PROJECT_DOMAIN_NAME"),
+            entry("userDomainID", "OS_USER_DOMAIN_ID"),
+            entry("projectDomainID", "OS_PROJECT_DOMAIN_ID"),
+            entry("userID", "OS_USER_ID"),
             entry("tenantName", "OS_PROJECT_NAME"),
             entry("tenantID", "OS_PROJECT_ID"),
             entry("username", "OS_USERNAME"),
@@ -89,13 +103,13 @@ final class CredentialSearch {
         Credentials found = switch (provider) {
             case S3 -> amazon();
             case ECS -> dell();
-            case OCS -> selfHosted(inFiles("OPENSHIFT", AWS.keySet()).orElseThrow(() -> none("OPENSHIFT", "")));
+            case OCS -> selfHosted(inFiles("OPENSHIFT", AWS_FILES).orElseThrow(() -> none("OPENSHIFT", "")));
             case OSS -> alibaba();
             case GCS -> google();
-            case ABS -> anywhere("AZURE", AZURE).withDefault("authority", environment.variable("AZURE_AUTHORITY_HOST"));
-            case SWIFT ->
-                anywhere("OPENSTACK", OPENSTACK).withDefault("tenantName", environment.variable("OS_TENANT_NAME"));
+            case ABS -> azure();
+            case SWIFT -> openStack();
         };
+        if (found.has("caBundle")) found = withAuthorities(found, found.get("caBundle"), "trustedCaCert");
         if (found.has("trustedCaCert") && !hasCertificate(found.get("trustedCaCert"))) {
             throw found.invalid("trustedCaCert holds no PEM certificate");
         }
@@ -114,9 +128,40 @@ final class CredentialSearch {
     }
 
     private Credentials amazon() throws IOException {
-        Credentials found = anywhere("AWS", AWS).withDefault("region", environment.variable("AWS_DEFAULT_REGION"));
-        String bundle = environment.variable("AWS_CA_BUNDLE");
-        return bundle.isEmpty() ? found : withAuthorities(found, bundle, "trustedCaCert");
+        Optional<Credentials> files = inFiles("AWS", AWS_FILES);
+        Credentials found = new AwsSettings(settings).complete(files.orElseGet(() -> inVariables(AWS)));
+        if (files.isPresent()) return found;
+        if (!AwsSettings.hasLogin(found) && !settings.machineLogin()) throw none("AWS", OR_MACHINE);
+        boolean ownServer = found.has("endpoint") || !settings.endpoint().isEmpty();
+        return ownServer ? found.withDefault("region", "us-east-1") : found;
+    }
+
+    private Credentials azure() throws IOException {
+        Credentials found = inFiles("AZURE", AZURE.keySet()).orElseGet(this::azureVariables);
+        if (found.values().isEmpty() && !settings.machineLogin()) throw none("AZURE", OR_MACHINE);
+        found = found.withDefault("authority", environment.variable("AZURE_AUTHORITY_HOST"))
+                .withDefault("serviceEndpoint", environment.variable("AZURE_STORAGE_SERVICE_ENDPOINT"));
+        Matcher account = AZURE_ACCOUNT.matcher(
+                settings.endpoint().isEmpty() ? found.get("serviceEndpoint", "") : settings.endpoint());
+        return account.lookingAt() ? found.withDefault("storageAccount", account.group(1)) : found;
+    }
+
+    /** A connection string is never mixed with the variables of another account. */
+    private Credentials azureVariables() {
+        Credentials found = inVariables(AZURE)
+                .withDefault("storageAccount", environment.variable("AZURE_STORAGE_ACCOUNT_NAME"))
+                .withDefault(
+                        "storageKey", environment.variable("AZURE_STORAGE_ACCOUNT_KEY", "AZURE_STORAGE_ACCESS_KEY"));
+        Credentials connection = ConnectionString.parse(environment.variable("AZURE_STORAGE_CONNECTION_STRING"));
+        String account = found.get("storageAccount", "");
+        boolean fits = account.isEmpty() || account.equals(connection.get("storageAccount", account));
+        return fits ? found.withDefaults(connection) : found;
+    }
+
+    private Credentials openStack() throws IOException {
+        return anywhere("OPENSTACK", OPENSTACK)
+                .withDefault("tenantName", environment.variable("OS_TENANT_NAME"))
+                .withDefault("caBundle", environment.variable("OS_CACERT"));
     }
 
     private Credentials dell() throws IOException {
@@ -145,17 +190,33 @@ final class CredentialSearch {
     }
 
     private Credentials google() throws IOException {
-        String file = environment.variable("GOOGLE_APPLICATION_CREDENTIALS");
-        if (settings.machineLogin() || settings.endpoint().startsWith("http:")) return inVariables(Map.of());
-        if (file.isEmpty()) throw none("GOOGLE", "");
-        return inJson(file);
+        String file = environment.variable("GOOGLE_APPLICATION_CREDENTIALS", "CLOUDSDK_AUTH_CREDENTIAL_FILE_OVERRIDE");
+        String endpoint = settings.endpoint().isEmpty() ? googleEndpoint(file) : settings.endpoint();
+        Credentials found = inVariables(Map.of()).withDefault("serviceEndpoint", endpoint);
+        if (settings.machineLogin() || endpoint.startsWith("http:")) return found;
+        String token = environment.variable("CLOUDSDK_AUTH_ACCESS_TOKEN", "GOOGLE_OAUTH_ACCESS_TOKEN");
+        if (file.isEmpty() && !token.isEmpty()) return found.withDefault("accessToken", token);
+        if (file.isEmpty() && environment.role().isEmpty()) {
+            String folder = environment.variable("CLOUDSDK_CONFIG");
+            file = folder.isEmpty()
+                    ? environment.inHome(".config/gcloud/" + GCLOUD_LOGIN)
+                    : folder + "/" + GCLOUD_LOGIN;
+        }
+        if (file.isEmpty()) throw none("GOOGLE", OR_MACHINE);
+        return inJson(file).withDefaults(found);
+    }
+
+    private String googleEndpoint(String credentialsFile) throws IOException {
+        Path beside = environment.directory().resolve(credentialsFile).resolveSibling("storageAPIEndpoint");
+        if (!credentialsFile.isEmpty() && Files.isRegularFile(beside)) return environment.text(beside.toString());
+        String emulator = environment.variable("STORAGE_EMULATOR_HOST");
+        if (emulator.isEmpty()) return environment.variable("CLOUDSDK_API_ENDPOINT_OVERRIDES_STORAGE");
+        return emulator.contains("://") ? emulator : "http://" + emulator;
     }
 
     private Credentials anywhere(String family, Map<String, String> variables) throws IOException {
         Credentials found = inFiles(family, variables.keySet()).orElseGet(() -> inVariables(variables));
-        if (found.values().isEmpty() && !settings.machineLogin()) {
-            throw none(family, ", or the provider's usual variables");
-        }
+        if (found.values().isEmpty()) throw none(family, OR_VARIABLES);
         return found;
     }
 
@@ -203,16 +264,34 @@ final class CredentialSearch {
     /** The whole text is kept as {@code document}, for a client that parses it itself. */
     private Credentials inJson(String file) throws IOException {
         if (file.startsWith("{")) throw new IOException("a credentials variable must name a file, not hold its JSON");
-        String document = environment.text(file);
+        String document =
+                TextFile.indented(environment.directory().resolve(file)).stripTrailing();
         Map<String, String> values = new HashMap<>();
         try {
             Json.parse(Bytes.utf8(document)).fields().forEach((name, value) -> {
                 if (value.kind() != Json.Kind.NULL) values.put(name, value.text());
             });
         } catch (BadJson e) {
-            throw new IOException(file + " is not valid JSON"); // the parser's message may quote a secret
+            throw new IOException(file + " is not valid JSON at line "
+                    + brokenLine(document)); // the parser's message may quote a secret
         }
         values.put("document", document);
         return new Credentials(file, values);
+    }
+
+    /** The line at which the syntax fails, or at which something follows the document. */
+    private static int brokenLine(String document) {
+        JsonValues values = new JsonValues(Integer.MAX_VALUE);
+        boolean complete = false;
+        int number = 0;
+        for (String line : document.split("\n", -1)) {
+            number++;
+            if (complete && !line.isBlank()) break;
+            values.feed(Bytes.utf8(line + "\n"));
+            JsonValues.Next next = values.next();
+            complete |= next instanceof JsonValues.Value;
+            if (next instanceof JsonValues.Broken) break;
+        }
+        return number;
     }
 }

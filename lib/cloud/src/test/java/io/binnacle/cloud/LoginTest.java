@@ -157,6 +157,42 @@ final class LoginTest {
     }
 
     @Test
+    void azureTakesAClientSecretOrASignature() throws IOException {
+        Gateway service = setup.gateway(StoreSetup.grants());
+        setup.variables.putAll(Map.of("AZURE_AUTHORITY_HOST", service.url(), "AZURE_CLIENT_SECRET", "a&b"));
+        setup.variables.putAll(Map.of("AZURE_CLIENT_ID", "client", "AZURE_TENANT_ID", "tenant"));
+        assertThat(authorization(open(Provider.ABS))).isEqualTo("Bearer granted1");
+        assertThat(service.requests.getFirst().body().toUtf8()).endsWith("&client_secret=a%26b");
+
+        setup.variables.put("AZURE_STORAGE_SAS_TOKEN", "?sp=r&sig=a%2Bb");
+        assertThat(authorization(open(Provider.ABS))).isEmpty();
+        assertThat(server.requests.getLast().target()).endsWith("?sp=r&sig=a%2Bb");
+    }
+
+    @Test
+    void googleTakesTheLoginOrTheTokenOfGcloud() throws IOException {
+        Gateway service = setup.gateway(StoreSetup.grants());
+        setup.variables.put("HOME", "home");
+        setup.write("home/.config/gcloud/application_default_credentials.json", """
+            {"type":"authorized_user","client_id":"i","client_secret":"s","refresh_token":"1//r","token_uri":"%s"}
+            """.formatted(service.url()));
+        assertThat(authorization(open(Provider.GCS))).isEqualTo("Bearer granted1");
+        assertThat(service.requests.getFirst().body().toUtf8()).endsWith("&refresh_token=1%2F%2Fr");
+
+        setup.variables.put("CLOUDSDK_AUTH_ACCESS_TOKEN", "printed");
+        assertThat(authorization(open(Provider.GCS))).isEqualTo("Bearer printed");
+    }
+
+    @Test
+    void keystoneTakesADomainByItsId() throws IOException {
+        Gateway keystone = setup.keystone(server.url());
+        setup.credentials("OPENSTACK", "userDomainID=4711");
+        authorization(setup.open(Provider.SWIFT, "", "p"));
+        assertThat(keystone.requests.getLast().body().toUtf8())
+                .contains("\"user\",\"domain\":{\"id\":\"4711\"}", "\"project\",\"domain\":{\"name\":\"domain\"}");
+    }
+
+    @Test
     void aRefusedLoginIsNotAMissingObject() throws Exception {
         setup.serviceAccount(setup.gateway((_, _) -> Gateway.reply(404, "unknown \u001b[31maccount")));
         ObjectStore store = open(Provider.GCS);

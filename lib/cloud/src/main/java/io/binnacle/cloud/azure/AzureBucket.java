@@ -2,6 +2,7 @@ package io.binnacle.cloud.azure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.azure.core.credential.AzureSasCredential;
 import com.azure.core.exception.AzureException;
 import com.azure.core.http.HttpHeaderName;
 import com.azure.core.http.HttpMethod;
@@ -9,6 +10,7 @@ import com.azure.core.http.HttpPipelineBuilder;
 import com.azure.core.http.HttpRequest;
 import com.azure.core.http.HttpResponse;
 import com.azure.core.http.policy.AddDatePolicy;
+import com.azure.core.http.policy.AzureSasCredentialPolicy;
 import com.azure.core.http.policy.HttpPipelinePolicy;
 import com.azure.core.http.rest.PagedResponse;
 import com.azure.core.util.BinaryData;
@@ -59,8 +61,13 @@ public final class AzureBucket implements Bucket {
     /** Checks the credentials' form. Sends no request. */
     public AzureBucket(Access access) throws IOException {
         Credentials credentials = access.credentials().withDefault("domain", "blob.core.windows.net");
-        String endpoint =
-                access.endpoint("https://" + credentials.word("storageAccount") + "." + credentials.word("domain"));
+        String own = access.settings().endpoint().isEmpty()
+                ? credentials.get("serviceEndpoint", "")
+                : access.settings().endpoint();
+        String endpoint = access.endpoint(
+                own.isEmpty()
+                        ? "https://" + credentials.word("storageAccount") + "." + credentials.word("domain")
+                        : own);
         var pipeline = new HttpPipelineBuilder()
                 .httpClient(new AzureTransport(access.transport()))
                 .policies(new AddDatePolicy(), login(access, endpoint))
@@ -78,6 +85,11 @@ public final class AzureBucket implements Bucket {
 
     private static HttpPipelinePolicy login(Access access, String endpoint) throws IOException {
         Credentials credentials = access.credentials();
+        if (!access.settings().machineLogin() && !credentials.has("storageKey") && credentials.has("sasToken")) {
+            String signature = credentials.get("sasToken");
+            if (!signature.matches("[\\w%&=?.:+/,~-]+")) throw credentials.invalid("sasToken must be a URL's query");
+            return new AzureSasCredentialPolicy(new AzureSasCredential(signature), false);
+        }
         if (access.settings().machineLogin() || !credentials.has("storageKey")) {
             var login = new AzureLogin(access);
             if (!endpoint.startsWith("https:")) throw new IOException("a login by token needs an https endpoint");

@@ -3,11 +3,9 @@ package io.binnacle.cloud.azure;
 import com.azure.core.http.HttpHeaderName;
 import com.azure.core.http.HttpPipelineCallContext;
 import com.azure.core.http.policy.HttpPipelineSyncPolicy;
-import io.binnacle.base.Bytes;
 import io.binnacle.cloud.bucket.Access;
 import io.binnacle.cloud.bucket.Credentials;
 import io.binnacle.cloud.bucket.Login;
-import io.binnacle.cloud.http.Body;
 import io.binnacle.cloud.http.Retries;
 import io.binnacle.cloud.http.Urls;
 import java.io.IOException;
@@ -15,11 +13,12 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 
 /**
- * Adds the token of a workload identity, or of the machine, to each request. Either takes a single request, for which
- * {@code azure-identity} would bring MSAL and native code. Thread-safe.
+ * Adds the token of a workload identity, a service principal or the machine to each request. Each takes a single
+ * request, for which {@code azure-identity} would bring MSAL and native code. Thread-safe.
  */
 final class AzureLogin extends HttpPipelineSyncPolicy {
     private static final String RESOURCE = Urls.encode("https://storage.azure.com/");
+    private static final String ASSERTION = Urls.encode("urn:ietf:params:oauth:client-assertion-type:jwt-bearer");
 
     private final Login<String> login;
 
@@ -39,17 +38,19 @@ final class AzureLogin extends HttpPipelineSyncPolicy {
 
     private static Retries.Call<Login.Grant<String>> workload(Access access) throws IOException {
         Credentials credentials = access.credentials();
-        if (!credentials.has("tokenPath")) throw credentials.invalid("set storageKey, or clientID, tenantID and token");
+        if (!credentials.has("tokenPath") && !credentials.has("clientSecret")) {
+            throw credentials.invalid("set storageKey, sasToken, or clientID and tenantID with token or clientSecret");
+        }
         String url =
                 Urls.endpoint("AZURE_AUTHORITY_HOST", credentials.get("authority", "https://login.microsoftonline.com"))
                         + "/" + credentials.word("tenantID") + "/oauth2/v2.0/token";
-        String form = "grant_type=client_credentials&scope=" + RESOURCE + ".default"
-                + "&client_id=" + Urls.encode(credentials.get("clientID"))
-                + "&client_assertion_type=" + Urls.encode("urn:ietf:params:oauth:client-assertion-type:jwt-bearer");
-        Map<String, String> headers = Map.of("Content-Type", "application/x-www-form-urlencoded");
+        String form = "grant_type=client_credentials&scope=" + RESOURCE + ".default" + "&client_id="
+                + Urls.encode(credentials.get("clientID"));
         return () -> {
-            Body body = Body.of(Bytes.utf8(form + "&client_assertion=" + Urls.encode(access.identityToken())));
-            return access.oauthToken(access.transport().send("POST", url, headers, body));
+            String proof = credentials.has("tokenPath")
+                    ? "&client_assertion_type=" + ASSERTION + "&client_assertion=" + Urls.encode(access.identityToken())
+                    : "&client_secret=" + Urls.encode(credentials.get("clientSecret"));
+            return access.oauthToken(url, form + proof);
         };
     }
 

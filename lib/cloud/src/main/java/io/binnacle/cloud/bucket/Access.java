@@ -1,5 +1,6 @@
 package io.binnacle.cloud.bucket;
 
+import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.json.Json;
 import io.binnacle.cloud.http.Body;
@@ -41,8 +42,13 @@ public record Access(
         }
     }
 
-    /** Reads the response of an OAuth token endpoint. */
-    public Login.Grant<String> oauthToken(Response response) throws IOException {
+    /** Posts a form to an OAuth token endpoint. */
+    public Login.Grant<String> oauthToken(String url, String form) throws IOException {
+        Map<String, String> headers = Map.of("Content-Type", "application/x-www-form-urlencoded");
+        return oauthToken(transport.send("POST", url, headers, Body.of(Bytes.utf8(form))));
+    }
+
+    private Login.Grant<String> oauthToken(Response response) throws IOException {
         Json grant = response.json();
         String token = grant.get("access_token").text();
         String seconds = grant.get("expires_in").text();

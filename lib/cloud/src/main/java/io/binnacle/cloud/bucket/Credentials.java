@@ -31,6 +31,14 @@ public record Credentials(String origin, Map<String, String> values) {
         return new Credentials(origin, more);
     }
 
+    /** A copy in which all missing values are filled in. */
+    public Credentials withDefaults(Credentials others) {
+        Map<String, String> more = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        more.putAll(others.values);
+        more.putAll(values);
+        return new Credentials(values.isEmpty() ? others.origin : origin, more);
+    }
+
     /** Whether there is such a value. */
     public boolean has(String name) {
         return values.containsKey(name);

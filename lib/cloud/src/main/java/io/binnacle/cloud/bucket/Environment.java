@@ -2,6 +2,7 @@ package io.binnacle.cloud.bucket;
 
 import io.binnacle.base.TextFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -16,12 +17,28 @@ import java.util.function.Consumer;
  */
 public record Environment(Map<String, String> variables, String role, Path directory, Consumer<String> warnings) {
 
-    /** This store's variable, or an empty string. */
-    public String variable(String name) {
-        return variables.getOrDefault(role + name, "").strip();
+    /** The first of this store's variables that is set, or an empty string. */
+    public String variable(String... names) {
+        for (String name : names) {
+            String value = variables.getOrDefault(role + name, "").strip();
+            if (!value.isEmpty()) return value;
+        }
+        return "";
     }
 
-    /** The text of a file.  */
+    /** Like {@link #variable}, but a further store that has none of them goes by those of the first. */
+    public String sharedVariable(String... names) {
+        String own = variable(names);
+        return own.isEmpty() ? new Environment(variables, "", directory, warnings).variable(names) : own;
+    }
+
+    /** The path of a file in the home folder, if it exists; otherwise an empty string. */
+    public String inHome(String name) {
+        String home = variables.getOrDefault("HOME", "");
+        return home.isEmpty() || !Files.isRegularFile(directory.resolve(home).resolve(name)) ? "" : home + "/" + name;
+    }
+
+    /** The text of a file. */
     public String text(String file) throws IOException {
         return TextFile.read(directory.resolve(file));
     }

@@ -40,7 +40,8 @@ public final class GcsBucket implements Bucket {
 
     /** Checks the credentials' form. Sends no request. An endpoint without TLS is an emulator and gets no token. */
     public GcsBucket(Access access) throws IOException {
-        String root = access.endpoint(Storage.DEFAULT_ROOT_URL).replaceFirst("/storage/v1$", "");
+        String root = access.endpoint(access.credentials().get("serviceEndpoint", Storage.DEFAULT_ROOT_URL))
+                .replaceFirst("/storage/v1$", "");
         this.bucket = access.settings().container();
         this.transport = access.transport();
         this.retries = new Retries(access.pause(), GcsBucket::translate);

@@ -10,7 +10,6 @@ import io.binnacle.cloud.http.Urls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -32,6 +31,7 @@ import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.endpoints.S3EndpointProvider;
 import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.StsClientBuilder;
 
@@ -74,6 +74,10 @@ final class AwsClients {
         if (!own.isEmpty() || !access.settings().endpoint().isEmpty()) {
             String scheme = credentials.isOn("disableSSL") ? "http://" : "https://";
             builder.endpointOverride(URI.create(access.endpoint(own.contains("://") ? own : scheme + own)));
+        } else {
+            // The SDK would take an endpoint from the process's variables, even those that this store ignores.
+            S3EndpointProvider usual = S3EndpointProvider.defaultProvider();
+            builder.endpointProvider(rules -> usual.resolveEndpoint(rules.copy(copy -> copy.endpoint(null))));
         }
         return builder.build();
     }
@@ -104,7 +108,9 @@ final class AwsClients {
             return ContainerCredentialsProvider.builder().build();
         }
         var instance = InstanceProfileCredentialsProvider.builder().profileFile(NO_PROFILES);
-        address("AWS_EC2_METADATA_SERVICE_ENDPOINT").ifPresent(instance::endpoint);
+        String variable = "AWS_EC2_METADATA_SERVICE_ENDPOINT";
+        String url = environment.variable(variable);
+        if (!url.isEmpty()) instance.endpoint(Urls.endpoint(variable, url));
         return instance.build();
     }
 
@@ -112,7 +118,9 @@ final class AwsClients {
         StsClientBuilder builder = configured(StsClient.builder())
                 .httpClient(new AwsTransport(access.transport()))
                 .credentialsProvider(AnonymousCredentialsProvider.create());
-        address("AWS_ENDPOINT_URL_STS").map(URI::create).ifPresent(builder::endpointOverride);
+        if (credentials.has("stsEndpoint")) {
+            builder.endpointOverride(URI.create(Urls.endpoint("the endpoint of STS", credentials.get("stsEndpoint"))));
+        }
         StsClient sts = builder.build();
         var login = new Login<>(access.clock(), () -> retries().once(() -> assumeRole(sts)));
         return () -> {
@@ -127,17 +135,13 @@ final class AwsClients {
     private Login.Grant<AwsCredentials> assumeRole(StsClient sts) throws IOException {
         String role = credentials.get("roleARN");
         String token = access.identityToken();
-        var granted = sts.assumeRoleWithWebIdentity(request ->
-                        request.roleArn(role).roleSessionName("binnacle").webIdentityToken(token))
+        var granted = sts.assumeRoleWithWebIdentity(request -> request.roleArn(role)
+                        .roleSessionName(credentials.get("sessionName", "binnacle"))
+                        .webIdentityToken(token))
                 .credentials();
         if (granted == null) throw new IOException("the response of STS holds no credentials");
         return new Login.Grant<>(
                 AwsSessionCredentials.create(granted.accessKeyId(), granted.secretAccessKey(), granted.sessionToken()),
                 granted.expiration());
-    }
-
-    private Optional<String> address(String variable) throws IOException {
-        String url = environment.variable(variable);
-        return url.isEmpty() ? Optional.empty() : Optional.of(Urls.endpoint(variable, url));
     }
 }

@@ -27,35 +27,46 @@ final class Keystone {
     private final Body request;
 
     Keystone(Access access) throws IOException {
-        String domain = access.credentials().get("domainName", "Default");
         this.access = access;
-        this.credentials =
-                access.credentials().withDefault("userDomainName", domain).withDefault("projectDomainName", domain);
+        this.credentials = access.credentials();
         this.url = Urls.endpoint("authURL", credentials.get("authURL")).replaceFirst("/v3$", "") + "/v3/auth/tokens";
         this.request =
                 Body.of(Bytes.utf8(credentials.has("applicationCredentialSecret") ? byApplication() : byPassword()));
     }
 
     private String byPassword() throws IOException {
-        String project =
-                credentials.has("tenantID") ? field("id", "tenantID") : named("tenantName", "projectDomainName");
+        String project = credentials.has("tenantID") ? field("id", "tenantID") : named("tenantName", "project");
         return """
             {"auth":{"identity":{"methods":["password"],"password":{"user":{%s,%s}}},"scope":{"project":{%s}}}}
-            """.formatted(named("username", "userDomainName"), field("password", "password"), project);
+            """.formatted(user(), field("password", "password"), project);
     }
 
     private String byApplication() throws IOException {
         String which = credentials.has("applicationCredentialID")
                 ? field("id", "applicationCredentialID")
-                : field("name", "applicationCredentialName") + ",\"user\":{" + named("username", "userDomainName")
-                        + "}";
+                : field("name", "applicationCredentialName") + ",\"user\":{" + user() + "}";
         return """
             {"auth":{"identity":{"methods":["application_credential"],"application_credential":{%s,%s}}}}
             """.formatted(which, field("secret", "applicationCredentialSecret"));
     }
 
-    private String named(String name, String domain) throws IOException {
-        return field("name", name) + ",\"domain\":{" + field("name", domain) + "}";
+    private String user() throws IOException {
+        return credentials.has("username") || !credentials.has("userID")
+                ? named("username", "user")
+                : field("id", "userID");
+    }
+
+    /** A user or a project, within its domain. */
+    private String named(String name, String kind) throws IOException {
+        String domain = "\"name\":\"Default\"";
+        if (credentials.has(kind + "DomainName")) {
+            domain = field("name", kind + "DomainName");
+        } else if (credentials.has(kind + "DomainID")) {
+            domain = field("id", kind + "DomainID");
+        } else if (credentials.has("domainName")) {
+            domain = field("name", "domainName");
+        }
+        return field("name", name) + ",\"domain\":{" + domain + "}";
     }
 
     private String field(String field, String credential) throws IOException {

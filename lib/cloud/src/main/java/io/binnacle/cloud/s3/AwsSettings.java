@@ -1,0 +1,122 @@
+package io.binnacle.cloud.s3;
+
+import io.binnacle.base.TextFile;
+import io.binnacle.cloud.bucket.CloudSettings;
+import io.binnacle.cloud.bucket.Credentials;
+import io.binnacle.cloud.bucket.Environment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import software.amazon.awssdk.profiles.Profile;
+import software.amazon.awssdk.profiles.ProfileFile;
+
+/** Completes credentials as Amazon's tools do: from their variables, and then from a profile. */
+public final class AwsSettings {
+    private static final Pattern LINE = Pattern.compile("on line \\d+");
+    /** A host without a domain, or with a port, is unlikely to have a name for each bucket. */
+    private static final Pattern PLAIN_SERVER = Pattern.compile("(https?://)?([^./:]+|[^/]+:\\d+)(/.*)?");
+
+    private static final Map<String, String> LOGIN = Map.of(
+            "accessKeyID", "aws_access_key_id",
+            "secretAccessKey", "aws_secret_access_key",
+            "sessionToken", "aws_session_token",
+            "roleARN", "role_arn",
+            "tokenPath", "web_identity_token_file",
+            "sessionName", "role_session_name");
+    private static final List<String> OTHER_LOGINS =
+            List.of("source_profile", "credential_source", "credential_process", "sso_session", "sso_start_url");
+
+    private final CloudSettings settings;
+    private final Environment environment;
+    private final boolean ignoresEndpoints;
+
+    /** Reads no file yet. */
+    public AwsSettings(CloudSettings settings) {
+        this.settings = settings;
+        this.environment = settings.environment();
+        this.ignoresEndpoints = environment
+                .sharedVariable("AWS_IGNORE_CONFIGURED_ENDPOINT_URLS")
+                .equalsIgnoreCase("true");
+    }
+
+    /** Fills in what is missing. A profile that nobody named is read only if the rest would not do. */
+    public Credentials complete(Credentials given) throws IOException {
+        Credentials found = given.withDefault("region", environment.variable("AWS_REGION", "AWS_DEFAULT_REGION"))
+                .withDefault("s3ForcePathStyle", environment.variable("AWS_S3_FORCE_PATH_STYLE"))
+                .withDefault("sessionName", environment.variable("AWS_ROLE_SESSION_NAME"))
+                .withDefault("caBundle", environment.variable("AWS_CA_BUNDLE"))
+                .withDefault("endpoint", endpointVariable("S3"))
+                .withDefault("stsEndpoint", endpointVariable("STS"));
+        boolean hasLogin = settings.machineLogin() || hasLogin(found);
+        boolean named = !environment
+                .variable("AWS_PROFILE", "AWS_DEFAULT_PROFILE", "AWS_CONFIG_FILE", "AWS_SHARED_CREDENTIALS_FILE")
+                .isEmpty();
+        if (named || (environment.role().isEmpty() && !(hasLogin && found.has("region")))) {
+            found = found.withDefaults(profile(hasLogin));
+        }
+        String endpoint = settings.endpoint().isEmpty() ? found.get("endpoint", "") : settings.endpoint();
+        return PLAIN_SERVER.matcher(endpoint).matches() ? found.withDefault("s3ForcePathStyle", "true") : found;
+    }
+
+    /** Whether there is at least a part of a login. */
+    public static boolean hasLogin(Credentials credentials) {
+        return List.of("accessKeyID", "secretAccessKey", "roleARN").stream().anyMatch(credentials::has);
+    }
+
+    private String endpointVariable(String service) {
+        return ignoresEndpoints ? "" : environment.sharedVariable("AWS_ENDPOINT_URL_" + service, "AWS_ENDPOINT_URL");
+    }
+
+    private Credentials profile(boolean hasLogin) throws IOException {
+        String named = environment.variable("AWS_PROFILE", "AWS_DEFAULT_PROFILE");
+        String name = named.isEmpty() ? "default" : named;
+        ProfileFile config = file("AWS_CONFIG_FILE", ".aws/config", ProfileFile.Type.CONFIGURATION);
+        ProfileFile keys = file("AWS_SHARED_CREDENTIALS_FILE", ".aws/credentials", ProfileFile.Type.CREDENTIALS);
+        Optional<Profile> profile =
+                ProfileFile.aggregator().addFile(keys).addFile(config).build().profile(name);
+        if (profile.isEmpty() && !named.isEmpty() && !hasLogin) {
+            throw new IOException("the AWS profile " + name + " is in neither the config nor the credentials file");
+        }
+        Map<String, String> properties = profile.map(Profile::properties).orElse(Map.of());
+        Map<String, String> values = new HashMap<>();
+        if (!hasLogin) {
+            if (OTHER_LOGINS.stream().anyMatch(properties::containsKey)) {
+                throw new IOException("the AWS profile " + name + " has neither keys nor a web identity of its own: set"
+                        + " the variables that \"aws configure export-credentials --format env\" prints");
+            }
+            LOGIN.forEach((value, property) -> values.put(value, properties.getOrDefault(property, "")));
+        }
+        values.put("region", properties.getOrDefault("region", ""));
+        values.put("caBundle", properties.getOrDefault("ca_bundle", ""));
+        String style = properties.getOrDefault("s3.addressing_style", "auto");
+        if (!style.equals("auto")) values.put("s3ForcePathStyle", Boolean.toString(style.equals("path")));
+        if (!ignoresEndpoints && !"true".equalsIgnoreCase(properties.get("ignore_configured_endpoint_urls"))) {
+            Map<String, String> services = config.getSection("services", properties.getOrDefault("services", ""))
+                    .map(Profile::properties)
+                    .orElse(Map.of());
+            String common = properties.getOrDefault("endpoint_url", "");
+            values.put("endpoint", services.getOrDefault("s3.endpoint_url", common));
+            values.put("stsEndpoint", services.getOrDefault("sts.endpoint_url", common));
+        }
+        return new Credentials("the AWS profile " + name, values);
+    }
+
+    /** Like the tools, this takes a file that does not exist for an empty one. */
+    private ProfileFile file(String variable, String usual, ProfileFile.Type type) throws IOException {
+        String named = environment.sharedVariable(variable);
+        Path file = environment.directory().resolve(named.isEmpty() ? environment.inHome(usual) : named);
+        String text = Files.isRegularFile(file) ? TextFile.indented(file) : "";
+        try {
+            return ProfileFile.builder().content(text).type(type).build();
+        } catch (IllegalArgumentException e) {
+            Matcher line = LINE.matcher(String.valueOf(e.getMessage())); // the rest may quote a secret
+            throw new IOException(file + " is malformed" + (line.find() ? " " + line.group() : ""));
+        }
+    }
+}
