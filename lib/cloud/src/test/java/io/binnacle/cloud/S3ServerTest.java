@@ -17,7 +17,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.Tag;
 
 @EnabledIfSystemProperty(named = StoreServer.INSTALLED, matches = ".+")
-final class S3ServerTest extends ServerContract {
+class S3ServerTest extends ServerContract {
     S3ServerTest() {
         super(Provider.S3, "");
     }
@@ -33,7 +33,7 @@ final class S3ServerTest extends ServerContract {
         admin().createBucket(request -> request.bucket(setup.container));
     }
 
-    private S3Client admin() throws Exception {
+    S3Client admin() throws IOException {
         return S3Admin.client(setup.access(Provider.S3, server.url()));
     }
 

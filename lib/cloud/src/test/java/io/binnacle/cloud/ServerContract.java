@@ -113,6 +113,14 @@ abstract class ServerContract extends StoreContract {
     }
 
     @Test
+    void whatIsStoredUnderALeadingSlashIsFoundWithAndWithoutIt() throws IOException {
+        assertThat(put(open("/lead"), "v2/a", "x")).isTrue();
+        for (String prefix : List.of("/lead", "lead")) {
+            assertThat(names(open(prefix), "", "")).containsExactly("v2/a");
+        }
+    }
+
+    @Test
     void everyThrottledRequestIsRepeated() throws IOException {
         var count = new AtomicInteger();
         ObjectStore store = through(setup.gateway((request, _) -> switch (count.incrementAndGet() % 3) {

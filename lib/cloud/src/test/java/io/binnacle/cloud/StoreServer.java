@@ -7,7 +7,9 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -20,13 +22,15 @@ final class StoreServer implements AutoCloseable {
     final Path folder;
     private final Process process;
 
-    /** Starts a program in a folder. {@code PORT} in an argument stands for the port. */
+    /** Starts a program in a folder. In an argument, {@code PORT} stands for the port and {@code FREE} for another. */
     StoreServer(Path folder, String program, String... arguments) throws IOException, InterruptedException {
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        Deque<Integer> ports = freePorts(1 + arguments.length);
+        port = ports.remove();
         List<String> line = new ArrayList<>(List.of(System.getProperty(INSTALLED) + "/" + program));
-        for (String argument : arguments) line.add(argument.replace("PORT", Integer.toString(port)));
+        for (String argument : arguments) {
+            line.add(argument.replace("PORT", Integer.toString(port))
+                    .replace("FREE", ports.remove().toString()));
+        }
         Path log = folder.resolve("log");
         this.folder = folder;
         process = new ProcessBuilder(line)
@@ -39,6 +43,15 @@ final class StoreServer implements AutoCloseable {
                 close();
                 throw new AssertionError(program + " did not start: " + Files.readString(log));
             }
+        }
+    }
+
+    private static Deque<Integer> freePorts(int count) throws IOException {
+        if (count == 0) return new ArrayDeque<>();
+        try (var held = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Deque<Integer> ports = freePorts(count - 1);
+            ports.add(held.getLocalPort());
+            return ports;
         }
     }
 

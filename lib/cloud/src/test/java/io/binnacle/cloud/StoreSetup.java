@@ -60,14 +60,18 @@ final class StoreSetup implements Closeable {
         return closedLater(CloudStore.open(provider, settings(endpoint, prefix), pausesNanos::add, now::get));
     }
 
-    Access access(Provider provider, String endpoint) throws IOException, GeneralSecurityException {
+    Access access(Provider provider, String endpoint) throws IOException {
         CloudSettings settings = settings(endpoint, "p");
         return new Access(
                 settings, new CredentialSearch(settings).find(provider), transport(), pausesNanos::add, now::get);
     }
 
-    Transport transport() throws IOException, GeneralSecurityException {
-        return closedLater(new Transport(SSLContext.getDefault(), variables, timeout));
+    Transport transport() throws IOException {
+        try {
+            return closedLater(new Transport(SSLContext.getDefault(), variables, timeout));
+        } catch (GeneralSecurityException e) {
+            throw new IOException(e);
+        }
     }
 
     /** Writes files, given as {@code name=text}, into the directory that the family's variable names. */

@@ -1,0 +1,43 @@
+package io.binnacle.cloud;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ForkJoinPool;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+
+/** The cases of S3 against SeaweedFS, whose keys are paths in a tree of its own. */
+@EnabledIfSystemProperty(named = StoreServer.INSTALLED, matches = ".+")
+final class SeaweedServerTest extends S3ServerTest {
+    @Override
+    StoreServer start(Path folder) throws Exception {
+        Files.writeString(folder.resolve("s3.json"), """
+            {"identities":[{"name":"test","credentials":[{"accessKey":"s3key","secretKey":"s3secret"}],
+                            "actions":["Admin","Read","Write","List","Tagging"]}]}
+            """);
+        List<String> arguments = new ArrayList<>(List.of("""
+            server -dir=. -ip=127.0.0.1 -ip.bind=127.0.0.1 -master.telemetry=false -master.peers=none
+            -master.volumeSizeLimitMB=256 -volume.max=1000 -volume.minFreeSpace=0 -filer.localSocket=filer.sock
+            -s3 -s3.config=s3.json -s3.port=PORT -s3.port.grpc=FREE -s3.port.iceberg=0 -s3.localSocket=s3.sock\
+            """.split("\\s+", -1)));
+        for (String part : List.of("master", "volume", "filer")) {
+            arguments.addAll(List.of("-" + part + ".port=FREE", "-" + part + ".port.grpc=FREE"));
+        }
+        return new StoreServer(folder, "seaweedfs/bin/weed", arguments.toArray(String[]::new));
+    }
+
+    @Override
+    void plant(List<String> keys) throws IOException {
+        S3Client admin = admin();
+        try (var pool = new ForkJoinPool(8)) {
+            pool.submit(() -> keys.parallelStream()
+                            .forEach(key -> admin.putObject(
+                                    request -> request.bucket(setup.container).key(key), RequestBody.empty())))
+                    .join();
+        }
+    }
+}
