@@ -21,8 +21,10 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +77,22 @@ public final class Database implements Closeable {
     public long appliedIndex() throws IOException {
         return BoltAccess.get(
                 path, () -> BoltAccess.number(BoltAccess.bucket(state, Bucket.META), MetaKeys.CONSISTENT_INDEX));
+    }
+
+    /** The ids of the cluster's members, learners included. */
+    public Set<Long> memberIds() throws IOException {
+        return BoltAccess.get(path, () -> {
+            Set<Long> ids = new HashSet<>();
+            BoltCursor cursor = BoltAccess.bucket(state, Bucket.MEMBERS).cursor();
+            for (boolean more = cursor.first(); more; more = cursor.next()) {
+                String id = cursor.key().toUtf8();
+                if (!id.matches("[0-9a-f]{1,16}")) {
+                    throw new MalformedDatabase("the database holds a malformed member id");
+                }
+                ids.add(Long.parseUnsignedLong(id, 16));
+            }
+            return ids;
+        });
     }
 
     /** Checks every page as {@code bbolt check} does, and lists what is wrong. */

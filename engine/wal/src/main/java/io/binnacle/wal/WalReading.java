@@ -106,6 +106,20 @@ public final class WalReading {
         return valid.isEmpty() ? new WalSnapshot(0, 0, null) : valid.getLast();
     }
 
+    /** What identifies a log's owner. It stands at the start, so damage further on does not hide it. */
+    public static @Nullable Bytes metadata(Disk disk, Path directory) throws IOException {
+        List<SegmentName> names = SegmentName.among(disk.list(directory));
+        if (names.isEmpty()) return null;
+        String first = names.getFirst().toString();
+        try (DiskFile file = disk.open(directory.resolve(first), Disk.Open.READ)) {
+            FrameReader reader = new FrameReader(file, first, names.size() == 1, 0);
+            for (WalRecord record; (record = reader.next()) != null; ) {
+                if (record.type() == RecordType.METADATA) return record.data();
+            }
+            return null;
+        }
+    }
+
     /** Whether a directory contains a log. As in etcd, any file with the segment suffix counts. */
     public static boolean exists(Disk disk, Path directory) throws IOException {
         if (!disk.isDirectory(directory)) return false;

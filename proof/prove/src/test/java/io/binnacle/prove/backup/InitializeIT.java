@@ -5,16 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.binnacle.api.etcdserverpb.MemberAddRequest;
+import io.binnacle.archive.Archive;
+import io.binnacle.archive.BaseFile;
+import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.objects.FolderStore;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.cases.RunningTool;
 import io.binnacle.prove.process.Directories;
+import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.restore.DatabaseFacts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,6 +36,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code initialize} on directories that real etcd wrote. The differences from the recording are in docs/compat.md. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -43,34 +53,46 @@ class InitializeIT {
     private Path home = Path.of("");
     private String log = "";
 
-    /** Leaves directories at revisions 11 (older), 21 (3.5 and 3.7) and 31 (newer), and a backup at 21. */
+    /**
+     * Leaves directories at revisions 11 (older), 21 (3.5) and 31 (newer), and a backup at 21. The cluster "recreated"
+     * has the same id and other values. Another cluster has two members, and is at 11 (founder) and 21 (3.7).
+     */
     @BeforeAll
     void writeHistory(@TempDir Path temp) throws IOException {
         home = temp;
         try (Pod pod = new Pod(home, 0, Needs.etcd35().server())) {
-            for (String state : List.of("older", "3.5", "newer")) grow(pod, 10, state);
+            grow(pod, "recreated", "other-value");
+            Directories.delete(pod.dataDir);
+            for (String state : List.of("older", "3.5", "newer")) grow(pod, state, "stored-value");
         }
         try (Pod pod = new Pod(home, 1, Needs.etcd37().server())) {
-            grow(pod, 20, "3.7");
+            for (String state : List.of("founder", "3.7")) grow(pod, state, "stored-value");
         }
     }
 
-    private void grow(Pod pod, int puts, String state) throws IOException {
+    private void grow(Pod pod, String state, String value) throws IOException {
         pod.launch(pod.ownConfig(List.of(pod)));
-        for (int put = 0; put < puts; put++) pod.put("key-" + put, "stored-value");
-        if (state.equals("3.5")) {
-            assertThat(run(
-                            pod,
-                            "snapshot",
-                            "--once",
-                            "--endpoints=" + pod.clientUrl(),
-                            "--store-folder=" + home.resolve("bucket")))
-                    .as(log)
-                    .isZero();
+        if (state.equals("older")) backUp(pod, "chain");
+        if (state.equals("founder")) {
+            pod.call(
+                    Rpc.memberAdd(),
+                    MemberAddRequest.newBuilder()
+                            .addPeerURLs("http://127.0.0.1:" + ServerSetup.freePort())
+                            .setIsLearner(true)
+                            .build());
         }
+        for (int put = 0; put < 10; put++) pod.put("key-" + put, value);
+        if (state.equals("3.5")) List.of("bucket", "chain").forEach(store -> backUp(pod, store));
+        if (state.equals("3.7")) backUp(pod, "grown");
         pod.member().stop();
         MemberDamage.cut(MemberDamage.log(pod.dataDir), 1 << 16); // the rest is preallocated
         Directories.copy(pod.dataDir, home.resolve(state));
+    }
+
+    private void backUp(Pod pod, String store) {
+        assertThat(run(pod, "snapshot", "--once", "--endpoints=" + pod.clientUrl(), "--store=" + home.resolve(store)))
+                .as(log)
+                .isZero();
     }
 
     private @Nullable Integer run(Pod pod, String... words) {
@@ -82,11 +104,15 @@ class InitializeIT {
 
     /** A stopped member with its own copy of the bucket. */
     private Pod stopped(String state) throws IOException {
+        return stopped(state, "bucket");
+    }
+
+    private Pod stopped(String state, String store) throws IOException {
         Pod pod = new Pod(
                 Files.createTempDirectory(home, "case"), 0, Needs.etcd37().server());
         Files.writeString(pod.configFile(), pod.sharedConfig(List.of(pod)));
         if (!state.isEmpty()) Directories.copy(home.resolve(state), pod.dataDir);
-        Directories.copy(home.resolve("bucket"), Files.createDirectories(bucket(pod)));
+        Directories.copy(home.resolve(store), Files.createDirectories(bucket(pod)));
         return pod;
     }
 
@@ -236,6 +262,117 @@ class InitializeIT {
         assertThat(log).contains("no quorum");
         Directories.delete(bucket(pod));
         assertThat(initialize(pod, "--etcd-connection-timeout=50ms")).as(log).isEqualTo("0 missing");
+    }
+
+    @Test
+    void aFounderThatNamesOnlyItselfIsStillOneOfSeveral() throws IOException {
+        Pod pod = stopped("founder", "grown");
+        assertThat(initialize(pod)).as(log).isEqualTo("0 unchanged");
+        damage("db-metas-zeroed", pod); // the log still tells
+        assertThat(initialize(pod)).as(log).isEqualTo("1 unchanged");
+        pod = stopped("founder", "grown");
+        damage("wal-bit-flipped", pod); // and so does the database
+        assertThat(initialize(pod, "--empty-start=always")).as(log).isEqualTo("1 unchanged");
+        assertThat(log).contains("shows 2 members", "etcdctl member remove", "etcdbrctl restore");
+    }
+
+    @Test
+    void aBlankMemberOfSeveralIsRestoredAloneOnlyIfItsClusterWasScaledDown() throws IOException {
+        Pod pod = stopped("");
+        try (Archive archive = archive(pod)) {
+            archive.recordMembers(archive.profile().clusterId(), 3);
+        }
+        Files.writeString(pod.configFile(), pod.ownConfig(List.of(pod)));
+        assertThat(initialize(pod)).as(log).isEqualTo("1 missing");
+        assertThat(log).contains("shows 3 members");
+        Files.writeString(pod.configFile(), pod.sharedConfig(List.of(pod)));
+        assertThat(initialize(pod, "--etcd-connection-timeout=50ms")).as(log).isEqualTo("0 restored");
+    }
+
+    private static Archive archive(Pod pod) {
+        return new Archive(new FolderStore(bucket(pod)), Archive.Settings.plain());
+    }
+
+    @Test
+    void withoutARecordedSizeTheBaseShowsTheMembers() throws IOException {
+        Pod pod = stopped("", "grown");
+        Directories.delete(bucket(pod).resolve("binnacle"));
+        Files.writeString(pod.configFile(), pod.ownConfig(List.of(pod)));
+        assertThat(initialize(pod)).as(log).isEqualTo("1 missing");
+        assertThat(log).contains("shows 2 members");
+    }
+
+    @Test
+    void anotherClustersBackupReplacesNeitherSoundNorDamagedData() throws IOException {
+        Pod pod = stopped("older", "grown"); // the same keys and values
+        assertThat(initialize(pod)).as(log).isEqualTo("1 unchanged");
+        assertThat(log).contains("of cluster", "--keep-data", "etcdbrctl restore");
+        assertThat(initialize(pod, "--keep-data")).as(log).isEqualTo("0 unchanged");
+        damage("no-db", pod);
+        assertThat(initialize(pod, "--keep-data")).as(log).isEqualTo("1 unchanged");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"recreated, bucket, 1 unchanged", "recreated, chain, 1 unchanged", "older, chain, 0 restored"})
+    void soundDataIsReplacedOnlyByItsOwnContinuation(String state, String store, String outcome) throws IOException {
+        Pod pod = stopped(state, store);
+        assertThat(bucket(pod).resolve("v2").toFile().list((_, name) -> name.startsWith("Incr")))
+                .hasSize(store.equals("chain") ? 1 : 0);
+        assertThat(initialize(pod)).as(log).isEqualTo(outcome);
+    }
+
+    @Test
+    void anUndoneRestoreStaysUndone() throws IOException {
+        Pod pod = stopped("older");
+        assertThat(initialize(pod)).as(log).isEqualTo("0 restored");
+        Directories.delete(pod.dataDir);
+        Directories.copy(home.resolve("older"), pod.dataDir);
+        assertThat(initialize(pod)).as(log).isEqualTo("1 unchanged");
+
+        pod = stopped("3.5");
+        try (Archive archive = archive(pod)) { // the restored cluster kept its id, and went on in a timeline of its own
+            var base = new BaseFile(MemberDamage.database(home.resolve("newer")), false, 31, Instant.now(), false);
+            archive.beginTimeline(1, archive.profile().clusterId(), "restored", base, Observation.NONE);
+        }
+        assertThat(initialize(pod)).as(log).isEqualTo("1 unchanged");
+        pod.environment.put("ETCDBRCTL_KEEP_DATA", "true");
+        assertThat(initialize(pod)).as(log).isEqualTo("0 unchanged");
+    }
+
+    @Test
+    void aMemberDoesNotGiveUpItsDataForAnotherRunningCluster() throws IOException {
+        Pod pod = stopped("3.5");
+        try (Pod stranger = new Pod(
+                Files.createTempDirectory(home, "case"), 1, Needs.etcd37().server())) {
+            stranger.launch(stranger.ownConfig(List.of(stranger)));
+            stranger.put("key", "value");
+            Files.writeString(pod.configFile(), pod.sharedConfig(List.of(pod, stranger)));
+            assertThat(initialize(pod)).as(log).isEqualTo("1 unchanged");
+            assertThat(log).contains("refusing to join");
+        }
+    }
+
+    @Test
+    void theSecondaryStoreStandsInForAnEmptyFirstOneButNotForOneThatIsAway() throws IOException {
+        Pod pod = stopped("");
+        String second = "--secondary-store=" + Files.move(bucket(pod), pod.folder.resolve("second"));
+        Files.createSymbolicLink(bucket(pod), bucket(pod));
+        assertThat(initialize(pod, second)).as(log).isEqualTo("1 missing");
+        Files.delete(bucket(pod));
+        assertThat(initialize(pod, second)).as(log).isEqualTo("0 restored");
+    }
+
+    @Test
+    void noMemberStartsEmptyWhileTheSecondaryStoreCannotBeAsked() throws IOException {
+        Pod pod = stopped("");
+        Directories.delete(bucket(pod));
+        String withoutCredentials =
+                "--secondary-store=s3://bucket --secondary-store-endpoint-override=" + pod.clientUrl();
+        for (String flags :
+                List.of("--secondary-store=" + pod.configFile(), withoutCredentials, "--secondary-store-container=b")) {
+            assertThat(initialize(pod, flags.split(" (?=--)", -1))).as(log).isEqualTo("1 missing");
+        }
+        assertThat(initialize(pod, "--secondary-store=empty")).as(log).isEqualTo("0 missing");
     }
 
     @Test

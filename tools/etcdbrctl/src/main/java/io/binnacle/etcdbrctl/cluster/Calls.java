@@ -3,6 +3,7 @@ package io.binnacle.etcdbrctl.cluster;
 import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.api.etcdserverpb.MemberListRequest;
+import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.client.etcd.Client;
@@ -44,9 +45,13 @@ public record Calls(Cluster cluster, List<String> urls, long nanos) {
 
     /** The members, as confirmed by a quorum. */
     public List<Member> members() throws IOException, InterruptedException {
+        return memberList().getMembersList();
+    }
+
+    /** The members and their cluster's id, as confirmed by a quorum. */
+    public MemberListResponse memberList() throws IOException, InterruptedException {
         return call(
-                        Rpc.memberList(),
-                        MemberListRequest.newBuilder().setLinearizable(true).build())
-                .getMembersList();
+                Rpc.memberList(),
+                MemberListRequest.newBuilder().setLinearizable(true).build());
     }
 }

@@ -57,7 +57,7 @@ public final class EtcdConfig {
 
     /** This member's name. */
     public String name() {
-        if (!yaml.get(PEER_URLS).isMapping()) return setting("name");
+        if (!isShared()) return setting("name");
         String prefix = setting("member-name-prefix");
         return prefix.isEmpty() ? pod : prefix + "-" + pod;
     }
@@ -69,6 +69,11 @@ public final class EtcdConfig {
     /** Whether the file has peer URLs for this member. */
     boolean describesThisMember() {
         return !name().isEmpty() && !own(PEER_URLS).isEmpty();
+    }
+
+    /** Whether the file lists the members by name. Such a file is kept up to date as the cluster is scaled. */
+    boolean isShared() {
+        return yaml.get(PEER_URLS).isMapping();
     }
 
     /** The peer URLs that this member should advertise. */

@@ -5,6 +5,13 @@ sealed interface Finding {
     /** A member can start on it. */
     record Valid() implements Finding {}
 
+    /** It is sound, but even with its log it ends before the backup. */
+    record Behind(long revisionMax, long backupRevision) implements Finding {
+        String reason() {
+            return "it reaches revision " + revisionMax + " at most, but the backup reaches " + backupRevision;
+        }
+    }
+
     /** No key was ever stored there, so starting empty loses nothing. */
     record Blank() implements Finding {}
 

@@ -1,17 +1,15 @@
 package io.binnacle.etcdbrctl.initialize;
 
 import io.binnacle.archive.Archive;
-import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Timeline;
-import io.binnacle.archive.journal.Fact;
 import io.binnacle.base.TextFile;
 import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Console;
 import io.binnacle.base.command.Flag;
 import io.binnacle.base.command.FlagValues;
 import io.binnacle.base.command.GoNumbers;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.cli.Options;
+import io.binnacle.etcdbrctl.inspect.ArchiveFlags;
 import io.binnacle.etcdbrctl.report.Metric;
 import io.binnacle.etcdbrctl.report.Metrics;
 import io.binnacle.etcdbrctl.report.Monitor;
@@ -20,7 +18,9 @@ import io.binnacle.etcdbrctl.restore.RestoreFlags;
 import io.binnacle.etcdbrctl.restore.RestoreProgress;
 import io.binnacle.etcdbrctl.restore.RestoreSettings;
 import io.binnacle.etcdbrctl.restore.Restored;
+import io.binnacle.etcdbrctl.store.StoreFlags;
 import io.binnacle.restore.DataDirectory;
+import io.binnacle.restore.Database;
 import io.binnacle.restore.InitialCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,16 +28,23 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Leaves a data directory in a state on which its member can safely start, or fails. One thread at a time runs it. */
 public final class Initializer {
-    private final Console console;
+    private static final String KEEP_VARIABLE = "ETCDBRCTL_KEEP_DATA";
+    private static final Flag KEEP_DATA = Flag.bool(
+            "keep-data", "start on sound data even if the backup or the cluster is ahead of it; also " + KEEP_VARIABLE);
+
+    private final Invocation call;
     private final RestoreSettings settings;
     private final boolean flagsNameOneMember;
     private final EmptyStart emptyStart;
+    private final boolean keepData;
+    private final Path database;
+    private final Path wal;
+    private final Path tempDirectory;
     private final DataDirectory directory;
     private final @Nullable Archive archive;
     private final Membership membership;
@@ -49,13 +56,19 @@ public final class Initializer {
     public Initializer(Invocation call, @Nullable Archive archive, Membership membership, Monitor monitor)
             throws CommandFailure {
         completeFlags(call);
-        this.console = call.console();
-        this.settings = RestoreFlags.read(call.flags(), console);
+        this.call = call;
+        this.settings = RestoreFlags.read(call.flags(), call.console());
         this.flagsNameOneMember = InitialCluster.of(settings.initialCluster(), settings.token())
                         .members()
                         .size()
                 == 1;
         this.emptyStart = EmptyStart.read(call);
+        this.keepData = Options.isOn(call, KEEP_DATA.name(), KEEP_VARIABLE);
+        this.database = settings.dataDir().resolve("member/snap/db");
+        this.wal =
+                Objects.requireNonNullElse(settings.walDir(), settings.dataDir().resolve("member/wal"));
+        this.tempDirectory =
+                StoreFlags.PRIMARY.read(call.flags(), call.console()).tempDirectory();
         this.directory = new DataDirectory(settings.dataDir(), settings.walDir());
         this.archive = archive;
         this.membership = membership;
@@ -65,7 +78,7 @@ public final class Initializer {
 
     /** The flags that the constructor reads. */
     public static Flag[] flags() {
-        return Stream.concat(Stream.of(RestoreFlags.flags()), Stream.of(EmptyStart.FLAG))
+        return Stream.concat(Stream.of(RestoreFlags.flags()), Stream.of(EmptyStart.FLAG, KEEP_DATA))
                 .toArray(Flag[]::new);
     }
 
@@ -96,32 +109,42 @@ public final class Initializer {
 
     /** Validates the directory, fully or only for sanity, and replaces its data if need be. */
     public void run(boolean full) throws IOException, InterruptedException {
-        EtcdConfig config = EtcdConfig.readIfPresent(console);
+        EtcdConfig config = EtcdConfig.readIfPresent(call.console());
         checkVolume();
-        boolean alone = config.size() == 1 && flagsNameOneMember;
-        Path wal =
-                Objects.requireNonNullElse(settings.walDir(), settings.dataDir().resolve("member/wal"));
-        long backupRevision = alone ? backupRevisionIfKnown() : 0; // a follower may trail the backup
+        boolean namedAlone = config.size() == 1 && flagsNameOneMember;
+        long backupRevision = namedAlone && !keepData ? backupRevisionIfKnown() : 0; // a follower may trail the backup
         Finding finding = metrics.timed(
-                Metric.VALIDATION_DURATION_SECONDS,
-                () -> new Validation(settings.dataDir(), wal).examine(full, backupRevision));
+                Metric.VALIDATION_DURATION_SECONDS, () -> new Validation(database, wal).examine(full, backupRevision));
         if (finding instanceof Finding.Valid) {
             log.info("Data directory valid.");
-            if (!membership.wasRemoved(config)) return;
+            if (keepData || !membership.wasRemoved(config)) return;
             finding = new Finding.Unusable("the cluster no longer has this member");
         }
+        Provenance own = finding instanceof Finding.Blank ? Provenance.UNKNOWN : Provenance.read(database, wal);
+        if (finding instanceof Finding.Behind && own.members() > 1) {
+            log.info("Data directory valid. It trails the backup, and will catch up as one of " + own.members());
+            return;
+        }
+        if (finding instanceof Finding.Behind behind) log.warn("Data directory invalid: " + behind.reason());
         if (finding instanceof Finding.Unusable(String reason)) log.warn("Data directory invalid: " + reason);
-        boolean hadData = finding instanceof Finding.Unusable || directory.isRestoreUnfinished();
-        if (alone) {
-            restore(hadData);
+        boolean hadData = !(finding instanceof Finding.Blank) || directory.isRestoreUnfinished();
+        if (!namedAlone) {
+            rejoin(config, own, hadData);
+            return;
+        }
+        if (own.members() > 1) throw oneOfSeveral("its data directory", own.members());
+        Lineage backup = backup();
+        if (backup == null) {
+            startEmpty(hadData, archive == null ? "no store is configured" : archive.location() + " holds no backup");
         } else {
-            rejoin(config, hadData);
+            checkRestorable(config, finding, own, backup);
+            restore(backup.archive());
         }
     }
 
     /** The first start notes the pod's namespace on the volume, so that another cluster's volume is never touched. */
     private void checkVolume() throws IOException {
-        String namespace = console.environment().getOrDefault("POD_NAMESPACE", "");
+        String namespace = call.console().environment().getOrDefault("POD_NAMESPACE", "");
         if (namespace.isEmpty()) return;
         Path guard = settings.dataDir().toAbsolutePath().normalize().resolveSibling("safe_guard");
         String owner = Files.exists(guard) ? TextFile.read(guard) : "";
@@ -137,51 +160,109 @@ public final class Initializer {
     /** An outage of the store must not keep a member with sound files down. */
     private long backupRevisionIfKnown() {
         try {
-            return backupRevision();
+            Lineage backup = archive == null ? null : Lineage.of(archive.source(), tempDirectory);
+            return backup == null ? 0 : backup.revision();
         } catch (IOException e) {
             log.warn("cannot compare the data directory with the backup: " + Log.describe(e));
             return 0;
         }
     }
 
-    /** The revision that the member must have, or 0 without a backup. A restore of the past lowers it on purpose. */
-    private long backupRevision() throws IOException {
-        if (archive == null) return 0;
-        Catalog catalog = archive.catalog();
-        Timeline timeline = catalog.current();
-        if (timeline == null) return 0;
-        Instant lastWritten = timeline.time();
-        return catalog.restores().stream()
-                .filter(restore -> !restore.time().isBefore(lastWritten))
-                .mapToLong(Fact.Restored::newRevision)
-                .reduce(timeline.last(), Math::min);
+    /** The backup to restore. While the first store is merely away, its copy would lose the latest changes. */
+    private @Nullable Lineage backup() throws IOException {
+        if (archive == null) return null;
+        try {
+            Lineage first = Lineage.of(archive, tempDirectory);
+            return first != null ? first : Lineage.of(archive.source(), tempDirectory);
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
     }
 
-    private void restore(boolean hadData) throws IOException, InterruptedException {
-        if (archive == null) {
-            startEmpty(hadData, "no store is configured");
-            return;
-        }
-        progress = new RestoreProgress();
-        Restore restore = new Restore(archive, settings, progress, log::warn);
-        Optional<Restored> restored =
-                metrics.timed(Metric.RESTORATION_DURATION_SECONDS, restore::latest, "single_node");
-        if (restored.isPresent()) {
-            log.info("Restored revision " + restored.get().revision() + " into " + settings.dataDir());
-            restored.get().quarantines().forEach(this::mention);
+    private static IOException unreadable(Exception cause) {
+        return refusal(
+                Log.describe(cause),
+                "Run this again once the store can be read, or run etcdbrctl restore with one that can");
+    }
+
+    private static IOException refusal(String why, String remedy) {
+        return new IOException(why + ". Nothing was changed. " + remedy);
+    }
+
+    /** Fails unless the backup is of this member alone, and continues whatever sound data it has. */
+    private void checkRestorable(EtcdConfig config, Finding finding, Provenance own, Lineage backup)
+            throws IOException, InterruptedException {
+        boolean unused = finding instanceof Finding.Behind behind && behind.revisionMax() == 1;
+        if (!unused && backup.isOfAnother(own.clusterId())) {
+            if (backup.restoresSince().stream().noneMatch(restore -> restore.clusterId() == own.clusterId())) {
+                throw inDoubt(
+                        finding,
+                        "it is of cluster %x, and the backup in %s of cluster %x"
+                                .formatted(own.clusterId(), backup.archive().location(), backup.clusterId()));
+            }
         } else {
-            startEmpty(hadData, archive.location() + " holds no backup");
+            checkSize(config, backup);
         }
+        if (unused || !(finding instanceof Finding.Behind)) return;
+        if (!backup.restoresSince().isEmpty() && Files.notExists(directory.work())) {
+            throw inDoubt(finding, "it is behind the backup, but may have been put back to undo a restore");
+        }
+        try (Database files = Database.open(database)) {
+            if (!backup.continues(files)) throw inDoubt(finding, "nothing shows that the backup continues its history");
+        }
+    }
+
+    /** etcd-druid restores a cluster by scaling it down to one member, and says so in the shared configuration. */
+    private void checkSize(EtcdConfig config, Lineage backup) throws IOException, InterruptedException {
+        int members = config.isShared() ? backup.recordedMembers() : backup.members();
+        if (members <= 1) return;
+        if (!config.isShared() || membership.runningCluster(config) != 0) throw oneOfSeveral("the backup", members);
+        log.warn("The backup is of " + members + " members, but the cluster has been scaled down to one");
+    }
+
+    private IOException oneOfSeveral(String witness, int members) {
+        return refusal(
+                "refusing to restore " + settings.dataDir() + " as a cluster of one: " + witness + " shows " + members
+                        + " members",
+                "While a majority works, replace this member with etcdctl member remove and member add, and start it"
+                        + " with the settings that those print; otherwise run etcdbrctl restore");
+    }
+
+    private IOException inDoubt(Finding finding, String why) {
+        String keep = finding instanceof Finding.Behind
+                ? "; to start on it as it is, pass --keep-data or set " + KEEP_VARIABLE + "=true"
+                : "";
+        return refusal(
+                "refusing to replace the data in " + settings.dataDir() + ": " + why,
+                "Check the volume and the store's prefix. To replace it, run etcdbrctl restore" + keep);
+    }
+
+    private void restore(Archive source) throws IOException, InterruptedException {
+        progress = new RestoreProgress();
+        Restore restore = new Restore(source, settings, progress, log::warn);
+        Restored restored = metrics.timed(Metric.RESTORATION_DURATION_SECONDS, restore::latest, "single_node")
+                .orElseThrow(() -> refusal("the backup in " + source.location() + " is gone", "See etcdbrctl status"));
+        log.info("Restored revision " + restored.revision() + " into " + settings.dataDir());
+        restored.quarantines().forEach(this::mention);
     }
 
     /** One member of several never restores by itself: it would differ from the others. */
-    private void rejoin(EtcdConfig config, boolean hadData) throws IOException, InterruptedException {
+    private void rejoin(EtcdConfig config, Provenance own, boolean hadData) throws IOException, InterruptedException {
         if (!config.describesThisMember()) {
-            throw new IOException("a member of several can rejoin only if ETCD_CONF and POD_NAME give its peer URLs");
+            throw refusal(
+                    "a member of several can rejoin only if ETCD_CONF and POD_NAME give its peer URLs",
+                    "Set them, or replace the member with etcdctl member remove and member add");
         }
-        if (!membership.clusterRuns(config)) {
-            startEmpty(hadData || backupRevision() > 0, "the other members have no quorum");
+        long running = membership.runningCluster(config);
+        if (running == 0) {
+            startEmpty(hadData || backup() != null, "the other members have no quorum");
             return;
+        }
+        if (own.clusterId() != 0 && own.clusterId() != running) {
+            throw refusal(
+                    "refusing to join cluster %x: %s is of cluster %x"
+                            .formatted(running, settings.dataDir(), own.clusterId()),
+                    "Check the volume and the endpoints. To join all the same, move its folder member away");
         }
         metrics.timed(
                 Metric.RESTORATION_DURATION_SECONDS,
@@ -194,13 +275,30 @@ public final class Initializer {
     }
 
     private void startEmpty(boolean hadData, String why) throws IOException {
-        if (!emptyStart.allows(hadData)) {
-            throw new IOException("refusing to start empty: " + settings.dataDir() + " has no usable data, and " + why
-                    + ". Nothing was changed. Fix that or run etcdbrctl restore; to begin anew, pass"
-                    + " --empty-start=always");
+        String sign = signOfBackup();
+        if (!emptyStart.allows(hadData || sign != null)) {
+            throw refusal(
+                    "refusing to start empty: " + settings.dataDir() + " has no usable data, and " + why
+                            + (sign == null ? "" : "; " + sign),
+                    "Fix that or run etcdbrctl restore; to begin anew, pass --empty-start=always");
         }
         setAside();
         log.info("The member will start empty: " + why);
+    }
+
+    /** What suggests a backup in a store that the archive leaves out, as it does one that cannot be opened. */
+    private @Nullable String signOfBackup() throws IOException {
+        try (Archive second = ArchiveFlags.openSecondary(call)) {
+            if (second != null && second.catalog().current() != null) return second.location() + " holds a backup";
+            if (archive == null && !call.flags().string("store-container").isEmpty()) {
+                return "--store-container has no provider";
+            }
+            boolean unnamed = second == null
+                    && !call.flags().string("secondary-store-container").isEmpty();
+            return unnamed ? "--secondary-store-container has no provider" : null;
+        } catch (CommandFailure | IOException e) {
+            throw unreadable(e);
+        }
     }
 
     private void setAside() throws IOException {

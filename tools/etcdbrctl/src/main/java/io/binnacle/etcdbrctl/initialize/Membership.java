@@ -2,6 +2,7 @@ package io.binnacle.etcdbrctl.initialize;
 
 import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
+import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.api.etcdserverpb.MemberPromoteRequest;
 import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
 import io.binnacle.api.etcdserverpb.MemberUpdateRequest;
@@ -53,9 +54,10 @@ public final class Membership {
     }
 
     /** The members, or nothing if no quorum responds in time. Any other refusal is an exception. */
-    private Optional<List<Member>> members(EtcdConfig config, long nanos) throws IOException, InterruptedException {
+    private Optional<MemberListResponse> members(EtcdConfig config, long nanos)
+            throws IOException, InterruptedException {
         try {
-            return Optional.of(new Calls(cluster, urls(config), nanos).members());
+            return Optional.of(new Calls(cluster, urls(config), nanos).memberList());
         } catch (IOException e) {
             if (!(e.getCause() instanceof RpcFailure failure)
                     || (failure.code() != Code.UNAVAILABLE && failure.code() != Code.DEADLINE_EXCEEDED)) {
@@ -67,12 +69,15 @@ public final class Membership {
     }
 
     private Optional<List<Member>> membersSoon(EtcdConfig config) throws IOException, InterruptedException {
-        return config.size() == 1 ? Optional.empty() : members(config, Math.min(cluster.callNanos(), CONFIG_NANOS_MAX));
+        if (config.size() == 1) return Optional.empty();
+        return members(config, Math.min(cluster.callNanos(), CONFIG_NANOS_MAX)).map(MemberListResponse::getMembersList);
     }
 
-    /** Whether a quorum responds. */
-    boolean clusterRuns(EtcdConfig config) throws IOException, InterruptedException {
-        return members(config, cluster.callNanos()).isPresent();
+    /** The cluster's id, or 0 if no quorum responds. */
+    long runningCluster(EtcdConfig config) throws IOException, InterruptedException {
+        return members(config, cluster.callNanos())
+                .map(list -> list.getHeader().getClusterId())
+                .orElse(0L);
     }
 
     /** Whether the cluster is known to go on without this member. Does not hold up the restart of a whole cluster. */

@@ -6,12 +6,14 @@ import io.binnacle.api.raftpb.Entry;
 import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.api.wire.ProtoFormatException;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.io.Disk;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.restore.Database;
 import io.binnacle.restore.DatabaseFacts;
+import io.binnacle.restore.MalformedDatabase;
 import io.binnacle.wal.SnapFiles;
 import io.binnacle.wal.WalContents;
 import io.binnacle.wal.WalException;
@@ -31,9 +33,9 @@ final class Validation {
     private final Path database;
     private final Path wal;
 
-    Validation(Path dataDir, Path wal) {
-        this.snapshots = dataDir.resolve("member/snap");
-        this.database = snapshots.resolve("db");
+    Validation(Path database, Path wal) {
+        this.snapshots = Check.present(database.getParent());
+        this.database = database;
         this.wal = wal;
     }
 
@@ -64,7 +66,7 @@ final class Validation {
         }
     }
 
-    private static boolean isDamage(IOException failure) {
+    static boolean isDamage(IOException failure) {
         if (failure.getCause() instanceof BoltException bolt) {
             return switch (bolt.kind()) {
                 case INVALID_DATABASE, VERSION_MISMATCH, CHECKSUM_ERROR, CORRUPT_PAGE, TRUNCATED -> true;
@@ -72,6 +74,7 @@ final class Validation {
             };
         }
         return failure instanceof WalException
+                || failure instanceof MalformedDatabase
                 || failure instanceof SnapFiles.Damaged
                 || failure.getCause() instanceof ProtoFormatException;
     }
@@ -106,8 +109,7 @@ final class Validation {
         // A member's first election begins term 2. Before it, an earlier revision is one that somebody restored.
         boolean justRestored = start.term() == 1 && log.entries().isEmpty();
         if (justRestored || revisionMax >= backupRevision) return new Finding.Valid();
-        return new Finding.Unusable(
-                "it reaches revision " + revisionMax + " at most, but the backup reaches " + backupRevision);
+        return new Finding.Behind(revisionMax, backupRevision);
     }
 
     private static boolean mayWrite(Entry entry) {
