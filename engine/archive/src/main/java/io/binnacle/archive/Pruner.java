@@ -62,6 +62,9 @@ public final class Pruner {
     /** After so many objects in a row that stay, the store is failing, or locks the younger ones too. */
     private static final int STAYING_MAX = 4;
 
+    /** Twice what an object takes while a store is listed. */
+    private static final long HEAP_BYTES_PER_OBJECT = 1500;
+
     private static final String SET_RETENTION = "etcdbrctl prune --set-retention";
 
     private final Archive archive;
@@ -124,6 +127,10 @@ public final class Pruner {
         if (!catalog.clockLead().isZero()) {
             notes.add("the writer's clock is ahead of the clock of " + archive.location()
                     + ", so ages are counted by the store's; set the one that is wrong");
+        }
+        if (catalog.size() > Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_OBJECT) {
+            notes.add(archive.location() + " will soon hold more objects than the heap can list: keep fewer, or raise"
+                    + " -Xmx in BINNACLE_JAVA_OPTS for every command on this store");
         }
         return new Decision(
                 catalog, profile, retention, new Selection(catalog, retention, inherited, now), List.copyOf(notes));

@@ -37,6 +37,7 @@ public final class Etcdbrctl {
         });
         Runtime.getRuntime()
                 .addShutdownHook(Threads.platform("stop", log::error).unstarted(() -> stop(command, log)));
+        Threads.platform("heap", log::error).daemon().start(HeapGrowth::restrain);
         Runtime.getRuntime().halt(run(NativeLine.of(arguments), console));
     }
 

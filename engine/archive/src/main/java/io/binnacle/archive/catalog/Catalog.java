@@ -123,6 +123,11 @@ public final class Catalog {
                 .toList();
     }
 
+    /** The number of objects listed, including chunks and those that are pruned but still locked. */
+    public int size() {
+        return listing.size;
+    }
+
     /** The object with this path or file name. */
     public @Nullable Item find(String name) {
         return items().stream()

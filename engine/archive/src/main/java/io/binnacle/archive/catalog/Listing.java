@@ -40,11 +40,13 @@ final class Listing {
 
     final List<Item> unrecorded = new ArrayList<>();
     final List<String> leftChunks = new ArrayList<>();
+    final int size;
     Duration clockLead = Duration.ZERO;
 
     /** Empties the queue, so that its entries can be freed on the way. */
     Listing(Journal.State before, Queue<StoredObject> objects, Journal.State after, Catalog.Probe probe)
             throws IOException {
+        size = objects.size();
         Item[] recorded = items(after);
         ObjectName[] names = Arrays.stream(recorded).map(Item::name).toArray(ObjectName[]::new);
         Set<ObjectName> leaving = new HashSet<>();

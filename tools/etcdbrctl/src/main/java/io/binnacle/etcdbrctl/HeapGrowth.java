@@ -1,0 +1,38 @@
+package io.binnacle.etcdbrctl;
+
+import java.lang.ref.Reference;
+import java.lang.ref.ReferenceQueue;
+import java.lang.ref.WeakReference;
+
+/**
+ * Lets the heap grow only as far as live objects demand. The launcher allows a large one, so that no catalog ends a
+ * restore, but the serial collector would fill all of it with garbage before its first full collection.
+ */
+final class HeapGrowth {
+    private static final long USUAL_BYTES = 88L << 20;
+
+    private HeapGrowth() {}
+
+    /** Looks at the heap after each collection, until the thread is interrupted. */
+    static void restrain() {
+        ReferenceQueue<Object> collected = new ReferenceQueue<>();
+        long limit = USUAL_BYTES;
+        try {
+            while (true) {
+                Reference<Object> garbage = new WeakReference<>(new Object(), collected);
+                // The timeout is for a collection that promotes the reference instead of clearing it.
+                collected.remove(1000);
+                Reference.reachabilityFence(garbage);
+                if (usedBytes() <= limit) continue;
+                System.gc();
+                limit = Math.max(USUAL_BYTES, usedBytes() * 5 / 4);
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static long usedBytes() {
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    }
+}
