@@ -10,6 +10,7 @@ import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.catalog.Unrestorable;
 import io.binnacle.archive.format.ObjectName;
 import io.binnacle.archive.journal.Fact;
+import io.binnacle.archive.journal.Item;
 import io.binnacle.base.Check;
 import io.binnacle.objects.MemoryStore;
 import java.io.IOException;
@@ -100,6 +101,25 @@ class PrunerTest extends ArchiveCase {
         assertThat(unlocked.list("v2/", "")).hasSize(2);
         assertThat(unlocked.names()).doesNotContain(names("binnacle").getFirst());
         assertThat(history.open(unlocked).catalog().facts(Fact.Pruned.class)).isEmpty();
+    }
+
+    @Test
+    void anObjectThatCannotBeDeletedIsNamedAndTheOthersGo() throws IOException {
+        Item failing = history.begin(archive, 1);
+        Item held = history.delta(archive, 2, 3);
+        Item other = history.delta(archive, 4, 5);
+        history.base(archive, 5);
+        verify();
+        store.protect(held.path());
+        Archive denied = history.open(HookedStore.once(store, "delete " + failing.path(), _ -> {
+            throw new IOException("denied");
+        }));
+        Pruner.Result result = History.pruner(denied, NEWEST).prune();
+        assertThat(result.failures()).containsExactly("cannot delete " + failing.path() + ": denied");
+        assertThat(result.locked()).containsExactly(held.name());
+        assertThat(names("v2/")).doesNotContain(other.path());
+        prune();
+        assertThat(names("v2/")).doesNotContain(failing.path());
     }
 
     @Test

@@ -14,7 +14,9 @@ import io.binnacle.etcdbrctl.cli.Options;
 import io.binnacle.etcdbrctl.store.StoreFlags;
 import io.binnacle.etcdbrctl.store.StoreSettings;
 import io.binnacle.objects.ObjectStore;
+import io.binnacle.objects.StoredObject;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,37 @@ public final class ArchiveFlags {
     @FunctionalInterface
     interface Action {
         void run(Invocation call, Archive archive) throws IOException, CommandFailure;
+    }
+
+    /** Stands for a store that could not be opened, so that it is not taken for an empty one. */
+    private record Unopened(IOException cause) implements ObjectStore {
+        @Override
+        public boolean create(String name, Content content) throws IOException {
+            throw cause;
+        }
+
+        @Override
+        public InputStream read(String name, long offset) throws IOException {
+            throw cause;
+        }
+
+        @Override
+        public List<StoredObject> list(String folder, String after) throws IOException {
+            throw cause;
+        }
+
+        @Override
+        public boolean delete(String name) throws IOException {
+            throw cause;
+        }
+
+        @Override
+        public String location() {
+            return "a store that could not be opened";
+        }
+
+        @Override
+        public void close() {}
     }
 
     private static final Flag IGNORE_JOURNAL =
@@ -60,9 +93,11 @@ public final class ArchiveFlags {
 
     /** Opens the archive. What it lacks or has damaged is read from the secondary store, if there is one. */
     public static Archive open(Invocation call) throws CommandFailure {
-        Archive.Settings settings = settings(call);
+        return open(call, settings(call), store(call, StoreFlags.PRIMARY));
+    }
+
+    private static Archive open(Invocation call, Archive.Settings settings, ObjectStore store) throws CommandFailure {
         StoreSettings second = StoreFlags.SECONDARY.read(call.flags(), call.console());
-        ObjectStore store = store(call, StoreFlags.PRIMARY);
         Archive archive = call.flags().bool(IGNORE_JOURNAL.name())
                 ? Archive.withoutJournal(store, settings)
                 : new Archive(store, settings);
@@ -71,7 +106,7 @@ public final class ArchiveFlags {
             return archive.backedBy(new Archive(second.open(), settings), Log.of(call)::warn);
         } catch (IOException failed) {
             Log.of(call).warn("cannot read from the secondary store: " + Log.describe(failed));
-            return archive;
+            return archive.backedBy(new Archive(new Unopened(failed), settings), _ -> {});
         }
     }
 
@@ -85,12 +120,21 @@ public final class ArchiveFlags {
     /** Completes a command that works on one archive. */
     static Command with(Command command, Action action) {
         return command.flags(flags()).runs(call -> {
-            try (Archive archive = open(call)) {
+            try (Archive archive = open(call, settings(call), existing(call))) {
                 action.run(call, archive);
             } catch (IOException failed) {
                 throw CommandFailure.of(1, Log.describe(failed));
             }
         });
+    }
+
+    /** A mistyped folder fails at the first request, like a store that is away. */
+    private static ObjectStore existing(Invocation call) throws CommandFailure {
+        try {
+            return StoreFlags.PRIMARY.read(call.flags(), call.console()).openExisting();
+        } catch (IOException failed) {
+            return new Unopened(failed);
+        }
     }
 
     static ObjectStore store(Invocation call, StoreFlags role) throws CommandFailure {

@@ -112,6 +112,8 @@ class InspectTest {
 
     @Test
     void statusFailsWhenBackupsAreAbsentStaleUnverifiedOrBroken() throws IOException {
+        assertThat(unmet("--store-folder none")).containsExactly("StoreReachable");
+        Files.createDirectory(home.resolve("none"));
         assertThat(unmet("--store-folder none")).containsExactly("BackupFresh");
         assertThat(unmet("--store-folder a")).containsExactly("BackupFresh", "LastVerified");
         history.now = Instant.now();
@@ -120,6 +122,69 @@ class InspectTest {
         run(0, "status --store-folder a --max-age 24h");
         Files.delete(home.resolve("a/" + last.path()));
         assertThat(unmet("--store-folder a --max-age 24h")).containsExactly("ChainComplete", "NothingMissing");
+    }
+
+    @Test
+    void statusFailsOnATimeInTheFutureUntilTheWriterIsHeardAgain() throws IOException {
+        history.now = Instant.now();
+        archive.verified(History.latest(archive), "");
+        history.now = history.now.plus(Duration.ofHours(2));
+        archive.idle(1, 5, Observation.NONE);
+        assertThat(run(1, "status --store-folder a").out).contains("in the future; set the clock");
+        history.now = Instant.now();
+        archive.idle(1, 5, Observation.NONE);
+        run(0, "status --store-folder a");
+    }
+
+    @Test
+    void everyCommandFailsOnABrokenChainAndPassesOnceAVerifiedBaseFollows() throws IOException {
+        Files.delete(home.resolve("a/" + last.path()));
+        List<String> commands = List.of(
+                "status --max-age 0 --max-verification-age 0 --store-folder a",
+                "list --store-folder a",
+                "prune --store-folder a",
+                "verify --level records --store-folder a",
+                "copy --source-store-folder a --store-folder b");
+        for (String command : commands) assertThat(run(1, command).toString()).contains("snapshot --once --full");
+        history.base(archive, 5);
+        archive.verified(History.latest(archive), "");
+        for (String command : commands) run(0, command);
+    }
+
+    @Test
+    void verifyDoesNotLetTheSecondaryStoreCoverForTheFirst() throws IOException {
+        run(0, "copy --source-store-folder a --store-folder b");
+        Files.write(home.resolve("a/" + last.path()), new byte[(int) last.storedBytes()]);
+        assertThat(run(1, "verify --level hashes --store-folder a --secondary-store-folder b").err)
+                .contains(last.path());
+        assertThat(unmet("--store-folder a --max-age 0")).containsExactly("LastVerified");
+        run(1, "verify --level records --store-folder a");
+    }
+
+    @Test
+    void aStrangerFailsStatusUntilItIsAccepted() throws IOException {
+        archive.beginTimeline(1, 2, "the store has none", history.file(2, 3, false), Observation.NONE);
+        String flags = "--store-folder a --max-age 0 --max-verification-age 0";
+        assertThat(unmet(flags)).containsExactly("SameCluster");
+        assertThat(run(1, "accept --store-folder a --timeline 1").err).contains("newest timeline");
+        run(0, "accept --store-folder a --timeline 2");
+        run(0, "status " + flags);
+        assertThat(run(0, "list --store-folder a").out)
+                .contains("by revision only: 1-2")
+                .doesNotContain("has none");
+        assertThat(run(1, "list --store-folder mistyped").err).contains("mistyped");
+    }
+
+    @Test
+    void pruneShortensRetentionOnlyWhenToldTo() throws IOException {
+        archive.verified(History.latest(archive), "");
+        run(0, "prune --store-folder a --keep-window 30d");
+        String less = "prune --store-folder a -o json --keep-hourly 1 --keep-window 0";
+        assertThat(run(0, less).json().get("deleted")).isEmpty();
+        assertThat(run(0, less + " --set-retention --dry-run").json().get("deleted"))
+                .hasSize(2);
+        assertThat(run(0, "list --store-folder a").out).contains("every moment for 720h");
+        assertThat(run(0, less + " --set-retention").json().get("deleted")).hasSize(2);
     }
 
     @Test

@@ -1,0 +1,193 @@
+package io.binnacle.archive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.archive.catalog.Plan;
+import io.binnacle.archive.catalog.Target;
+import io.binnacle.archive.catalog.Unrestorable;
+import io.binnacle.archive.journal.Fact;
+import io.binnacle.archive.journal.Item;
+import io.binnacle.archive.journal.Observation;
+import io.binnacle.objects.ForwardingStore;
+import io.binnacle.objects.MemoryStore;
+import io.binnacle.objects.ObjectStore;
+import io.binnacle.objects.StoredObject;
+import io.binnacle.objects.sim.FaultyStore;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** When the newest state counts as restorable, and that each fault has a way out. */
+class HealthTest extends ArchiveCase {
+
+    private List<Health.Kind> faults() throws IOException {
+        return faults(store);
+    }
+
+    private List<Health.Kind> faults(ObjectStore where) throws IOException {
+        return history.open(where).health().faults().stream()
+                .map(Health.Fault::kind)
+                .toList();
+    }
+
+    private void assertANewBaseCures(long revision) throws IOException {
+        assertThat(archive.health().needsBase()).isTrue();
+        history.base(archive, revision);
+        verify();
+        assertThat(faults()).isEmpty();
+        assertThat(archive.health().restorable()).isTrue();
+        assertThat(restore().revision()).isEqualTo(revision);
+    }
+
+    private void beginStranger(Archive where, long after, long cluster, long revision) throws IOException {
+        where.beginTimeline(after, cluster, "", history.file(after + 1, revision, false), Observation.NONE);
+    }
+
+    @Test
+    void anObjectOfNoBytesIsDamaged() throws IOException {
+        assertThat(faults()).containsExactly(Health.Kind.EMPTY);
+        Item base = history.begin(archive, 1);
+        verify();
+        store.put(base.path(), new byte[0]);
+        assertThat(faults()).containsExactly(Health.Kind.CHAIN, Health.Kind.DAMAGE);
+        assertANewBaseCures(1);
+        assertThat(archive.health().notes()).singleElement().asString().contains("0 bytes");
+    }
+
+    @Test
+    void anEasierVerificationDoesNotEraseAFailedOne() throws IOException {
+        history.begin(archive, 2);
+        history.delta(archive, 3, 3);
+        archive.verified(plan(3), "the delta is damaged");
+        archive.verified(plan(2), "");
+        history.base(archive, 3);
+        assertThat(faults()).containsExactly(Health.Kind.VERDICT);
+        assertANewBaseCures(3);
+    }
+
+    @Test
+    void aWriterNoticesThatItsStoreWasEmptiedAndOneBaseMendsIt() throws IOException {
+        history.begin(archive, 1);
+        history.delta(archive, 2, 3);
+        for (String name : store.names()) store.delete(name);
+        history.delta(archive, 4, 5);
+        assertThat(faults()).contains(Health.Kind.CHAIN);
+        assertANewBaseCures(5);
+    }
+
+    @Test
+    void aLostRecordIsAFaultUntilTheNextBase() throws IOException {
+        history.begin(archive, 1);
+        history.delta(archive, 2, 3);
+        history.delta(archive, 4, 5);
+        store.delete(names("binnacle").get(1));
+        assertThat(faults()).containsExactly(Health.Kind.DAMAGE);
+        assertANewBaseCures(5);
+    }
+
+    @Test
+    void aListingThatTrailsTheStoreDoesNotShortenARestore() throws IOException {
+        history.begin(archive, 1);
+        List<String> listed = store.names();
+        history.delta(archive, 2, 3);
+        history.delta(archive, 4, 5);
+        Archive late = history.open(new ForwardingStore(store) {
+            @Override
+            public List<StoredObject> list(String folder, String after) throws IOException {
+                return super.list(folder, after).stream()
+                        .filter(object -> listed.contains(object.name()))
+                        .toList();
+            }
+        });
+        assertThat(History.latest(late).revision()).isEqualTo(5);
+        assertThat(late.health().restorable()).isTrue();
+    }
+
+    @Test
+    void aStrangerIsNeitherRestoredNorDisplacesAnythingUntilItIsAccepted() throws IOException {
+        history.begin(archive, 9);
+        verify();
+        beginStranger(archive, 1, History.CLUSTER, 1);
+        for (int day = 0; day < 10; day++) {
+            history.pass(Duration.ofDays(1).toSeconds());
+            history.base(archive, 10 + day);
+            archive.verified(archive.plan(new Target.Latest(), 2, Set.of()), "");
+            History.pruner(archive, NEWEST).prune();
+        }
+        assertThat(faults()).containsExactly(Health.Kind.STRANGER);
+        assertThatThrownBy(this::restore)
+                .isInstanceOf(Unrestorable.class)
+                .hasMessageContainingAll("restore with --timeline 1", "accept --timeline 2");
+        assertThat(archive.plan(new Target.Latest(), 1, Set.of()).revision()).isEqualTo(9);
+        assertThatThrownBy(() -> archive.accept(1)).isInstanceOf(Refusal.class);
+        archive.accept(3);
+        assertThat(faults()).containsExactly(Health.Kind.STRANGER);
+        archive.accept(2);
+        assertThat(restore().revision()).isEqualTo(19);
+        assertThat(History.pruner(archive, NEWEST).prune().deleted()).hasSize(1);
+    }
+
+    @Test
+    void restoringTheDisplacedTimelineEndsTheObjectionEvenAfterADrill() throws IOException {
+        history.begin(archive, 9);
+        beginStranger(archive, 1, 2, 20);
+        assertThat(faults()).containsExactly(Health.Kind.STRANGER);
+        Plan wanted = archive.plan(new Target.Latest(), 1, Set.of());
+        archive.restored(wanted, 9, 3);
+        archive.restored(wanted, 9, 4);
+        beginStranger(archive, 2, 3, 9);
+        assertThat(faults()).isEmpty();
+    }
+
+    @Test
+    void anEarlierReleasesStrangerIsObjectedToWhileThatReleaseWouldKeepItsPredecessor() throws IOException {
+        history.begin(archive, 9);
+        archive.append(new Fact.Began(2, History.CLUSTER, 0, 0, "went back", history.now));
+        history.base(archive, 1);
+        assertThatThrownBy(this::restore).hasMessageContaining("--timeline 1");
+        history.pass(Duration.ofDays(7).toSeconds());
+        history.base(archive, 2);
+        assertThat(faults()).isEmpty();
+    }
+
+    @Test
+    void aCopyObjectsToAStrangerUntilTheSourceAcceptsIt() throws IOException {
+        MemoryStore second = new MemoryStore();
+        history.begin(archive, 9);
+        new Copier(archive, history.open(second), 1).copy(-1, Instant.MIN);
+        Archive emptied = history.open(new MemoryStore());
+        history.begin(emptied, 1);
+        Copier copier = new Copier(emptied, history.open(second), 1);
+        copier.copy(-1, Instant.MIN);
+        assertThat(faults(second)).containsExactly(Health.Kind.STRANGER);
+        emptied.accept(1);
+        copier.copy(-1, Instant.MIN);
+        assertThat(faults(second)).isEmpty();
+    }
+
+    @Test
+    void theSecondaryStandsInForAnEmptyOrAbsentStoreAndIsNeverTakenForEmptyWhileAway() throws IOException {
+        history.begin(archive, 9);
+        List<String> warnings = new ArrayList<>();
+        FaultyStore away = new FaultyStore(new MemoryStore());
+        away.inject(FaultyStore.Fault.AWAY);
+        for (ObjectStore first : List.of(new MemoryStore(), away)) {
+            Archive source =
+                    history.open(first).backedBy(archive, warnings::add).source();
+            history.replay(source, History.latest(source));
+        }
+        assertThat(warnings).hasSize(2);
+        assertThat(archive.backedBy(history.open(away), warnings::add)
+                        .source()
+                        .profile()
+                        .clusterId())
+                .isEqualTo(History.CLUSTER);
+        assertThatThrownBy(history.open(new MemoryStore()).backedBy(history.open(away), warnings::add)::source)
+                .hasMessageContaining("the secondary store cannot be read");
+    }
+}
