@@ -12,7 +12,9 @@ public enum StepResult {
     /** A peer sent a local-only message. */
     LOCAL_MESSAGE("raft: cannot step raft local message"),
     /** A response came from a non-member. */
-    PEER_NOT_FOUND("raft: cannot step as peer not found");
+    PEER_NOT_FOUND("raft: cannot step as peer not found"),
+    /** The leader holds this member's acknowledgement of entries that its log lacks. The member must not go on. */
+    LOG_LOST("raft: the log has lost entries that this member acknowledged");
 
     private final String text;
 

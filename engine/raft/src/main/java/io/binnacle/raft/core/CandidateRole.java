@@ -29,7 +29,7 @@ final class CandidateRole {
             }
             case APP, HEARTBEAT, SNAP -> { // the term has a leader, thesis §3.4
                 core.becomeFollower(m.term(), m.from());
-                follower.onLeader(m);
+                return follower.onLeader(m);
             }
             case VOTE_RESP, PRE_VOTE_RESP -> {
                 MessageType mine =

@@ -17,6 +17,8 @@ final class FollowerRole {
     private final Core core;
     private final Elections elections;
     private final Memberships memberships;
+    /** The last term whose leader lacked entries that are committed here. */
+    private long divergedTerm = -1;
 
     FollowerRole(Core core, Elections elections, Memberships memberships) {
         this.core = core;
@@ -29,7 +31,9 @@ final class FollowerRole {
             case PROP -> {
                 return forwardProposal(m);
             }
-            case APP, HEARTBEAT, SNAP -> onLeader(m);
+            case APP, HEARTBEAT, SNAP -> {
+                return onLeader(m);
+            }
             case TRANSFER_LEADER -> forward(m, "leader transfer");
             case READ_INDEX -> forward(m, "index reading");
             case READ_INDEX_RESP -> onReadIndex(m);
@@ -45,17 +49,24 @@ final class FollowerRole {
     }
 
     /** Handles a message from this term's leader. */
-    void onLeader(Message m) {
+    StepResult onLeader(Message m) {
+        if (m.term() == divergedTerm) return StepResult.OK;
+        if (m.type() == MessageType.HEARTBEAT && m.commit() > core.log.lastIndex()) return StepResult.LOG_LOST;
         core.follow(m.from());
         switch (m.type()) {
             case APP -> onAppend(m);
             case HEARTBEAT -> onHeartbeat(m);
             default -> onSnapshot(m);
         }
+        return StepResult.OK;
     }
 
     private void onAppend(Message m) {
-        if (m.index() < core.log.committed()) { // stale append; committed entries cannot conflict
+        if (m.index() <= core.log.committed() && contradictsCommitted(m)) {
+            disown(m);
+            return;
+        }
+        if (m.index() < core.log.committed()) { // stale append
             acknowledge(m.from(), core.log.committed());
             return;
         }
@@ -73,6 +84,25 @@ final class FollowerRole {
         long hint = core.log.lastIndexWithTermAtMost(m.logTerm(), Math.min(m.index(), core.log.lastIndex()));
         long hintTerm = core.log.termOrZero(hint);
         core.outbox.sendAfterAppend(Message.rejectedAppend(m.from(), core.id, core.term(), m.index(), hint, hintTerm));
+    }
+
+    /** Compares the last committed entry that the append names. Logs that agree there agree before it, too. */
+    private boolean contradictsCommitted(Message m) {
+        int committed = (int) Math.min(m.entries().size(), core.log.committed() - m.index());
+        long theirs =
+                committed == 0 ? m.logTerm() : m.entries().get(committed - 1).term();
+        long ours = core.log.term(m.index() + committed);
+        return ours >= 0 && ours != theirs;
+    }
+
+    /** Keeps the committed entries, which may exist nowhere else, and ignores the leader for the rest of its term. */
+    private void disown(Message m) {
+        divergedTerm = m.term();
+        core.forgetLeader();
+        core.error(Core.hex(core.id) + " ignores leader " + Core.hex(m.from()) + " at term " + m.term()
+                + ", which lacks entries that are committed here [commit: " + core.log.committed()
+                + "]: a member that lost its data has voted for it. This member may hold the only copy of"
+                + " acknowledged writes; save a snapshot of it before you replace it");
     }
 
     private static void checkContiguous(Message m) {

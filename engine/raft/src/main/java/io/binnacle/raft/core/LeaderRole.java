@@ -181,6 +181,11 @@ final class LeaderRole {
     // Responses from members.
 
     private void onAppendResponse(Message m, Progress member) {
+        if (!m.reject() && m.index() > core.log.lastIndex()) { // possible once a member has lost its data
+            core.warn(Core.hex(core.id) + " ignores an acknowledgement of index " + m.index() + " from "
+                    + Core.hex(m.from()) + ", beyond its own log [lastindex: " + core.log.lastIndex() + "]");
+            return;
+        }
         member.recentActive(true);
         if (m.reject()) {
             onRejectedAppend(m, member);
@@ -228,6 +233,8 @@ final class LeaderRole {
             core.debug(Core.hex(core.id) + " received MsgAppResp(rejected, hint: (index " + m.rejectHint() + ", term "
                     + m.logTerm() + ")) from " + Core.hex(m.from()) + " for index " + m.index());
         }
+        // A member that denies what it has acknowledged would deny it again at once. The next heartbeat probes it.
+        if (m.index() <= member.match()) return;
         long probe = m.logTerm() > 0 ? core.log.lastIndexWithTermAtMost(m.logTerm(), m.rejectHint()) : m.rejectHint();
         if (!member.refused(m.index(), probe)) return;
         core.debug(Core.hex(core.id) + " decreased progress of " + Core.hex(m.from()) + " to [" + member + "]");

@@ -22,6 +22,7 @@ import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.confchange.MembershipChange;
 import io.binnacle.raft.log.RaftLog;
+import io.binnacle.raft.quorum.JointQuorum;
 import io.binnacle.raft.tracker.Progress;
 import io.binnacle.raft.tracker.ProgressMap;
 import io.binnacle.raft.tracker.Tracker;
@@ -297,6 +298,17 @@ public final class RaftNode {
     /** Index of the last entry, durable or not. */
     public long lastIndex() {
         return core.log.lastIndex();
+    }
+
+    /** Term of the last entry, durable or not. */
+    public long lastTerm() {
+        return core.log.lastTerm();
+    }
+
+    /** Whether this member is the only voter. */
+    public boolean isSoleVoter() {
+        JointQuorum voters = core.tracker.configuration().voters();
+        return voters.isSingleton() && voters.contains(core.id);
     }
 
     /**
