@@ -106,6 +106,11 @@ final class MemoryDisk implements Disk {
     }
 
     @Override
+    public long createdNanos(Path path) {
+        throw new UnsupportedOperationException("a database does not ask");
+    }
+
+    @Override
     public List<String> list(Path directory) {
         return files.keySet().stream()
                 .map(path -> path.getFileName().toString())

@@ -47,6 +47,12 @@ public interface Disk {
     /** A key that uniquely identifies the file among all existing or open files, regardless of its name. */
     Object fileKey(Path path) throws IOException;
 
+    /**
+     * When the file was created, which a copy does not inherit; good only for comparing. A file system that does not
+     * record it gives the time of the last change.
+     */
+    long createdNanos(Path path) throws IOException;
+
     /** Names in a directory, sorted by their bytes. */
     List<String> list(Path directory) throws IOException;
 

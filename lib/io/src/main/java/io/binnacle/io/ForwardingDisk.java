@@ -40,6 +40,11 @@ public abstract class ForwardingDisk implements Disk {
     }
 
     @Override
+    public long createdNanos(Path path) throws IOException {
+        return disk.createdNanos(path);
+    }
+
+    @Override
     public List<String> list(Path directory) throws IOException {
         return disk.list(directory);
     }

@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -102,6 +103,17 @@ public final class SystemDisk implements Disk {
         try {
             Object key = Files.readAttributes(path, BasicFileAttributes.class).fileKey();
             return key == null ? new Object() : key; // no file keys on this system: treat every file as distinct
+        } catch (IOException failed) {
+            throw named("stat", path, failed);
+        }
+    }
+
+    @Override
+    public long createdNanos(Path path) throws IOException {
+        try {
+            return Files.readAttributes(path, BasicFileAttributes.class)
+                    .creationTime()
+                    .to(TimeUnit.NANOSECONDS);
         } catch (IOException failed) {
             throw named("stat", path, failed);
         }

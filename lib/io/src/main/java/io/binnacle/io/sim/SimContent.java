@@ -38,6 +38,9 @@ final class SimContent {
     private final TreeMap<Long, List<Version>> dirty = new TreeMap<>();
 
     private final List<LengthChange> lengths = new ArrayList<>();
+    /** Stands for the time of creation. */
+    long created;
+
     private long length;
     private long durableLength;
     private long sequence;
@@ -50,6 +53,7 @@ final class SimContent {
         copy.durable.putAll(durable);
         dirty.forEach((sector, versions) -> copy.dirty.put(sector, new ArrayList<>(versions)));
         copy.lengths.addAll(lengths);
+        copy.created = created;
         copy.length = length;
         copy.durableLength = durableLength;
         copy.sequence = sequence;

@@ -29,6 +29,7 @@ public final class SimDisk implements Disk {
     private LongConsumer delays = _ -> {};
     private long capacityBytes = Long.MAX_VALUE;
     private long operations;
+    private long filesCreated;
     private long generation;
     private boolean off;
 
@@ -104,7 +105,18 @@ public final class SimDisk implements Disk {
         fork.root = root.copy(copies);
         fork.journal = journal.copy(copies);
         fork.capacityBytes = capacityBytes;
+        fork.filesCreated = filesCreated;
         return fork;
+    }
+
+    /** Gives every file a new time of creation, as if they had been copied here one by one. */
+    public synchronized void renewFiles() {
+        renew(root);
+    }
+
+    private void renew(SimNode node) {
+        if (node.content != null) node.content.created = ++filesCreated;
+        for (SimNode child : node.entries.values()) renew(child);
     }
 
     /** Flips one bit in a stored file, synced or not. */
@@ -128,7 +140,9 @@ public final class SimDisk implements Disk {
         }
         if (node == null) {
             meet(DiskOperation.Kind.CREATE, path, 0, 0);
-            node = new SimNode(new SimContent(), 0600);
+            SimContent content = new SimContent();
+            content.created = ++filesCreated;
+            node = new SimNode(content, 0600);
             parent.entries.put(name(path), node);
             journal.add(new SimJournal.Edit(parent, name(path), node));
         } else {
@@ -162,6 +176,12 @@ public final class SimDisk implements Disk {
     public synchronized Object fileKey(Path path) throws IOException {
         running("stat " + path);
         return content(path, "stat");
+    }
+
+    @Override
+    public synchronized long createdNanos(Path path) throws IOException {
+        running("stat " + path);
+        return content(path, "stat").created;
     }
 
     @Override
