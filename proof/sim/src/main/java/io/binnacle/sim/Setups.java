@@ -29,8 +29,10 @@ final class Setups {
     private final int electionTicks;
     private long quotaBytes = -1;
     private final Map<String, List<String>> founders = new TreeMap<>();
-    /** Each joining member's view of the cluster, by host number. */
-    private final Map<Integer, Map<String, List<String>>> joiners = new HashMap<>();
+    /** The flags of the hosts that do not have the founders', by host number. */
+    private final Map<Integer, Initial> others = new HashMap<>();
+
+    private record Initial(Map<String, List<String>> cluster, boolean existing) {}
 
     Setups(SplittableRandom random, int members) {
         this.members = members;
@@ -70,7 +72,14 @@ final class Setups {
                     self || member.getName().isEmpty() ? name(number) : member.getName(),
                     List.copyOf(member.getPeerURLsList()));
         }
-        joiners.put(number, cluster);
+        others.put(number, new Initial(cluster, true));
+    }
+
+    /** Makes a host's flags name these hosts. */
+    void flags(int number, List<Integer> named, boolean existing) {
+        Map<String, List<String>> cluster = new TreeMap<>();
+        for (int each : named) cluster.put(name(each), List.of(peerUrl(each)));
+        others.put(number, new Initial(cluster, existing));
     }
 
     private static String name(int number) {
@@ -78,11 +87,11 @@ final class Setups {
     }
 
     MemberSetup of(int number) {
-        Map<String, List<String>> joins = joiners.get(number);
+        Initial initial = others.getOrDefault(number, new Initial(founders, false));
         return new MemberSetup(
                 new MemberSetup.Attributes(name(number), List.of("http://10.0.0." + number + ":2379")),
                 new MemberSetup.Cluster(
-                        List.of(peerUrl(number)), joins == null ? founders : joins, "sim", joins != null, 1, false),
+                        List.of(peerUrl(number)), initial.cluster(), "sim", initial.existing(), 1, false),
                 new MemberSetup.Timing(
                         tickNanos, true, electionTicks, true, TimeUnit.SECONDS.toNanos(5) + 2 * electionNanos()),
                 new MemberSetup.Log(DATA.resolve("member/wal"), snapshotCount, 2, catchupEntries, 2, logBytesMax),

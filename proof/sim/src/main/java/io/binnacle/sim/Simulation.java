@@ -317,6 +317,16 @@ final class Simulation implements Cluster, LifeWatcher {
     }
 
     @Override
+    public void flags(Host host, List<Host> named, boolean existing) {
+        setups.flags(host.number(), named.stream().map(Host::number).toList(), existing);
+    }
+
+    @Override
+    public boolean namesOnlyItself(Host host) {
+        return setups.of(host.number()).cluster().initialCluster().size() == 1;
+    }
+
+    @Override
     public Host newHost() {
         try {
             Host host = new Host(world, ++hostsMade, net, this);

@@ -9,6 +9,8 @@ import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.CompactionResponse;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
+import io.binnacle.api.etcdserverpb.MemberAddRequest;
+import io.binnacle.api.etcdserverpb.MemberAddResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
@@ -62,6 +64,9 @@ final class Script implements LifeWatcher {
     /** Hosts whose data a test has damaged, so that their state may differ from that of the others. */
     final Set<Host> damaged = new HashSet<>();
 
+    /** The names of the members that are not called after their hosts. */
+    final Map<Host, String> names = new HashMap<>();
+
     private final Links links;
     private final Invariants invariants = new Invariants();
     private final WireInvariants wire = new WireInvariants();
@@ -97,16 +102,47 @@ final class Script implements LifeWatcher {
     }
 
     void start(Host host) {
-        Map<String, List<String>> founders = new TreeMap<>();
-        for (Host each : hosts) founders.put("m" + each.number(), List.of(Setups.peerUrl(each.number())));
-        start(host, founders, false);
+        start(host, naming(hosts), false);
+    }
+
+    /** The value of {@code --initial-cluster} for these hosts. */
+    static Map<String, List<String>> naming(List<Host> named) {
+        Map<String, List<String>> cluster = new TreeMap<>();
+        for (Host each : named) cluster.put("m" + each.number(), List.of(Setups.peerUrl(each.number())));
+        return cluster;
+    }
+
+    /** Adds a member on a new host, and waits until it serves. */
+    Host grow(boolean learner) throws IOException {
+        Host host = new Host(world, hosts.size() + 1, net, this);
+        run(6 * SECOND); // members must have been connected for five
+        MemberAddRequest request = MemberAddRequest.newBuilder()
+                .addPeerURLs(Setups.peerUrl(host.number()))
+                .setIsLearner(learner)
+                .build();
+        must(leader(), "Cluster/MemberAdd", request, MemberAddResponse.parser());
+        hosts.add(host);
+        start(host, naming(hosts), true);
+        awaitReady();
+        return host;
     }
 
     void start(Host host, Map<String, List<String>> cluster, boolean joins) {
+        start(host, cluster, joins, false);
+    }
+
+    /** Starts a member with {@code --force-new-cluster}. */
+    void force(Host host) {
+        start(host, Map.of(), false, true);
+    }
+
+    private void start(Host host, Map<String, List<String>> cluster, boolean joins, boolean forced) {
         deaths.remove(host);
         host.start(new MemberSetup(
-                new MemberSetup.Attributes("m" + host.number(), List.of("http://10.0.0." + host.number() + ":2379")),
-                new MemberSetup.Cluster(List.of(Setups.peerUrl(host.number())), cluster, "sim", joins, 1, false),
+                new MemberSetup.Attributes(
+                        names.getOrDefault(host, "m" + host.number()),
+                        List.of("http://10.0.0." + host.number() + ":2379")),
+                new MemberSetup.Cluster(List.of(Setups.peerUrl(host.number())), cluster, "sim", joins, 1, forced),
                 new MemberSetup.Timing(TimeUnit.MILLISECONDS.toNanos(100), true, 10, true, TimeUnit.SECONDS.toNanos(7)),
                 new MemberSetup.Log(DATA.resolve("member/wal"), snapshotCount, 2, 5, 2, 64 << 10),
                 new MemberSetup.Storage(DATA, -1, 50, 1_000_000)));
@@ -328,7 +364,7 @@ final class Script implements LifeWatcher {
 
     @Override
     public void turned(Life life) {
-        invariants.look(life, !damaged.contains(life.host()));
+        if (!damaged.contains(life.host())) invariants.look(life, true);
     }
 
     @Override

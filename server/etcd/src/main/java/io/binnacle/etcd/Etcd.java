@@ -285,7 +285,7 @@ public final class Etcd {
             CompilerPriority.lower();
             Server server = Server.start(
                     config,
-                    Machine.REAL,
+                    Machine.SERVER,
                     commandLine,
                     why -> Runtime.getRuntime().halt(1),
                     () -> {

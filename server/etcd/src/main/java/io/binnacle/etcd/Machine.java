@@ -4,6 +4,7 @@ import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Disk;
 import io.binnacle.io.SystemClock;
+import io.binnacle.member.guard.AmnesiaGuard;
 import io.binnacle.rpc.HttpClient;
 import io.binnacle.rpc.netty.RpcLoops;
 import java.util.function.Consumer;
@@ -14,8 +15,21 @@ import java.util.function.Consumer;
  */
 public interface Machine {
 
-    /** The real machine. */
+    /** The real machine, for a member inside another program. */
     Machine REAL = new Machine() {};
+
+    /** The real machine, for a member that is a process of its own. */
+    Machine SERVER = new Machine() {
+        @Override
+        public long formerPeersNanos() {
+            return AmnesiaGuard.LISTEN_NANOS;
+        }
+    };
+
+    /** How long a new lone member listens for peers that it has forgotten. */
+    default long formerPeersNanos() {
+        return 0;
+    }
 
     /** The member's clocks. */
     default Clock clock() {

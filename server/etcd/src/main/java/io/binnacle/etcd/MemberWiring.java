@@ -82,8 +82,9 @@ final class MemberWiring {
     }
 
     /** The agents that look after the cluster in the background. */
-    List<Agent> duties(LocalMember member, OtherMembers others, CompactionPolicy compaction) {
+    List<Agent> duties(LocalMember member, Agent guard, OtherMembers others, CompactionPolicy compaction) {
         return List.of(
+                guard,
                 new MembershipLog(member),
                 new VersionMonitor(
                         member,

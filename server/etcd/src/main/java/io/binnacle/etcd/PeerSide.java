@@ -7,6 +7,7 @@ import io.binnacle.etcd.metrics.PeerSeries;
 import io.binnacle.etcd.net.Addresses;
 import io.binnacle.etcd.net.ClientListeners;
 import io.binnacle.etcd.net.TlsSide;
+import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Disk;
 import io.binnacle.io.Offload;
@@ -20,6 +21,9 @@ import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.RemoteCluster;
 import io.binnacle.member.consensus.StartError;
 import io.binnacle.member.consensus.Transport;
+import io.binnacle.member.guard.AmnesiaGuard;
+import io.binnacle.member.guard.GuardFile;
+import io.binnacle.member.guard.ProgressRoute;
 import io.binnacle.member.peer.LocalPeer;
 import io.binnacle.member.peer.PeerLimits;
 import io.binnacle.member.peer.PeerRequests;
@@ -117,17 +121,23 @@ final class PeerSide {
         return new HttpMembers(requests::call, member.clusterId());
     }
 
+    /** Puts the member under guard; the agent must run on the core thread. */
+    Agent guard(LocalMember member, GuardFile file, Machine machine, ClientListeners listeners) throws StartError {
+        var listening = new AmnesiaGuard.Listening(machine.formerPeersNanos(), listeners::hasConnections);
+        return new AmnesiaGuard(member, file, requests::call, offload, listening);
+    }
+
     /** How long a peer may stall mid-transfer. */
     private long silenceNanos() {
         return Math.max(config.raft().raftReadNanos(), config.raft().raftWriteNanos());
     }
 
     /** Binds the peer URLs without accepting connections yet. */
-    ClientListeners bind(LocalMember member, ClientServices services, ClientListeners.Binding binding)
+    ClientListeners bind(LocalMember member, ClientServices services, GuardFile guard, ClientListeners.Binding binding)
             throws StartError, IOException {
         Supplier<RpcServer.Builder> port = () -> RpcServer.builder(loops)
                 .config(RpcConfig.defaults().withBodySilence(silenceNanos()))
-                .http(routes(member, services.shared(), services.changes()));
+                .http(routes(member, services.shared(), services.changes(), guard));
         try {
             return ClientListeners.bind(config.network().listenPeerUrls(), port, tls, binding, NO_CERTIFICATE);
         } catch (StartError refused) {
@@ -137,10 +147,10 @@ final class PeerSide {
     }
 
     /** The peer port's HTTP handler. */
-    private HttpHandler routes(LocalMember member, Services services, Reconfiguration changes) {
+    private HttpHandler routes(LocalMember member, Services services, Reconfiguration changes, GuardFile guard) {
         HttpHandler duties = new PeerHttp(
                         member, changes, why -> RefusalStatus.of(why).message(), services::mayAdminister, offload)
-                .routes(exchange -> PlainAnswers.notFound(exchange));
+                .routes(new ProgressRoute(member, guard, PlainAnswers::notFound));
         SnapshotFolder folder =
                 new SnapshotFolder(disk, config.directories().dataDir().resolve("member/snap"), offload);
         return new PeerRoutes(Check.present(transport), folder)

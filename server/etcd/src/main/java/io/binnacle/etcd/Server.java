@@ -15,6 +15,7 @@ import io.binnacle.etcd.net.LocalAddress;
 import io.binnacle.etcd.net.PortTrial;
 import io.binnacle.etcd.net.TlsSide;
 import io.binnacle.etcd.tracing.Tracing;
+import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Disk;
 import io.binnacle.io.Offload;
@@ -29,6 +30,7 @@ import io.binnacle.member.cluster.OtherMembers;
 import io.binnacle.member.consensus.DataDirectory;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.StartError;
+import io.binnacle.member.guard.GuardFile;
 import io.binnacle.member.service.RefusalStatus;
 import io.binnacle.member.service.TokenScheme;
 import io.binnacle.rpc.RpcMethod;
@@ -111,14 +113,12 @@ public final class Server implements AutoCloseable {
             List<RpcMethod> methods = tracing == null ? services.methods() : tracing.follow(services.methods());
             this.clients = new ClientSide(config, loops, member, metrics(services, peerSide.series()), clientTls);
             clients.bind(methods, commandLine, offload, this::bind);
-            this.peers = peerSide.bind(member, services, this::bind);
-            peers.encrypt();
+            GuardFile guardFile = new GuardFile(disk, member);
+            this.peers = peerSide.bind(member, services, guardFile, this::bind);
+            Agent guard = peerSide.guard(member, guardFile, machine, peers);
             services.watchWaker().target(threads.thread(services.watches().catchUp()));
-            // Members that start together request each other's hashes, so each must serve its peers first.
-            peers.serveQuietly();
-            InitialPeerCheck.run(member, others, config.cluster().enableV2());
-            if (restarted && config.gates().initialCorruptCheck()) InitialHashCheck.run(member, others);
-            threads.start(member, wiring.duties(member, others, compaction));
+            meetPeers(others, guardFile, restarted);
+            threads.start(member, wiring.duties(member, guard, others, compaction));
             BootDefragmentation.begin(member, config.storage().bootstrapDefragMegabytes());
             sayOfPeers("serving peer traffic");
             clientTls.announce();
@@ -167,6 +167,16 @@ public final class Server implements AutoCloseable {
     /** The first client listener's address, with the OS-assigned port if port 0 was requested. */
     InetSocketAddress clientAddress() {
         return clients.firstAddress();
+    }
+
+    /** Members that start together request each other's hashes, so each must serve its peers before its checks. */
+    private void meetPeers(OtherMembers others, GuardFile guardFile, boolean restarted)
+            throws StartError, InterruptedException {
+        peers.encrypt();
+        peers.serveQuietly();
+        InitialPeerCheck.run(member, others, config.cluster().enableV2());
+        boolean asked = restarted && config.gates().initialCorruptCheck();
+        if (asked || !guardFile.damage().isEmpty()) InitialHashCheck.run(member, others, guardFile);
     }
 
     private Metrics metrics(ClientServices services, PeerSeries peerSeries) {

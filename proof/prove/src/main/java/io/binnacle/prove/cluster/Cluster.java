@@ -276,12 +276,16 @@ public final class Cluster implements AutoCloseable {
         nodes.get(member).process = null;
     }
 
+    /** Starts a member on its existing data with the given server, without waiting for it. */
+    public void launch(int member, ServerCommand command) {
+        nodes.get(member).process = ServerProcess.launch(command, setup(member));
+    }
+
     /** Restarts a member on its existing data with the given server, and waits until it serves. */
     public void start(int member, ServerCommand command) throws StartFailure {
-        Node node = nodes.get(member);
-        node.process = ServerProcess.launch(command, node.setup);
-        node.process.requireReady(SETTLE_MAX);
-        node.client.reconnect();
+        launch(member, command);
+        process(member).requireReady(SETTLE_MAX);
+        client(member).reconnect();
     }
 
     /**
@@ -289,10 +293,7 @@ public final class Cluster implements AutoCloseable {
      * running.
      */
     public void startAll(List<ServerCommand> commands) throws StartFailure {
-        for (int i = 0; i < commands.size(); i++) {
-            Node node = nodes.get(i);
-            node.process = ServerProcess.launch(commands.get(i), node.setup);
-        }
+        for (int i = 0; i < commands.size(); i++) launch(i, commands.get(i));
         for (int i = 0; i < commands.size(); i++) process(i).requireReady(SETTLE_MAX);
     }
 

@@ -19,6 +19,12 @@ public interface Cluster {
     /** Restarts a host's process as the same member. */
     void restart(Host host);
 
+    /** Changes the flags of a host's later starts, so that they name these hosts as a new or an existing cluster. */
+    void flags(Host host, List<Host> named, boolean existing);
+
+    /** Whether a host's flags name only itself. */
+    boolean namesOnlyItself(Host host);
+
     /** Creates a machine for a new member. */
     Host newHost();
 

@@ -68,6 +68,12 @@ public enum FaultKind {
     REPLACEMENT,
     /** The cluster grows or shrinks, a learner joins and leaves, or a member changes its address. */
     RESHAPING,
+    /** A member's directory is emptied, and it is started with any flags. */
+    WIPE,
+    /** A member's files are replaced by copies from some time ago. */
+    STALE_COPY,
+    /** A member's disk goes back to an earlier image, which it cannot notice by itself. */
+    ROLLBACK,
     /** All members restart on data directories in the previous release's format. */
     OLDER_DATA,
     /** At the end of the run a minority stays broken for a while, and the others must make progress without it. */

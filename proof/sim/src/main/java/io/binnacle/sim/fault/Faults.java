@@ -33,8 +33,12 @@ public final class Faults {
 
     private final Map<FaultKind, Integer> counts = new EnumMap<>(FaultKind.class);
     private final Weather weather;
+    private final NetworkFaults network;
     /** Null if the cluster starts on data from its own release. */
     private final @Nullable OlderData older;
+
+    /** The one member that is losing its memory, or null. */
+    private @Nullable MemoryLoss loss;
 
     private boolean over;
     private boolean replacing;
@@ -47,6 +51,7 @@ public final class Faults {
         this.cluster = cluster;
         this.random = world.stream("faults");
         this.weather = Weather.of(world);
+        this.network = new NetworkFaults(cluster, net, random, cure -> unlessOver(duration(), cure));
         this.older = olderData();
     }
 
@@ -122,7 +127,7 @@ public final class Faults {
             for (int client = 1; client <= cluster.clients(); client++) {
                 cluster.link(client, host).cut(false);
             }
-            if (host.life() == null && !broken.contains(host)) cluster.restart(host);
+            if (host.life() == null && !broken.contains(host)) restart(host);
         }
     }
 
@@ -160,18 +165,19 @@ public final class Faults {
             case DRIFT -> drift(host);
             case CLOCK_JUMP -> jump(host);
             case CLIENT_CUT -> cutClient(host);
-            case CUT -> cut(host, other(host), true);
-            case ONE_WAY_CUT -> cut(host, other(host), false);
-            case PARTITION -> partition();
-            case ISOLATION -> isolate(host);
-            case LOSS -> network(() -> net.loss(0.02 + 0.3 * random.nextDouble()), () -> net.loss(0));
-            case DELAY -> network(() -> net.slow(1 + random.nextLong(SECOND / 2)), () -> net.slow(0));
-            case DUPLICATION -> network(() -> net.doubling(random.nextDouble()), () -> net.doubling(0));
-            case REORDERING -> network(() -> net.reordering(random.nextDouble()), () -> net.reordering(0));
+            case CUT -> network.cut(host, true);
+            case ONE_WAY_CUT -> network.cut(host, false);
+            case PARTITION -> network.partition();
+            case ISOLATION -> network.isolate(host);
+            case LOSS -> network.lose();
+            case DELAY -> network.delay();
+            case DUPLICATION -> network.duplicate();
+            case REORDERING -> network.reorder();
             case TRANSFER -> transfer(host);
             case REPLACEMENT -> replace(host);
             case RESHAPING -> reshape(host);
             case BIT_FLIP -> flip(host);
+            case WIPE, STALE_COPY, ROLLBACK -> loseMemory(host, kind);
             case OLDER_DATA, BROKEN_MINORITY -> false; // one-off faults, at the start and the end
         };
         if (!done) return;
@@ -180,10 +186,16 @@ public final class Faults {
     }
 
     private void restartLater(Host host) {
-        world.after(SECOND / 10 + random.nextLong(random.nextInt(4) == 0 ? 10 * SECOND : 2 * SECOND), () -> {
-            if (over || host.life() != null || !cluster.hosts().contains(host)) return;
+        unlessOver(
+                SECOND / 10 + random.nextLong(random.nextInt(4) == 0 ? 10 * SECOND : 2 * SECOND), () -> restart(host));
+    }
+
+    private void restart(Host host) {
+        if (loss != null && loss.keepsDown(host)) {
+            world.after(SECOND / 2, () -> restart(host));
+        } else {
             cluster.restart(host);
-        });
+        }
     }
 
     private boolean kill(Host host, boolean power) {
@@ -229,7 +241,7 @@ public final class Faults {
 
     private boolean killAtWrite(Host host) {
         return switch (random.nextInt(4)) {
-            case 0 -> arm(host, DiskTrouble::killProcessAtSnapshot) && isolate(host); // so that it needs one
+            case 0 -> arm(host, DiskTrouble::killProcessAtSnapshot) && network.isolate(host); // so that it needs one
             case 1, 2 -> arm(host, DiskTrouble::killProcessOnCue);
             default -> arm(host, trouble -> trouble.killProcess(random.nextInt(60)));
         };
@@ -295,46 +307,6 @@ public final class Faults {
                 + random.nextLong(random.nextInt(3) == 0 ? 3 * weather.lastsNanosMax() : weather.lastsNanosMax());
     }
 
-    private Host other(Host host) {
-        List<Host> hosts = cluster.hosts();
-        int at = hosts.indexOf(host);
-        return hosts.get((at + 1 + random.nextInt(hosts.size() - 1)) % hosts.size());
-    }
-
-    private boolean cut(Host one, Host other, boolean bothWays) {
-        net.cut(one, other, true);
-        if (bothWays) net.cut(other, one, true);
-        unlessOver(duration(), () -> {
-            net.cut(one, other, false);
-            if (bothWays) net.cut(other, one, false);
-        });
-        return true;
-    }
-
-    private boolean isolate(Host host) {
-        for (Host other : cluster.hosts()) {
-            if (other != host) cut(host, other, true);
-        }
-        return true;
-    }
-
-    private boolean partition() {
-        List<Host> hosts = cluster.hosts();
-        long sides = random.nextLong(1, (1L << hosts.size()) - 1);
-        for (int one = 0; one < hosts.size(); one++) {
-            for (int other = one + 1; other < hosts.size(); other++) {
-                if ((sides >> one & 1) != (sides >> other & 1)) cut(hosts.get(one), hosts.get(other), true);
-            }
-        }
-        return true;
-    }
-
-    private boolean network(Runnable begin, Runnable end) {
-        begin.run();
-        unlessOver(duration(), end);
-        return true;
-    }
-
     private boolean transfer(Host to) {
         Host leader = cluster.leader();
         if (leader == null || leader == to || leader.life() == null || to.life() == null) return false;
@@ -342,21 +314,61 @@ public final class Faults {
         return true;
     }
 
-    /** Replaces one member at a time, and only if that can finish before the fault-free phase. */
+    /** One member is replaced at a time, and only if that can finish before the fault-free phase. */
+    private boolean mayReplace() {
+        return !replacing && cluster.hosts().size() >= 3 && world.now() <= replaceUntilNanos;
+    }
+
     private boolean replace(Host host) {
-        if (replacing || host.life() == null || cluster.hosts().size() < 3 || world.now() > replaceUntilNanos) {
-            return false;
-        }
-        replacing = true;
-        new Replacement(
-                        world,
-                        cluster,
-                        world.stream("replacement-" + host.number()),
-                        host,
-                        host.life().member().id(),
-                        () -> replacing = false)
-                .begin();
+        if (host.life() == null || !mayReplace()) return false;
+        replace(host, host.life().member().id());
         return true;
+    }
+
+    private void replace(Host host, long id) {
+        replacing = true;
+        SplittableRandom chance = world.stream("replacement-" + host.number());
+        new Replacement(world, cluster, chance, host, id, () -> replacing = false).begin();
+    }
+
+    private boolean loseMemory(Host host, FaultKind kind) {
+        if (host.life() == null || !host.life().member().isReady() || !mayReplace()) return false;
+        replacing = true;
+        loss = new MemoryLoss(world, cluster, net, new LossStage(), kind, host);
+        loss.begin();
+        return true;
+    }
+
+    private final class LossStage implements MemoryLoss.Stage {
+        @Override
+        public boolean isOver() {
+            return over;
+        }
+
+        @Override
+        public boolean isDamaged(Host host) {
+            return trouble(host).flipped() != null;
+        }
+
+        @Override
+        public void takeDown(Host host, long nanos) {
+            if (host.life() == null) return;
+            trouble(host).heal();
+            host.kill(false);
+            unlessOver(nanos, () -> restart(host));
+        }
+
+        @Override
+        public void startAnew(Host host) {
+            know(host);
+            restart(host);
+        }
+
+        @Override
+        public void done() {
+            loss = null;
+            replacing = false;
+        }
     }
 
     private boolean reshape(Host host) {
@@ -380,8 +392,8 @@ public final class Faults {
         if (over || leader == null) return;
         for (Host other : cluster.hosts()) {
             if (other == leader || other == learner) continue;
-            cut(leader, other, true);
-            cut(learner, other, true);
+            network.cut(leader, other, true);
+            network.cut(learner, other, true);
         }
     }
 
@@ -429,7 +441,9 @@ public final class Faults {
     private boolean explained(Host host, Throwable why) {
         DiskTrouble trouble = trouble(host);
         BitFlip flip = trouble.flipped();
-        boolean explained = trouble.explains(why) || (flip != null && BitFlip.isNamed(why));
+        boolean explained = trouble.explains(why)
+                || (flip != null && BitFlip.isNamed(why))
+                || (loss != null && loss.explains(host, why));
         boolean power = trouble.losesCache();
         boolean cached = trouble.struck() && !power;
         trouble.heal();
@@ -441,7 +455,7 @@ public final class Faults {
             trouble.turnedBack();
         }
         if (over) {
-            world.after(SECOND, () -> cluster.restart(host));
+            world.after(SECOND, () -> restart(host));
         } else {
             restartLater(host);
         }
@@ -450,23 +464,9 @@ public final class Faults {
 
     /** Half of the corrupted members are replaced, if time allows; the others have their bit restored. */
     private boolean replaceBroken(Host host, BitFlip flip) {
-        if (over
-                || replacing
-                || cluster.hosts().size() < 3
-                || world.now() > replaceUntilNanos
-                || random.nextBoolean()) {
-            return false;
-        }
+        if (over || !mayReplace() || random.nextBoolean()) return false;
         broken.add(host);
-        replacing = true;
-        new Replacement(
-                        world,
-                        cluster,
-                        world.stream("replacement-" + host.number()),
-                        host,
-                        flip.member(),
-                        () -> replacing = false)
-                .begin();
+        replace(host, flip.member());
         return true;
     }
 }

@@ -33,7 +33,10 @@ record Weather(List<FaultKind> ofMany, List<FaultKind> ofOne, long gapNanosMax, 
             FaultKind.REPLACEMENT,
             FaultKind.REPLACEMENT,
             FaultKind.RESHAPING,
-            FaultKind.RESHAPING);
+            FaultKind.RESHAPING,
+            FaultKind.WIPE,
+            FaultKind.STALE_COPY,
+            FaultKind.ROLLBACK);
     private static final List<FaultKind> OF_ONE_HOST = List.of(
             FaultKind.KILL,
             FaultKind.KILL,

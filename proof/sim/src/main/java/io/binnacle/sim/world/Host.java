@@ -48,13 +48,17 @@ public final class Host {
     }
 
     private SimDisk newDisk() throws IOException {
-        SimDisk made = new SimDisk(random.split());
-        made.onDelay(nanos -> {
-            if (life != null) life.delay(nanos);
-        });
+        SimDisk made = mounted(new SimDisk(random.split()));
         made.createDirectories(Path.of("/d"));
         made.syncDirectory(Path.of("/"));
         return made;
+    }
+
+    private SimDisk mounted(SimDisk other) {
+        other.onDelay(nanos -> {
+            if (life != null) life.delay(nanos);
+        });
+        return other;
     }
 
     /** The host number. */
@@ -161,6 +165,16 @@ public final class Host {
     /** Replaces the disk with an empty one. */
     public void replaceDisk() throws IOException {
         disk = newDisk();
+    }
+
+    /** An image of the disk as it is now. */
+    public SimDisk image() {
+        return disk.fork(random.split());
+    }
+
+    /** Replaces the disk with an image. */
+    public void replaceDisk(SimDisk image) {
+        disk = mounted(image);
     }
 
     /** Writes a received database to a new file without syncing it; null on a disk error. */

@@ -22,6 +22,9 @@ import io.binnacle.member.consensus.MemberSetup;
 import io.binnacle.member.consensus.MemberStart;
 import io.binnacle.member.consensus.MemberWorld;
 import io.binnacle.member.consensus.StartError;
+import io.binnacle.member.guard.AmnesiaGuard;
+import io.binnacle.member.guard.GuardFile;
+import io.binnacle.member.guard.ProgressRoute;
 import io.binnacle.member.service.ClusterService;
 import io.binnacle.member.service.ElectionService;
 import io.binnacle.member.service.HealthService;
@@ -174,7 +177,7 @@ public final class Life {
         if (ending()) throw new Ended();
     }
 
-    private HttpHandler serve(PeerNet net) {
+    private HttpHandler serve(PeerNet net) throws StartError, IOException {
         for (int index = 0; index < LOOPS; index++) loops.add(new SimLoop(world, this, index, LOOPS));
         Identities identities = new Identities(member, new TokenScheme.Simple(random.split()), true);
         Services services = new Services(member, identities, REQUEST_BYTES_MAX, TXN_OPS_MAX);
@@ -213,7 +216,20 @@ public final class Life {
         offered.addAll(new HealthService(services).methods());
         offered.addAll(Users.methods(services, this::offload));
         for (RpcMethod method : offered) methods.put(method.path(), method);
+        GuardFile guardFile = new GuardFile(host.disk(), member);
+        var listening = new AmnesiaGuard.Listening(AmnesiaGuard.LISTEN_NANOS, () -> false);
+        seatAgents(new AmnesiaGuard(member, guardFile, net.calls(this), this::offload, listening), others);
+        watch[0] = seat(List.of(watches.catchUp()));
+        for (SimLoop loop : loops) loopSeats.add(seat(List.of(loop)));
+        HttpHandler notFound = exchange -> exchange.respond(404, Metadata.EMPTY, Bytes.EMPTY);
+        return new PeerHttp(
+                        member, changes, why -> RefusalStatus.of(why).message(), services::mayAdminister, this::offload)
+                .routes(new ProgressRoute(member, guardFile, notFound));
+    }
+
+    private void seatAgents(Agent guard, OtherMembers others) {
         List<Agent> together = new ArrayList<>(member.agents().onOneThread(this::meanwhile));
+        together.add(guard);
         together.add(new MembershipLog(member));
         together.add(new VersionMonitor(member, others, CHECK_NANOS));
         together.add(new HashMonitor(member, others, this::offload, CHECK_NANOS, CHECK_NANOS));
@@ -223,11 +239,6 @@ public final class Life {
         member.agents().wakeCompactorBy(compactor);
         Seat segments = seat(List.of(member.agents().logFiles()));
         member.agents().segmentPipeline().wakenBy(segments);
-        watch[0] = seat(List.of(watches.catchUp()));
-        for (SimLoop loop : loops) loopSeats.add(seat(List.of(loop)));
-        return new PeerHttp(
-                        member, changes, why -> RefusalStatus.of(why).message(), services::mayAdminister, this::offload)
-                .routes(exchange -> exchange.respond(404, Metadata.EMPTY, Bytes.EMPTY));
     }
 
     /** Delivers a small request to the peer port. The caller times out if no response is sent. */

@@ -5,6 +5,7 @@ import io.binnacle.bolt.BoltException;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.cluster.PeerCalls;
+import io.binnacle.member.consensus.Caller;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.RemoteCluster;
 import io.binnacle.member.consensus.SnapshotSource;
@@ -35,6 +36,7 @@ public final class PeerNet {
 
     private static final long DELAY_NANOS_MIN = 100_000;
     private static final long DELAY_NANOS_MAX = 1_000_000;
+    private static final long REDIAL_NANOS = 100_000_000;
     private static final int PIECE_BYTES = 64 << 10;
     private static final long PIECE_NANOS = 2_000_000;
     /** Some transfers stall for several commits, which must leave the pinned pages alone. */
@@ -123,6 +125,30 @@ public final class PeerNet {
     private void up(long member, Life life, TransportInbox inbox, OneTransport transport) {
         ports.put(member, new Port(life, inbox, transport));
         for (Way way : ways.values()) way.sinceNanos = world.now();
+        world.after(0, () -> dial(member, life));
+    }
+
+    /** Reports who dials a process's address, again and again. That matters most until it serves. */
+    private void dial(long member, Life life) {
+        Port called = port(member);
+        if (called == null || called.life() != life) return;
+        List<String> address = life.member().setup().cluster().advertisePeerUrls();
+        for (Port port : ports.values()) {
+            if (port.life().ended() || !reaches(port.life().host(), life.host())) continue;
+            LocalMember from = port.life().member();
+            port.transport().dialled.forEach((to, urls) -> {
+                if (Collections.disjoint(urls, address)) return;
+                var caller = new Caller(
+                        from.id(), from.clusterId(), to, from.setup().cluster().advertisePeerUrls());
+                world.after(random.nextLong(REDIAL_NANOS), () -> called.inbox().called(caller));
+            });
+        }
+        world.after(life.member().isReady() ? 20 * REDIAL_NANOS : REDIAL_NANOS, () -> dial(member, life));
+    }
+
+    /** Whether a host could open a connection to another now. */
+    public boolean reaches(Host from, Host to) {
+        return from.pausedUntilNanos() <= world.now() && !way(from.number(), to.number()).cut;
     }
 
     /** Unregisters this host's process, which turned out not to be running. */
@@ -245,6 +271,7 @@ public final class PeerNet {
         private final Life life;
         private final long self;
         private final TreeSet<Long> known = new TreeSet<>();
+        private final Map<Long, List<String>> dialled = new TreeMap<>();
         private @Nullable TransportInbox inbox;
 
         OneTransport(Life life, long self) {
@@ -385,21 +412,24 @@ public final class PeerNet {
         @Override
         public void addPeer(long id, List<String> peerUrls) {
             known.add(id);
+            dialled.put(id, peerUrls);
         }
 
         @Override
         public void updatePeer(long id, List<String> peerUrls) {
-            // hosts are addressed by member id
+            dialled.put(id, peerUrls);
         }
 
         @Override
         public void removePeer(long id) {
             known.remove(id);
+            dialled.remove(id);
         }
 
         @Override
         public void removeAll() {
             known.clear();
+            dialled.clear();
         }
 
         @Override

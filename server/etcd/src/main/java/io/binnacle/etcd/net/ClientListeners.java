@@ -135,6 +135,11 @@ public final class ClientListeners {
         if (!encryptions.isEmpty()) tls.checkSuites();
     }
 
+    /** Whether anyone is connected, even if the handshake has not finished. */
+    public boolean hasConnections() {
+        return servers.values().stream().anyMatch(server -> server.connectionCount() > 0);
+    }
+
     /** Whether the server is one of these listeners. */
     public boolean contains(RpcServer server) {
         return servers.containsValue(server);

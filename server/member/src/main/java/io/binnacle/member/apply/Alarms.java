@@ -27,6 +27,18 @@ public final class Alarms {
     public record Active(List<AlarmMember> raised, boolean noSpace, boolean corrupt) {
         static final Active NONE = new Active(List.of(), false, false);
 
+        /** Whether a CORRUPT alarm names this member. */
+        public boolean blames(long member) {
+            return corrupt
+                    && raised.stream()
+                            .anyMatch(alarm -> alarm.getAlarm() == AlarmType.CORRUPT && alarm.getMemberID() == member);
+        }
+
+        /** Whether this member's keys may be wrong: an alarm names it, or nobody could tell whom to name. */
+        public boolean suspects(long member) {
+            return blames(member) || blames(0);
+        }
+
         /**
          * The rejection caused by the raised alarms, or null if there is none. CORRUPT blocks all changes; NOSPACE
          * blocks those that need space.

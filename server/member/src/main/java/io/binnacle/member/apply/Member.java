@@ -38,6 +38,16 @@ public record Member(long id, List<String> peerUrls, boolean learner, String nam
         return new Member(id, urls, learner, name, clientUrls);
     }
 
+    /** Whether a process has published itself under this id. */
+    public boolean hasRun() {
+        return !clientUrls.isEmpty();
+    }
+
+    /** Encodes the promotion of a learner, as a membership change carries it. */
+    public static Bytes promotion(long id) {
+        return Bytes.utf8("{\"id\":" + Long.toUnsignedString(id) + ",\"peerURLs\":null,\"isPromote\":true}");
+    }
+
     /** This member as a voter. */
     public Member promoted() {
         return new Member(id, peerUrls, false, name, clientUrls);

@@ -4,10 +4,13 @@ import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.cluster.HashSurvey.PeerHash;
 import io.binnacle.member.cluster.OtherMembers.KeysHash;
+import io.binnacle.member.consensus.LocalMember;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,20 +20,30 @@ import org.slf4j.LoggerFactory;
  * and compact revision.
  *
  * @param self the member doing the comparison; the leader, except in the startup check
+ * @param voters the members whose hashes decide
  */
-record HashComparison(long self) {
+record HashComparison(long self, Set<Long> voters) {
 
     private static final Logger LOG = LoggerFactory.getLogger(HashComparison.class);
 
-    /** The startup check, run before serving: whether any peer's keys differ from ours. */
-    boolean differsAtStart(KeysHash own, List<PeerHash> peers) {
-        boolean differs = false;
+    static HashComparison of(LocalMember member) {
+        return new HashComparison(
+                member.id(),
+                member.membership().members().stream()
+                        .filter(each -> !each.learner())
+                        .map(Member::id)
+                        .collect(Collectors.toSet()));
+    }
+
+    /** The startup check, run before serving. */
+    Verdict atStart(KeysHash own, List<PeerHash> peers) {
+        Tally tally = new Tally(own.hash());
         for (PeerHash peer : peers) {
             switch (peer.reply()) {
                 case Reply.Got(KeysHash theirs) -> {
-                    if (theirs.hash() == own.hash()) continue;
                     boolean comparable = theirs.compacted() == own.compacted();
-                    differs |= comparable;
+                    if (comparable || theirs.hash() == own.hash()) tally.add(peer.peer(), theirs.hash());
+                    if (theirs.hash() == own.hash()) continue;
                     log(
                             own,
                             peer.peer(),
@@ -52,7 +65,7 @@ record HashComparison(long self) {
                 }
             }
         }
-        return differs;
+        return tally.verdict();
     }
 
     private void log(KeysHash own, Member peer, @Nullable KeysHash theirs, String what) {
@@ -74,12 +87,8 @@ record HashComparison(long self) {
     /**
      * The leader's periodic check. Compares its own hash, the peers' hashes at that revision, and a second local hash
      * taken after confirming leadership.
-     *
-     * @return the first corrupted member found, or null if there is none
      */
-    @Nullable
-    Long damagedPeer(KeysHash first, List<PeerHash> peers, KeysHash second) {
-        Long damaged = null;
+    Verdict ofKeys(KeysHash first, List<PeerHash> peers, KeysHash second) {
         if (second.hash() != first.hash()
                 && second.revision() == first.revision()
                 && second.compacted() == first.compacted()) {
@@ -91,30 +100,33 @@ record HashComparison(long self) {
                     .addKeyValue("compact-revision-2", second.compacted())
                     .addKeyValue("hash-2", Integer.toUnsignedLong(second.hash()))
                     .log("found hash mismatch");
-            damaged = self;
+            return new Verdict.Damaged(List.of(self));
         }
+        Tally tally = new Tally(first.hash());
         int checked = 0;
         for (PeerHash peer : peers) {
             if (!(peer.reply() instanceof Reply.Got(KeysHash theirs))) continue;
             checked++;
-            boolean bad = isDamaged(first, peer.peer(), theirs, second);
-            if (bad && damaged == null) damaged = peer.peer().id();
+            logDifferences(first, peer.peer(), theirs, second);
+            // No peer can be ahead of a leader that confirmed its leadership after the peer responded.
+            if (theirs.current() > second.current() || theirs.compacted() > second.compacted()) {
+                tally.add(peer.peer(), Tally.AHEAD);
+            } else if (theirs.compacted() == first.compacted()) {
+                tally.add(peer.peer(), theirs.hash());
+            }
         }
         LOG.atInfo().addKeyValue("number-of-peers-checked", checked).log("finished peer corruption check");
-        return damaged;
+        return tally.verdict();
     }
 
-    /** No peer can be ahead of a leader that confirmed its leadership after the peer responded. */
-    private static boolean isDamaged(KeysHash first, Member peer, KeysHash theirs, KeysHash second) {
+    private static void logDifferences(KeysHash first, Member peer, KeysHash theirs, KeysHash second) {
         String id = Member.hex(peer.id());
-        boolean damaged = false;
         if (theirs.current() > second.current()) {
             LOG.atWarn()
                     .addKeyValue("leader-revision", second.current())
                     .addKeyValue("follower-revision", theirs.current())
                     .addKeyValue("follower-peer-id", id)
                     .log("revision from follower must be less than or equal to leader's");
-            damaged = true;
         }
         if (theirs.compacted() > second.compacted()) {
             LOG.atWarn()
@@ -122,7 +134,6 @@ record HashComparison(long self) {
                     .addKeyValue("follower-compact-revision", theirs.compacted())
                     .addKeyValue("follower-peer-id", id)
                     .log("compact revision from follower must be less than or equal to leader's");
-            damaged = true;
         }
         if (theirs.compacted() == first.compacted() && theirs.hash() != first.hash()) {
             LOG.atWarn()
@@ -132,27 +143,26 @@ record HashComparison(long self) {
                     .addKeyValue("follower-hash", Integer.toUnsignedLong(theirs.hash()))
                     .addKeyValue("follower-peer-id", id)
                     .log("same compact revision then hashes must match");
-            damaged = true;
         }
-        return damaged;
     }
 
-    /** The result of comparing one compaction's hashes across all members. */
+    /** The result of a comparison. */
     sealed interface Verdict {
 
-        /** All hashes match. */
+        /** The hashes match. */
         record Consistent() implements Verdict {}
 
-        /** Some hashes could not be compared and the rest match. An older compaction may be conclusive. */
+        /** Too few hashes could be compared, and those match. An older compaction may be conclusive. */
         record Unclear() implements Verdict {}
 
         /** These members differ from the majority. Without a majority, id 0 denotes an unidentified member. */
-        record Damaged(List<Long> members) implements Verdict {}
+        record Damaged(List<Long> members) implements Verdict {
+            static final Damaged UNIDENTIFIED = new Damaged(List.of(0L));
+        }
     }
 
     Verdict ofCompaction(KeysHash own, List<PeerHash> peers) {
-        Map<Integer, List<Long>> byHash = new TreeMap<>();
-        byHash.computeIfAbsent(own.hash(), hash -> new ArrayList<>()).add(self);
+        Tally tally = new Tally(own.hash());
         int checked = 0;
         for (PeerHash peer : peers) {
             if (!(peer.reply() instanceof Reply.Got(KeysHash theirs))) {
@@ -165,11 +175,13 @@ record HashComparison(long self) {
                                 + own.compacted());
             } else {
                 checked++;
-                byHash.computeIfAbsent(theirs.hash(), hash -> new ArrayList<>())
-                        .add(peer.peer().id());
+                tally.add(peer.peer(), theirs.hash());
             }
         }
-        if (byHash.size() > 1) return judge(own, byHash, peers.size() + 1);
+        if (tally.groups.size() > 1) {
+            logMismatch(own, tally);
+            return tally.verdict();
+        }
         boolean all = checked == peers.size();
         var line = all
                 ? LOG.atInfo().addKeyValue("number-of-peers-checked", checked)
@@ -194,14 +206,8 @@ record HashComparison(long self) {
                 .log("Skipped peer's hash");
     }
 
-    /** The majority's hash is considered correct. */
-    private Verdict judge(KeysHash own, Map<Integer, List<Long>> byHash, int members) {
-        int quorum = members / 2 + 1;
-        Integer right = null;
-        for (Map.Entry<Integer, List<Long>> group : byHash.entrySet()) {
-            if (group.getValue().size() >= quorum) right = group.getKey();
-        }
-        List<Long> damaged = new ArrayList<>();
+    private void logMismatch(KeysHash own, Tally tally) {
+        Long right = tally.majority();
         if (right == null) {
             LOG.atError()
                     .addKeyValue("leader-id", Member.hex(self))
@@ -210,25 +216,57 @@ record HashComparison(long self) {
                     .addKeyValue("leader-hash", Integer.toUnsignedLong(own.hash()))
                     .log("Detected compaction hash mismatch but cannot identify the corrupted members, "
                             + "so intentionally set the memberID as 0");
-            damaged.add(0L);
         }
-        for (Map.Entry<Integer, List<Long>> group : byHash.entrySet()) {
-            if (group.getKey().equals(right)) continue;
-            if (right != null) damaged.addAll(group.getValue());
+        tally.groups.forEach((hash, members) -> {
+            if (hash.equals(right)) return;
             LOG.atError()
                     .addKeyValue("leader-id", Member.hex(self))
                     .addKeyValue("leader-revision", own.revision())
                     .addKeyValue("leader-compact-revision", own.compacted())
                     .addKeyValue("leader-hash", Integer.toUnsignedLong(own.hash()))
-                    .addKeyValue("peer-hash", Integer.toUnsignedLong(group.getKey()))
+                    .addKeyValue("peer-hash", Integer.toUnsignedLong(hash.intValue()))
                     .addKeyValue(
                             "peer-ids",
-                            String.join(
-                                    ",",
-                                    group.getValue().stream().map(Member::hex).toList()))
+                            String.join(",", members.stream().map(Member::hex).toList()))
                     .addKeyValue("quorum-exist", right != null)
                     .log("Detected compaction hash mismatch");
+        });
+    }
+
+    /** The members that could be compared, grouped by hash. Only a majority of all voters is right. */
+    private final class Tally {
+        /** In place of a hash, for members that have what the leader cannot have missed. No hash is this large. */
+        static final long AHEAD = Long.MAX_VALUE;
+
+        final Map<Long, List<Long>> groups = new TreeMap<>();
+
+        Tally(int own) {
+            groups.put((long) own, new ArrayList<>(List.of(self)));
         }
-        return new Verdict.Damaged(List.copyOf(damaged));
+
+        void add(Member peer, long hash) {
+            groups.computeIfAbsent(hash, _ -> new ArrayList<>()).add(peer.id());
+        }
+
+        @Nullable
+        Long majority() {
+            for (Map.Entry<Long, List<Long>> group : groups.entrySet()) {
+                if (group.getValue().stream().filter(voters::contains).count() > voters.size() / 2) {
+                    return group.getKey();
+                }
+            }
+            return null;
+        }
+
+        Verdict verdict() {
+            Long right = majority();
+            if (groups.size() == 1) return right == null ? new Verdict.Unclear() : new Verdict.Consistent();
+            if (right == null) return Verdict.Damaged.UNIDENTIFIED;
+            List<Long> damaged = new ArrayList<>();
+            groups.forEach((hash, members) -> {
+                if (!hash.equals(right)) damaged.addAll(members);
+            });
+            return new Verdict.Damaged(List.copyOf(damaged));
+        }
     }
 }

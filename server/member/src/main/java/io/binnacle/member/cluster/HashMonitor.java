@@ -24,24 +24,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The core agent that compares all members' key hashes on the leader and raises an alarm for a member that differs. It
- * checks either all keys ({@code --corrupt-check-time}) or the hashes computed during compactions (feature
- * CompactHashCheck). Full store scans are offloaded.
+ * The core agent that compares all members' key hashes on the leader and raises an alarm for each member that the
+ * majority outvotes, the leader included, which then hands over. It checks either all keys
+ * ({@code --corrupt-check-time}) or the hashes computed during compactions (feature CompactHashCheck). Full store scans
+ * are offloaded.
  */
 public final class HashMonitor implements Agent {
 
     private static final Logger LOG = LoggerFactory.getLogger(HashMonitor.class);
     private static final int INBOX_MAX = 64;
+    /** Checks in a row that find a difference but no majority, before the alarm is raised without a name. */
+    private static final int UNDECIDED_MAX = 3;
 
     private final LocalMember member;
     private final Offload offload;
     private final HashSurvey survey;
-    private final HashComparison comparison;
     private final long keysNanos;
     private final long compactionsNanos;
     private final Queue<Runnable> inbox = new MpscVarHandleArrayQueue<>(INBOX_MAX);
     private long keysDueNanos;
     private long compactionsDueNanos;
+    private long handOverNanos;
+    private int undecided;
     private boolean checkingKeys;
     private boolean checkingCompactions;
     /** Compactions up to this revision have been verified to match on all members. */
@@ -58,10 +62,10 @@ public final class HashMonitor implements Agent {
         this.member = member;
         this.offload = offload;
         this.survey = new HashSurvey(member, others);
-        this.comparison = new HashComparison(member.id());
         this.keysNanos = keysNanos;
         this.compactionsNanos = compactionsNanos;
         long now = member.clock().nanoTime();
+        this.handOverNanos = now;
         this.keysDueNanos = keysNanos == 0 ? Long.MAX_VALUE : now + keysNanos;
         this.compactionsDueNanos = compactionsNanos == 0 ? Long.MAX_VALUE : now + compactionsNanos;
         if (keysNanos > 0) {
@@ -90,6 +94,7 @@ public final class HashMonitor implements Agent {
         }
         long now = member.clock().nanoTime();
         boolean leads = member.consensus().leadership().local();
+        if (leads && now - handOverNanos >= 0 && member.alarms().active().blames(member.id())) handOver(now);
         if (keysNanos > 0 && now - keysDueNanos >= 0) {
             keysDueNanos = now + keysNanos;
             if (leads && !checkingKeys) checkKeys();
@@ -132,8 +137,7 @@ public final class HashMonitor implements Agent {
                     KeysHash second = ownHash(member);
                     tell(() -> {
                         checkingKeys = false;
-                        Long damaged = comparison.damagedPeer(first, peers, second);
-                        if (damaged != null) raise(damaged);
+                        judgeKeys(HashComparison.of(member).ofKeys(first, peers, second));
                     });
                 });
             }
@@ -144,6 +148,24 @@ public final class HashMonitor implements Agent {
                 tell(() -> checkingKeys = false);
             }
         });
+    }
+
+    /** Without a majority, a peer that could not be compared just now may decide the matter in a moment. */
+    private void judgeKeys(HashComparison.Verdict verdict) {
+        if (verdict.equals(HashComparison.Verdict.Damaged.UNIDENTIFIED) && ++undecided < UNDECIDED_MAX) {
+            keysDueNanos = member.clock().nanoTime()
+                    + Math.min(keysNanos, member.setup().timing().electionNanos());
+            return;
+        }
+        undecided = 0;
+        if (verdict instanceof HashComparison.Verdict.Damaged(List<Long> damaged)) damaged.forEach(this::raise);
+    }
+
+    /** A damaged leader sends no database, so a member that replaces another could not catch up under it. */
+    private void handOver(long now) {
+        handOverNanos = now + 2 * member.setup().timing().electionNanos();
+        Member successor = LeadershipHandover.successor(member);
+        if (successor != null) member.raft().transferLeadership(successor.id());
     }
 
     /** Hashes all local keys at the current revision. Scans the whole store, so do not call from an agent. */
@@ -180,7 +202,7 @@ public final class HashMonitor implements Agent {
         survey.ask(
                 stored.revision(),
                 peers -> tell(() -> {
-                    switch (comparison.ofCompaction(own, peers)) {
+                    switch (HashComparison.of(member).ofCompaction(own, peers)) {
                         case HashComparison.Verdict.Unclear() -> checkCompaction(newestFirst, at + 1);
                         case HashComparison.Verdict.Consistent() -> {
                             checkedRevision = Math.max(checkedRevision, stored.revision());

@@ -1,10 +1,13 @@
 package io.binnacle.member.cluster;
 
 import io.binnacle.member.apply.Member;
+import io.binnacle.member.cluster.HashComparison.Verdict;
 import io.binnacle.member.cluster.HashSurvey.PeerHash;
 import io.binnacle.member.cluster.OtherMembers.KeysHash;
 import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.Remedy;
 import io.binnacle.member.consensus.StartError;
+import io.binnacle.member.guard.GuardFile;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -24,11 +27,13 @@ public final class InitialHashCheck {
     private InitialHashCheck() {}
 
     /**
-     * Runs the check.
+     * Runs the check. A refusal is stored, since a compaction soon leaves nothing to compare. It stands until a
+     * majority confirms this member's keys.
      *
-     * @throws StartError if a peer's keys differ
+     * @throws StartError if a peer's keys differ and no majority has this member's, now or at an earlier start
      */
-    public static void run(LocalMember member, OtherMembers others) throws StartError, InterruptedException {
+    public static void run(LocalMember member, OtherMembers others, GuardFile file)
+            throws StartError, InterruptedException {
         String id = Member.hex(member.id());
         long limitNanos = member.setup().timing().requestTimeoutNanos();
         LOG.atInfo()
@@ -38,8 +43,17 @@ public final class InitialHashCheck {
         KeysHash own = HashMonitor.ownHash(member);
         CompletableFuture<List<PeerHash>> answers = new CompletableFuture<>();
         new HashSurvey(member, others).ask(own.revision(), answers::complete);
-        if (new HashComparison(member.id()).differsAtStart(own, await(answers, 2 * limitNanos))) {
-            String why = id + " found data inconsistency with peers";
+        switch (HashComparison.of(member).atStart(own, await(answers, 2 * limitNanos))) {
+            case Verdict.Unclear() -> {}
+            case Verdict.Damaged damaged
+            when damaged.equals(Verdict.Damaged.UNIDENTIFIED)
+                    || damaged.members().contains(member.id()) ->
+                file.damage(id + " found data inconsistency with peers at revision " + own.revision());
+            case Verdict.Consistent _, Verdict.Damaged _ -> file.damage("");
+        }
+        if (!file.damage().isEmpty()) {
+            String why = file.damage() + ". " + Remedy.replace(member.id(), member.setup())
+                    + ". If its keys are known to be right, delete " + file.path();
             LOG.atError().addKeyValue("error", why).log("checkInitialHashKV failed");
             throw new StartError(why);
         }

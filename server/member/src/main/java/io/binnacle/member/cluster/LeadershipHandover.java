@@ -45,7 +45,7 @@ public final class LeadershipHandover {
             log("skipped leadership transfer for single voting member cluster", leader);
             return;
         }
-        Member heir = longestConnected();
+        Member heir = successor(member);
         if (heir == null) {
             logFailure(Refusal.UNHEALTHY);
             return;
@@ -84,11 +84,16 @@ public final class LeadershipHandover {
                 .log("leadership transfer failed");
     }
 
-    private @Nullable Member longestConnected() {
+    /** The sound voter that has been connected longest; null if there is none. */
+    static @Nullable Member successor(LocalMember member) {
         Member longest = null;
         long since = Transport.INACTIVE;
         for (Member each : member.membership().members()) {
-            if (each.learner() || each.id() == member.id()) continue;
+            if (each.learner()
+                    || each.id() == member.id()
+                    || member.alarms().active().blames(each.id())) {
+                continue;
+            }
             long theirs = member.raft().activeSince(each.id());
             if (theirs == Transport.INACTIVE || (longest != null && theirs - since >= 0)) continue;
             longest = each;

@@ -181,7 +181,7 @@ public final class Reconfiguration {
                     if (refusal != null) {
                         here.accept(new Result.Refused(refusal));
                     } else {
-                        propose(ConfChangeType.ADD_NODE, id, promotionOf(id), deadlineNanos, here, then);
+                        propose(ConfChangeType.ADD_NODE, id, Member.promotion(id), deadlineNanos, here, then);
                     }
                 }),
                 () -> here.accept(new Result.Refused(Refusal.TIMEOUT_WAIT_APPLIED)));
@@ -220,11 +220,6 @@ public final class Reconfiguration {
                     .log("rejecting member promote request; not enough healthy members");
         }
         return refusal;
-    }
-
-    /** Encodes a promotion for the Raft log. */
-    private static Bytes promotionOf(long id) {
-        return Bytes.utf8("{\"id\":" + Long.toUnsignedString(id) + ",\"peerURLs\":null,\"isPromote\":true}");
     }
 
     private ReconfigurationCheck check() {

@@ -61,11 +61,18 @@ final class ClusterBootstrap {
         RemoteCluster.Found found = remote.members(otherUrls(), FOUNDER_ASKS_NANOS);
         if (found == null) return decision;
         for (Member member : found.members()) {
-            if (member.id() == decision.memberId() && !member.clientUrls().isEmpty()) {
-                throw new StartError("member " + Member.hex(member.id()) + " has already been bootstrapped");
-            }
+            if (member.id() == decision.memberId()) checkNeverRan(member);
         }
         return decision;
+    }
+
+    /** An id that has run may have voted and acknowledged entries, of which an empty directory knows nothing. */
+    private void checkNeverRan(Member self) throws StartError {
+        if (!self.hasRun()) return;
+        throw new StartError("member " + Member.hex(self.id()) + " has already been bootstrapped, but "
+                + setup.storage().dataDir() + " holds no data. If that is the wrong directory or is not mounted,"
+                + " correct it. Otherwise the member has lost its data and must not use its id again. "
+                + Remedy.replace(self.id(), setup));
     }
 
     /**
@@ -197,6 +204,7 @@ final class ClusterBootstrap {
             throw new StartError("couldn't find local name \""
                     + setup.attributes().name() + "\" in the initial cluster configuration");
         }
+        checkNeverRan(self);
         return new Decision(self.id(), found.clusterId(), List.of(), found.members());
     }
 

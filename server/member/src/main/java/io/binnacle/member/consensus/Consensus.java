@@ -5,7 +5,6 @@ import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Waker;
 import io.binnacle.member.apply.Refusal;
-import io.binnacle.raft.ConfState;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.MemoryStorage;
 import io.binnacle.raft.Message;
@@ -49,6 +48,7 @@ public final class Consensus implements Agent {
     private final ReadBarriers reads;
     private final HeartbeatWatch heartbeats;
     private final PeerInbox fromPeers;
+    private final Admission admission;
     private final Peers peers;
     private final Transport transport;
     private final SnapshotTransfers transfers;
@@ -115,6 +115,7 @@ public final class Consensus implements Agent {
         this.reads = new ReadBarriers(raft, clock, ends.counts(), setup.timing().requestTimeoutNanos());
         this.heartbeats = new HeartbeatWatch(clock, setup.timing().tickNanos(), ends.counts());
         this.fromPeers = fromPeers;
+        this.admission = new Admission(raft, fromPeers, peers, waker, log.firstIndex() > 1);
         this.peers = peers;
         this.transport = transport;
         this.kept = new KeptLog(raft, log, clock, setup.log(), limits.catchupBytes());
@@ -211,6 +212,11 @@ public final class Consensus implements Agent {
     /** The pending linearizable reads. Use only inside {@link #execute}. */
     ReadBarriers reads() {
         return reads;
+    }
+
+    /** What lets peers' messages reach the core. Use only on the core thread. */
+    public Admission admission() {
+        return admission;
     }
 
     /** The Raft core. Use only inside {@link #execute}. */
@@ -352,7 +358,7 @@ public final class Consensus implements Agent {
             batch.then().run();
             if (!batch.changes().isEmpty()) {
                 peers.follow(apply.published().membership());
-                if (raft.leader() == NodeId.NONE && isSoleVoter()) raft.campaign();
+                admission.campaignIfAlone();
                 publishLeadership();
             }
             kept.trim();
@@ -392,7 +398,7 @@ public final class Consensus implements Agent {
     private int takeMessages() {
         int work = 0;
         for (Message next = null; work < MESSAGES_PER_TURN && (next = fromPeers.nextMessage()) != null; work++) {
-            raft.step(next);
+            admission.step(next);
         }
         for (long id = fromPeers.nextUnreachable(); id != 0; id = fromPeers.nextUnreachable()) {
             raft.reportUnreachable(id);
@@ -413,7 +419,7 @@ public final class Consensus implements Agent {
     private int tick() {
         int ticks = pace.take(peers);
         if (ticks == 0) return 0;
-        for (int done = 0; done < ticks; done++) raft.tick();
+        for (int done = 0; done < ticks; done++) admission.tick();
         pace.clearDoubt(leadership().local(), reads);
         long now = clock.nanoTime();
         proposals.expire(now);
@@ -478,16 +484,9 @@ public final class Consensus implements Agent {
         Check.that(apply.offer(batch), "the apply loop's queue is full");
     }
 
-    private boolean isSoleVoter() {
-        ConfState members = raft.confState();
-        return members.voters().size() == 1
-                && members.voters().getFirst() == raft.id()
-                && members.votersOutgoing().isEmpty();
-    }
-
     private void publishLeadership() {
         Leadership now = new Leadership(
-                raft.leader(), raft.role() == Role.LEADER, raft.term(), isSoleVoter() && raft.leadsWithCommit());
+                raft.leader(), raft.role() == Role.LEADER, raft.term(), raft.isSoleVoter() && raft.leadsWithCommit());
         Leadership before = leadership();
         if (now.sameAs(before)) return;
         if (now.local() && (!before.local() || now.term() != before.term())) proposals.elected();

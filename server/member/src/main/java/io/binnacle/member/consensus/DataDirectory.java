@@ -28,6 +28,11 @@ public final class DataDirectory {
 
     /** The {@code member} directory, whose presence marks a data directory as initialised. */
     public Path member() {
+        return member(root);
+    }
+
+    /** The {@code member} directory within a data directory. */
+    public static Path member(Path root) {
         return root.resolve("member");
     }
 
@@ -45,7 +50,7 @@ public final class DataDirectory {
 
     /** The database file within a data directory. */
     static Path db(Path root) {
-        return root.resolve("member").resolve("snap").resolve("db");
+        return member(root).resolve("snap").resolve("db");
     }
 
     /** A database received together with the snapshot at an index. */

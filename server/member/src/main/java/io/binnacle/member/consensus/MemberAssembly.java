@@ -71,7 +71,7 @@ final class MemberAssembly {
         this.selfRemoval = new SelfRemoval(log.memberId(), clock);
     }
 
-    LocalMember assemble() throws IOException {
+    LocalMember assemble() throws StartError, IOException {
         Replica replica = restoreReplica();
         Membership.State members = replica.membership().state();
         Fetching fetching = new Fetching(logWriter);
@@ -94,7 +94,8 @@ final class MemberAssembly {
         fetching.consensus = consensus;
         MemberParts parts = parts(apply, consensus, snapshots, transport);
         LocalMember member = new LocalMember(log.memberId(), log.clusterId(), setup, parts, world.coreWaker());
-        if (!log.founded()) campaignAtOnce(raft); // a bootstrapping member must first apply its own addition
+        // a bootstrapping member must first apply its own addition
+        if (!log.founded()) consensus.execute(consensus.admission()::campaignIfAlone);
         return member;
     }
 
@@ -206,15 +207,15 @@ final class MemberAssembly {
                 && members.clusterVersion().isBelow(stored);
     }
 
-    private MemoryStorage storage(Membership.State members, Fetching fetching) throws IOException {
+    private MemoryStorage storage(Membership.State members, Fetching fetching) throws StartError, IOException {
         WalContents contents = log.wal().contents();
         MemoryStorage storage = new MemoryStorage(Integer.MAX_VALUE, setup.log().logBytesMax(), fetching);
         HardState saved = contents.state();
         List<Entry> entries = contents.entries();
         long commit = saved == null ? 0 : saved.commit();
         if (setup.cluster().forceNewCluster() && !log.founded()) {
-            ForcedCluster forced =
-                    ForcedCluster.of(log.memberId(), log.clusterId(), log.at(), contents, backend.consistentIndex());
+            ForcedCluster forced = ForcedCluster.of(
+                    log, members, backend.consistentIndex(), setup.cluster().advertisePeerUrls());
             log.wal().append(null, forced.added());
             log.wal().flush();
             entries = forced.entries();
@@ -235,12 +236,6 @@ final class MemberAssembly {
         }
         if (saved != null) storage.setHardState(new io.binnacle.raft.HardState(saved.term(), saved.vote(), commit));
         return storage;
-    }
-
-    /** A sole voter need not wait for an election timeout. */
-    private static void campaignAtOnce(RaftNode raft) {
-        List<Long> voters = raft.confState().voters();
-        if (voters.size() == 1 && voters.getFirst() == raft.id()) raft.campaign();
     }
 
     /** Reads entries back through the log writer. If a read cannot be queued, the core retries. */

@@ -24,6 +24,8 @@ final class PeerInbox implements TransportInbox {
 
     private static final int MESSAGES_MAX = 4096;
     private static final int PROPOSALS_MAX = 4096;
+    /** Callers dial again and again, so those beyond this number are dropped. */
+    private static final int CALLERS_MAX = 64;
     /** Maximum queued entry data. A single message is allowed regardless of size. */
     private static final long BYTES_MAX =
             Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 16);
@@ -35,6 +37,7 @@ final class PeerInbox implements TransportInbox {
     private final SnapshotInstall install;
     private final Queue<Message> messages = new MpscVarHandleArrayQueue<>(MESSAGES_MAX);
     private final Queue<Message> proposals = new MpscVarHandleArrayQueue<>(PROPOSALS_MAX);
+    private final Queue<Caller> callers = new MpscVarHandleArrayQueue<>(CALLERS_MAX);
     /** One report per transfer, so there are few. None may be dropped, because the core waits for each. */
     private final Queue<SnapshotReport> snapshots = new ConcurrentLinkedQueue<>();
 
@@ -72,6 +75,11 @@ final class PeerInbox implements TransportInbox {
     }
 
     @Override
+    public void called(Caller caller) {
+        if (callers.offer(caller)) waker.wake();
+    }
+
+    @Override
     public void arrived(long index, Path file) {
         install.arrived(index, file);
     }
@@ -98,6 +106,11 @@ final class PeerInbox implements TransportInbox {
     }
 
     // Called by the consensus agent.
+
+    @Nullable
+    Caller nextCaller() {
+        return callers.poll();
+    }
 
     /** The next non-proposal message, or null if there is none. */
     @Nullable

@@ -3,18 +3,19 @@ package io.binnacle.member.consensus;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.raft.NodeId;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Keeps the transport's peers in sync with the membership. Part of the consensus agent. */
 final class Peers {
 
     private final long self;
     private final Transport transport;
-    private final Map<Long, List<String>> urls = new HashMap<>(); // nothing depends on its order
+    private final Map<Long, List<String>> urls = new TreeMap<>(Long::compareUnsigned);
 
     /** Seeds the transport with the members already known: those of the cluster being joined. */
     Peers(long self, Transport transport, List<Member> known) {
@@ -26,7 +27,7 @@ final class Peers {
     /** Applies membership changes: connects new and updated members and disconnects removed ones. */
     void follow(Membership.State now) {
         now.members().forEach(this::reach);
-        for (long id : urls.keySet().stream().sorted(Long::compareUnsigned).toList()) {
+        for (long id : List.copyOf(urls.keySet())) {
             if (now.removed().contains(id)) forget(id);
         }
     }
@@ -35,10 +36,15 @@ final class Peers {
     void replace(Membership.State now) {
         Set<Long> present = new HashSet<>();
         for (Member member : now.members()) present.add(member.id());
-        for (long id : urls.keySet().stream().sorted(Long::compareUnsigned).toList()) {
+        for (long id : List.copyOf(urls.keySet())) {
             if (!present.contains(id)) forget(id);
         }
         now.members().forEach(this::reach);
+    }
+
+    /** Each peer's URLs, by id. */
+    Map<Long, List<String>> urls() {
+        return Collections.unmodifiableMap(urls);
     }
 
     /** The number of peers. */

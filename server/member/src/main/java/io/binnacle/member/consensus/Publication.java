@@ -63,7 +63,7 @@ final class Publication implements Agent {
         MvccStore before = asked;
         if (before != null && member.store() != before) takenOver();
         if (!due && !member.isReady()) followLeader();
-        if (!due || member.clock().nanoTime() - notBeforeNanos < 0) return 0;
+        if (!isDue() || member.clock().nanoTime() - notBeforeNanos < 0) return 0;
         due = false;
         asked = member.store();
         givenTerm = 0;
@@ -80,6 +80,14 @@ final class Publication implements Agent {
             }
         });
         return 1;
+    }
+
+    /**
+     * A member first stores an entry from a leader. A blank log under an id that has been published is then proof that
+     * the member has lost its data.
+     */
+    private boolean isDue() {
+        return due && member.published().appliedTerm() > 1;
     }
 
     /**
@@ -135,6 +143,6 @@ final class Publication implements Agent {
 
     @Override
     public long nextDeadlineNanos() {
-        return due ? notBeforeNanos : Long.MAX_VALUE;
+        return isDue() ? notBeforeNanos : Long.MAX_VALUE;
     }
 }

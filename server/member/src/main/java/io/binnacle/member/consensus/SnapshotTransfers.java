@@ -78,7 +78,8 @@ final class SnapshotTransfers {
 
     /** Runs on the apply agent, between entries. */
     private void pin(Message wanted) {
-        if (!apply.databaseIsThere()) { // the database is ahead of the index the snapshot would claim
+        boolean damaged = apply.published().replica().alarms().active().blames(wanted.from());
+        if (damaged || !apply.databaseIsThere()) { // the latter: it is ahead of the index the snapshot would claim
             offer(new Prepared(wanted, null));
             return;
         }

@@ -23,6 +23,9 @@ public interface TransportInbox {
      */
     void arrived(long index, Path file);
 
+    /** Reports that a member of any cluster has asked for a stream, whether or not it was given one. */
+    void called(Caller caller);
+
     /** A message to this member could not be sent. */
     void unreachable(long id);
 

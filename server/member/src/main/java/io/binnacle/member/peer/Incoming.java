@@ -3,7 +3,12 @@ package io.binnacle.member.peer;
 import io.binnacle.base.Check;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.consensus.TransportInbox;
+import io.binnacle.raft.Entry;
+import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.Message;
+import io.binnacle.raft.MessageType;
+import io.binnacle.raft.confchange.MalformedChange;
+import io.binnacle.raft.confchange.MembershipChange;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +27,7 @@ final class Incoming {
         TAKEN,
         /** The inbox is full. */
         FULL,
-        /** The sender was removed, or the message is addressed to another member. */
+        /** The sender was removed, or the message is malformed or addressed to another member. */
         REFUSED
     }
 
@@ -39,7 +44,7 @@ final class Incoming {
         return Check.present(inbox);
     }
 
-    /** Whether the message is from a removed member or addressed to another member. Both cases are logged. */
+    /** Whether the message is from a removed member, addressed to another member, or malformed. Each is logged. */
     boolean refuses(Message message) {
         if (inbox().removed(message.from())) {
             LOG.atWarn()
@@ -55,7 +60,36 @@ final class Incoming {
                     .log("rejected Raft message to mismatch member");
             return true;
         }
-        return false;
+        if (isWellFormed(message)) return false;
+        LOG.atWarn()
+                .addKeyValue("local-member-id", self.hexId())
+                .addKeyValue("from", Member.hex(message.from()))
+                .addKeyValue("message-type", message.type().label())
+                .log("rejected malformed Raft message");
+        return true;
+    }
+
+    /** The core takes these properties for granted, and would stop the member. */
+    private static boolean isWellFormed(Message message) {
+        EntrySlice entries = message.entries();
+        if ((message.term() | message.logTerm() | message.index() | message.commit() | message.rejectHint()) < 0) {
+            return false;
+        }
+        for (int at = 0; at < entries.size(); at++) {
+            Entry entry = entries.get(at);
+            if (message.type() == MessageType.APP && entry.index() != message.index() + 1 + at) return false;
+            if (entry.changesMembership() && !isChange(entry)) return false;
+        }
+        return !entries.isEmpty() || (message.type() != MessageType.PROP && message.type() != MessageType.READ_INDEX);
+    }
+
+    private static boolean isChange(Entry entry) {
+        try {
+            var _ = MembershipChange.of(entry.type(), entry.data());
+            return true;
+        } catch (MalformedChange _) {
+            return false;
+        }
     }
 
     Verdict take(Message message) {

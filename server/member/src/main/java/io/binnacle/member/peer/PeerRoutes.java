@@ -2,6 +2,7 @@ package io.binnacle.member.peer;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.member.apply.Member;
+import io.binnacle.member.consensus.Caller;
 import io.binnacle.raft.Message;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpRoutes;
@@ -90,6 +91,7 @@ public final class PeerRoutes {
                 self.hexClusterId(),
                 "X-Server-Version",
                 self.version().toString());
+        reportCaller(exchange.headers());
         String refusal = refusal(exchange);
         if (refusal != null) {
             error(exchange, 412, refusal, answer);
@@ -146,6 +148,19 @@ public final class PeerRoutes {
         }
     }
 
+    private void reportCaller(Metadata headers) {
+        Long from = idOf(headers.get("X-Server-From"));
+        Long cluster = idOf(headers.get("X-Etcd-Cluster-ID"));
+        Long to = idOf(headers.get("X-Raft-To"));
+        if (from == null || cluster == null || to == null) return;
+        around.incoming().inbox().called(new Caller(from, cluster, to, peerUrls(headers)));
+    }
+
+    private static List<String> peerUrls(Metadata headers) {
+        String urls = headers.get("X-PeerURLs");
+        return urls == null || urls.isEmpty() ? List.of() : List.of(urls.split(",", -1));
+    }
+
     // Helpers shared by the routes.
 
     /** The header included in every response except "method not allowed". */
@@ -199,14 +214,13 @@ public final class PeerRoutes {
     }
 
     private void metBy(HttpExchange exchange) {
-        String from = exchange.headers().get("X-Server-From");
-        String urls = exchange.headers().get("X-PeerURLs");
-        Long id = from == null ? null : idOf(from);
-        if (id != null && urls != null && !urls.isEmpty()) transport.met(id, List.of(urls.split(",", -1)));
+        Long id = idOf(exchange.headers().get("X-Server-From"));
+        if (id != null) transport.met(id, peerUrls(exchange.headers()));
     }
 
-    /** Parses a hexadecimal id; null if invalid. */
-    private static @Nullable Long idOf(String text) {
+    /** Parses a hexadecimal id; null if absent or invalid. */
+    private static @Nullable Long idOf(@Nullable String text) {
+        if (text == null) return null;
         try {
             return Long.parseUnsignedLong(text, 16);
         } catch (NumberFormatException notHex) {

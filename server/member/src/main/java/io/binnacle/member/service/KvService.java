@@ -99,7 +99,7 @@ public final class KvService {
     }
 
     private void readRange(UnaryCall call, Range request) {
-        if (call.ended()) return;
+        if (call.ended() || !services.isSound(call)) return;
         Identity who = services.identify(call);
         if (who == null) return;
         Published now = services.member().hold();
@@ -197,7 +197,7 @@ public final class KvService {
     }
 
     private void readTxn(UnaryCall call, Txn request) {
-        if (call.ended()) return;
+        if (call.ended() || !services.isSound(call)) return;
         Identity who = services.identify(call);
         if (who == null) return;
         Published now = services.member().hold();

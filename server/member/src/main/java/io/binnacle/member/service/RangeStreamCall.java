@@ -67,7 +67,7 @@ final class RangeStreamCall implements CallReceiver {
             return;
         }
         Runnable read = () -> {
-            if (call.ended() || !permitted(request)) return;
+            if (call.ended() || !services.isSound(call) || !permitted(request)) return;
             stream = new RangeStream(request, services.maxRequestBytes());
             writable();
         };

@@ -153,6 +153,13 @@ public final class Services {
         return false;
     }
 
+    /** Rejects the call if this member's keys may be wrong. */
+    boolean isSound(Call call) {
+        if (!member.alarms().active().suspects(member.id())) return true;
+        refuse(call, Refusal.CORRUPT);
+        return false;
+    }
+
     /** Ends the call with the status of a refusal. */
     static void refuse(Call call, Refusal why) {
         call.finish(RefusalStatus.of(why));

@@ -70,6 +70,10 @@ final class SnapshotCall implements CallReceiver {
 
     private void hold() {
         if (!services.administers(call)) return;
+        if (services.member().alarms().active().blames(services.member().id())) {
+            Services.refuse(call, Refusal.CORRUPT);
+            return;
+        }
         version = services.member().database().storageVersion().toString();
         boolean taken =
                 services.member().database().checkpoint(held -> call.loop().execute(() -> begin(held)));

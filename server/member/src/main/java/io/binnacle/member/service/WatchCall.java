@@ -61,6 +61,10 @@ final class WatchCall implements CallReceiver {
     }
 
     private void request(Bytes message) {
+        if (!services.isSound(call)) {
+            release();
+            return;
+        }
         call.trace().begins("WATCH", message);
         try {
             stream.request(io.binnacle.api.kv.WatchRequest.decode(message));

@@ -8,6 +8,7 @@ import io.binnacle.member.cluster.HashComparison.Verdict;
 import io.binnacle.member.cluster.HashSurvey.PeerHash;
 import io.binnacle.member.cluster.OtherMembers.KeysHash;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A corrupted member is detected, and no member is suspected when the hashes are inconclusive. */
@@ -15,7 +16,7 @@ class HashComparisonTest {
 
     private static final KeysHash OWN = new KeysHash(10, 77, 5, 10);
 
-    private final HashComparison comparison = new HashComparison(1);
+    private final HashComparison comparison = new HashComparison(1, Set.of(1L, 2L, 3L));
 
     private static PeerHash peer(long id, Reply<KeysHash> reply) {
         return new PeerHash(new Member(id, List.of("http://127.0.0.1:" + id), false, "m" + id, List.of()), reply);
@@ -29,43 +30,64 @@ class HashComparisonTest {
         return peer(id, new Reply.Unreachable<>("connection refused"));
     }
 
-    @Test
-    void atTheStartOnlyAnotherHashWithTheSameCompactionCounts() {
-        assertThat(comparison.differsAtStart(OWN, List.of(peer(2, 12, 77, 5), silent(3))))
-                .isFalse();
-        assertThat(comparison.differsAtStart(OWN, List.of(peer(2, 12, 78, 6)))).isFalse();
-        assertThat(comparison.differsAtStart(OWN, List.of(peer(2, new Reply.Refused<>(Refusal.FUTURE_REVISION)))))
-                .isFalse();
-        assertThat(comparison.differsAtStart(OWN, List.of(peer(2, 12, 77, 5), peer(3, 12, 78, 5))))
-                .isTrue();
+    private static Verdict damaged(long member) {
+        return new Verdict.Damaged(List.of(member));
     }
 
     @Test
-    void theRegularLookFindsTheFirstDamagedMember() {
-        assertThat(comparison.damagedPeer(OWN, List.of(peer(2, 10, 77, 5), peer(3, 9, 77, 5)), OWN))
-                .isNull();
-        assertThat(comparison.damagedPeer(
-                        OWN, List.of(peer(2, 10, 77, 5), peer(3, 10, 78, 5), peer(4, 10, 79, 5)), OWN))
-                .isEqualTo(3);
-        assertThat(comparison.damagedPeer(OWN, List.of(peer(2, 10, 78, 4)), OWN))
-                .isNull();
-        assertThat(comparison.damagedPeer(OWN, List.of(silent(2)), OWN)).isNull();
+    void atTheStartOnlyAnotherHashWithTheSameCompactionCounts() {
+        assertThat(comparison.atStart(OWN, List.of(peer(2, 12, 77, 5), silent(3))))
+                .isEqualTo(new Verdict.Consistent());
+        assertThat(comparison.atStart(OWN, List.of(peer(2, 12, 78, 6)))).isEqualTo(new Verdict.Unclear());
+        assertThat(comparison.atStart(OWN, List.of(peer(2, new Reply.Refused<>(Refusal.FUTURE_REVISION)))))
+                .isEqualTo(new Verdict.Unclear());
+        assertThat(comparison.atStart(OWN, List.of(peer(2, 12, 77, 5), peer(3, 12, 78, 5))))
+                .isEqualTo(damaged(3));
+        assertThat(comparison.atStart(OWN, List.of(peer(2, 12, 78, 5), peer(3, 12, 78, 5))))
+                .isEqualTo(damaged(1));
+        assertThat(comparison.atStart(OWN, List.of(peer(2, 12, 78, 5), silent(3))))
+                .isEqualTo(damaged(0));
+    }
+
+    @Test
+    void theRegularLookBlamesWhomTheMajorityOutvotesEvenTheLeader() {
+        assertThat(comparison.ofKeys(OWN, List.of(peer(2, 10, 77, 5), peer(3, 9, 77, 5)), OWN))
+                .isEqualTo(new Verdict.Consistent());
+        assertThat(comparison.ofKeys(OWN, List.of(peer(2, 10, 77, 5), peer(3, 10, 78, 5)), OWN))
+                .isEqualTo(damaged(3));
+        assertThat(comparison.ofKeys(OWN, List.of(peer(2, 10, 78, 5), peer(3, 10, 78, 5)), OWN))
+                .isEqualTo(damaged(1));
+        assertThat(comparison.ofKeys(OWN, List.of(peer(2, 10, 78, 5), silent(3)), OWN))
+                .isEqualTo(damaged(0));
+        assertThat(comparison.ofKeys(OWN, List.of(peer(2, 10, 78, 4), silent(3)), OWN))
+                .isEqualTo(new Verdict.Unclear());
+    }
+
+    @Test
+    void aLearnersHashDecidesNothing() {
+        assertThat(comparison.ofKeys(OWN, List.of(peer(2, 10, 78, 5), silent(3), peer(4, 10, 77, 5)), OWN))
+                .isEqualTo(damaged(0));
+        assertThat(comparison.ofKeys(OWN, List.of(peer(2, 10, 77, 5), silent(3), peer(4, 10, 78, 5)), OWN))
+                .isEqualTo(damaged(4));
     }
 
     @Test
     void nobodyMayBeAheadOfASureLeader() {
-        assertThat(comparison.damagedPeer(OWN, List.of(peer(2, 11, 77, 5)), OWN))
-                .isEqualTo(2);
-        assertThat(comparison.damagedPeer(OWN, List.of(peer(2, 11, 77, 5)), new KeysHash(11, 99, 5, 11)))
-                .isNull();
-        assertThat(comparison.damagedPeer(OWN, List.of(peer(2, 10, 77, 6)), OWN))
-                .isEqualTo(2);
+        PeerHash sound = peer(3, 10, 77, 5);
+        assertThat(comparison.ofKeys(OWN, List.of(peer(2, 11, 77, 5), sound), OWN))
+                .isEqualTo(damaged(2));
+        assertThat(comparison.ofKeys(OWN, List.of(peer(2, 11, 77, 5), sound), new KeysHash(11, 99, 5, 11)))
+                .isEqualTo(new Verdict.Consistent());
+        assertThat(comparison.ofKeys(OWN, List.of(peer(2, 10, 77, 6), sound), OWN))
+                .isEqualTo(damaged(2));
+        assertThat(comparison.ofKeys(OWN, List.of(peer(2, 11, 77, 5), peer(3, 11, 77, 5)), OWN))
+                .isEqualTo(damaged(1));
     }
 
     @Test
     void aLeaderWhoseOwnHashesDifferAccusesItself() {
-        assertThat(comparison.damagedPeer(OWN, List.of(peer(2, 10, 77, 5)), new KeysHash(10, 78, 5, 10)))
-                .isEqualTo(1);
+        assertThat(comparison.ofKeys(OWN, List.of(peer(2, 10, 77, 5)), new KeysHash(10, 78, 5, 10)))
+                .isEqualTo(damaged(1));
     }
 
     @Test

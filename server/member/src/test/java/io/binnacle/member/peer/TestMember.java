@@ -6,6 +6,7 @@ import io.binnacle.io.SystemClock;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.io.VirtualThreadOffload;
 import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.consensus.Caller;
 import io.binnacle.member.consensus.Transport;
 import io.binnacle.member.consensus.TransportInbox;
 import io.binnacle.raft.Message;
@@ -100,6 +101,11 @@ final class TestMember implements AutoCloseable {
 
     private TransportInbox inbox() {
         return new TransportInbox() {
+            @Override
+            public void called(Caller caller) {
+                // these tests are about messages
+            }
+
             @Override
             public boolean received(Message message) {
                 return received.add(message);

@@ -1,0 +1,288 @@
+package io.binnacle.prove.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.binnacle.prove.Needs;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.process.Directories;
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.process.Waiting;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Operators' mishaps on real processes. Member 0 has the mishap; the others are ours, or real etcd. */
+class AmnesiaIT {
+
+    private static final Duration WAIT_MAX = Duration.ofSeconds(60);
+    private static final String GROWS_AT_ONCE = "--strict-reconfig-check=false";
+    private static final String VALUE = "a value that is written once";
+
+    @TempDir
+    Path temp;
+
+    private ServerCommand ours;
+
+    @BeforeEach
+    void needs() {
+        Needs.longRun();
+        ours = Needs.ourServer();
+    }
+
+    @ParameterizedTest(name = "beside etcd: {0}")
+    @ValueSource(booleans = {false, true})
+    void aWipedFounderServesNothingAndComesBackByTheCommandsThatItNames(boolean mixed) throws Exception {
+        try (Cluster cluster = Cluster.foundOne(temp, ours, 3, List.of(GROWS_AT_ONCE, "--peer-auto-tls"))) {
+            Membership membership = new Membership(cluster, Needs.etcd37());
+            for (int member = 1; member < 3; member++) {
+                cluster.join(member, peer(mixed), membership.add(0, member, false));
+            }
+            cluster.lead(0);
+            try (SteadyWriters writers = new SteadyWriters(cluster.addresses(), 2, Duration.ofSeconds(1))) {
+                awaitWrites(writers);
+                cluster.kill(0);
+                cluster.wipe(0);
+
+                assertThat(refusal(cluster))
+                        .contains("calls it as a peer", "member add m0 --learner --peer-urls=" + cluster.peerUrl(0))
+                        .doesNotContain("became leader");
+                assertThat(refusal(cluster)).contains("calls it as a peer");
+
+                membership.remove(1, 0);
+                cluster.wipe(0);
+                cluster.join(0, ours, membership.add(1, 0, true));
+                membership.promote(1, 0);
+                awaitWrites(writers);
+                writers.stop();
+                assertThat(writers.lost(cluster.client(0))).isEmpty();
+            }
+        }
+    }
+
+    @ParameterizedTest(name = "beside etcd: {0}")
+    @ValueSource(booleans = {false, true})
+    void aVoterThatReturnsEmptyOrOnAnOldCopyDoesNotElectTheMemberThatLags(boolean mixed) throws Exception {
+        try (Cluster cluster = found(ours, peer(mixed), peer(mixed), List.of())) {
+            Path data = cluster.setup(0).dataDir();
+            cluster.stop(0);
+            Directories.copy(data, temp.resolve("copy"));
+            cluster.start(0, ours);
+            leaveNewestWithTheFirstTwo(cluster, peer(mixed));
+
+            cluster.wipe(0);
+            var refused = catchThrowableOfType(StartFailure.class, () -> cluster.join(0, ours, members(cluster)));
+            assertThat(refused.lines().toString()).contains("has already been bootstrapped", "etcdctl member remove");
+
+            cluster.wipe(0);
+            Directories.copy(temp.resolve("copy"), data);
+            try (ServerProcess stale = ServerProcess.launch(ours, cluster.setup(0))) {
+                Waiting.until(
+                        "the copy to be held back or refused",
+                        WAIT_MAX,
+                        () -> stale.log().contains("the data directory is a copy and may be out of date")
+                                || stale.log().contains("has lost data that it may have acknowledged"));
+                awaitCampaigns(cluster.process(2), 3);
+                assertThat(cluster.process(2).log().contains("became leader")).isFalse();
+
+                cluster.start(1, peer(mixed));
+                assertThat(read(cluster.client(2), "newest")).isEqualTo(VALUE);
+            }
+        }
+    }
+
+    /** Nothing can keep an etcd member from this, but the write survives on the member that has it. */
+    @Test
+    void anEtcdMemberThatReturnsEmptyEndsNoMemberOfOurs() throws Exception {
+        ServerCommand etcd = Needs.etcd37().server();
+        try (Cluster cluster = found(etcd, ours, ours, List.of())) {
+            leaveNewestWithTheFirstTwo(cluster, ours);
+            cluster.wipe(0);
+            cluster.join(0, etcd, members(cluster));
+
+            try (ServerProcess holder = ServerProcess.launch(ours, cluster.setup(1))) {
+                Waiting.until(
+                        "the member with the write to refuse the leader",
+                        WAIT_MAX,
+                        () -> holder.log().contains("lacks entries that are committed here"));
+                put(cluster.client(2), "later");
+                assertThat(holder.exit()).isNull();
+                assertThat(cluster.process(2).exit()).isNull();
+            }
+        }
+    }
+
+    @ParameterizedTest(name = "beside etcd: {0}")
+    @ValueSource(booleans = {false, true})
+    void aDamagedLeaderIsTheOneThatTheAlarmNamesAndServesNoValue(boolean mixed) throws Exception {
+        try (Cluster cluster = found(ours, peer(mixed), peer(mixed), List.of())) {
+            damage(cluster);
+            cluster.startWith(0, ours, List.of("--corrupt-check-time=1s"));
+            Membership membership = new Membership(cluster, Needs.etcd37());
+            long id = EtcdClient.await("a status", cluster.client(0)::status)
+                    .getHeader()
+                    .getMemberId();
+            membership.moveLeader(cluster.awaitLeader(), 0);
+
+            Waiting.until(
+                    "an alarm",
+                    WAIT_MAX,
+                    () -> !membership.ctl(1, "alarm", "list").stdout().isBlank());
+
+            assertThat(membership.ctl(1, "alarm", "list").stdout().strip())
+                    .matches("memberID:" + Long.toUnsignedString(id) + " +alarm:CORRUPT");
+            Waiting.until("another leader", WAIT_MAX, () -> cluster.awaitLeader() != 0);
+            for (String[] read : new String[][] {
+                {"get", "k"},
+                {"get", "k", "--consistency=s"},
+                {"snapshot", "save", temp.resolve("saved").toString()}
+            }) {
+                assertThat(membership.ctl(0, read).stderr()).contains("etcdserver: corrupt cluster");
+            }
+            assertThat(read(cluster.client(1), "k")).isEqualTo(VALUE);
+        }
+    }
+
+    @ParameterizedTest(name = "beside etcd: {0}")
+    @ValueSource(booleans = {false, true})
+    void theCheckAtTheStartRemembersItsVerdictAfterThePeersHaveCompacted(boolean mixed) throws Exception {
+        try (Cluster cluster =
+                found(ours, peer(mixed), peer(mixed), List.of("--feature-gates=InitialCorruptCheck=true"))) {
+            damage(cluster);
+            assertThat(refusal(cluster)).contains("found data inconsistency with peers");
+
+            put(cluster.client(1), "other");
+            long revision = put(cluster.client(1), "other");
+            EtcdClient.await("a compaction", () -> cluster.client(1).compact(revision, true));
+            cluster.client(2).awaitReads();
+
+            assertThat(refusal(cluster)).contains("found data inconsistency with peers", "etcdctl member remove");
+        }
+    }
+
+    @ParameterizedTest(name = "beside etcd: {0}")
+    @ValueSource(booleans = {false, true})
+    void aLearnerThatIsForcedIsAClusterOfOneThatEtcdCanTakeOver(boolean mixed) throws Exception {
+        try (Cluster cluster = Cluster.foundOne(temp, peer(mixed), 2, List.of(GROWS_AT_ONCE))) {
+            put(cluster.client(0), "k");
+            cluster.join(1, ours, new Membership(cluster, Needs.etcd37()).add(0, 1, true));
+            cluster.kill(0);
+            cluster.stop(1);
+
+            cluster.startWith(1, ours, List.of("--force-new-cluster"));
+            put(cluster.client(1), "forced");
+            cluster.stop(1);
+            cluster.start(1, peer(mixed));
+
+            assertThat(read(cluster.client(1), "k")).isEqualTo(VALUE);
+            assertThat(read(cluster.client(1), "forced")).isEqualTo(VALUE);
+        }
+    }
+
+    private ServerCommand peer(boolean mixed) {
+        return mixed ? Needs.etcd37().server() : ours;
+    }
+
+    private Cluster found(ServerCommand first, ServerCommand second, ServerCommand third, List<String> flags)
+            throws StartFailure {
+        Cluster cluster = Cluster.found(temp, List.of(first, second, third), flags);
+        cluster.awaitLeader();
+        return cluster;
+    }
+
+    /** Ends with members 0 and 1 down, and member 2 running alone without their newest write. */
+    private static void leaveNewestWithTheFirstTwo(Cluster cluster, ServerCommand third) {
+        cluster.lead(1);
+        cluster.client(2).awaitReads();
+        cluster.stop(2);
+        put(cluster.client(1), "newest");
+        Waiting.until(
+                "the write in its database",
+                WAIT_MAX,
+                () -> contents(database(cluster, 1)).contains("newest"));
+        put(cluster.client(1), "after"); // the log's sync takes the commit index along
+        cluster.kill(1);
+        cluster.kill(0);
+        cluster.launch(2, third);
+        awaitCampaigns(cluster.process(2), 1);
+    }
+
+    private static void awaitCampaigns(ServerProcess process, int more) {
+        long before = campaigns(process);
+        Waiting.until(more + " more campaigns", WAIT_MAX, () -> campaigns(process) >= before + more);
+    }
+
+    private static long campaigns(ServerProcess process) {
+        return process.log().lines().stream()
+                .filter(line -> line.contains("is starting a new election"))
+                .count();
+    }
+
+    /** Leaves member 0 stopped, with one letter changed in the value of k. */
+    private static void damage(Cluster cluster) throws IOException {
+        put(cluster.client(0), "k");
+        cluster.stop(0);
+        String sound = contents(database(cluster, 0));
+        assertThat(sound.contains(VALUE)).isTrue();
+        Files.writeString(
+                database(cluster, 0), sound.replace(VALUE, "A" + VALUE.substring(1)), StandardCharsets.ISO_8859_1);
+    }
+
+    private static Path database(Cluster cluster, int member) {
+        return cluster.setup(member).dataDir().resolve("member/snap/db");
+    }
+
+    private static String contents(Path file) {
+        try {
+            return Files.readString(file, StandardCharsets.ISO_8859_1);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /** Starts member 0, which must exit with an error, and returns its log. */
+    private String refusal(Cluster cluster) {
+        try (ServerProcess process = ServerProcess.launch(ours, cluster.setup(0))) {
+            assertThat(process.awaitExit(WAIT_MAX)).as(process.log().tail(20)).isEqualTo(1);
+            return String.join("\n", process.log().lines());
+        }
+    }
+
+    private static String members(Cluster cluster) {
+        return IntStream.range(0, cluster.size())
+                .mapToObj(member -> "m" + member + "=" + cluster.peerUrl(member))
+                .collect(Collectors.joining(","));
+    }
+
+    private static void awaitWrites(SteadyWriters writers) {
+        int before = writers.acknowledged();
+        Waiting.until("50 more writes", WAIT_MAX, () -> writers.acknowledged() >= before + 50);
+    }
+
+    private static long put(EtcdClient client, String key) {
+        return EtcdClient.await("a put", () -> client.put(Kv.put(key, VALUE).build()))
+                .getHeader()
+                .getRevision();
+    }
+
+    private static String read(EtcdClient client, String key) {
+        return EtcdClient.await("a read", () -> client.range(Kv.get(key).build()))
+                .getKvs(0)
+                .getValue()
+                .toStringUtf8();
+    }
+}

@@ -1,0 +1,283 @@
+package io.binnacle.sim;
+
+import static io.binnacle.sim.Script.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
+import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
+import io.binnacle.base.Seed;
+import io.binnacle.io.sim.SimDisk;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.consensus.StartError;
+import io.binnacle.sim.world.Host;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Operators' mishaps on a cluster that grew as kubeadm grows one: a founded it, and b and c joined. */
+class AmnesiaTest {
+
+    private static final Path GUARD = Path.of("/d/data/member/guard.json");
+
+    private final Script script = new Script(Seed.value(), 1, 10_000);
+    private final Host a = script.hosts.getFirst();
+    private final Host b = script.grow(false);
+    private final Host c = script.grow(false);
+
+    AmnesiaTest() throws IOException {
+        script.put(a, "k", "old");
+        script.run(5 * SECOND);
+    }
+
+    @BeforeAll
+    static void quiet() {
+        Sim.quietLogs();
+    }
+
+    /** The first gets its old ids back, and the second gets those of a new cluster. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aWipedMemberWhoseFlagsNameOnlyItselfStopsBeforeItLeadsAndStaysDown(int number) throws IOException {
+        Host wiped = script.hosts.get(number);
+        script.lead(wiped);
+        String id = Member.hex(script.member(wiped).id());
+        wipe(wiped);
+
+        startAlone(wiped);
+        var member = script.member(wiped);
+
+        assertThat(end(wiped))
+                .contains("calls it as a peer", "etcdctl member remove " + id, "member add m" + (number + 1));
+        assertThat(member.consensus().leaderChanges()).isZero();
+        assertThat(value(c)).isEqualTo("old");
+        script.isolate(wiped, true);
+        startAlone(wiped);
+        assertThat(script.deaths.get(wiped)).isInstanceOf(StartError.class).hasMessageContaining(GUARD.toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aWipedFounderThatNobodyCouldWarnStopsWhenAPeerCallsEvenAfterARestart(int number) throws IOException {
+        Host wiped = script.hosts.get(number);
+        script.damaged.add(wiped);
+        script.isolate(wiped, true);
+        wipe(wiped);
+        startAlone(wiped);
+        script.put(wiped, "k", "alone");
+        wiped.kill(true);
+        startAlone(wiped);
+        assertThat(value(wiped)).isEqualTo("alone");
+
+        script.isolate(wiped, false);
+
+        assertThat(end(wiped)).contains("What it has accepted alone is not in that cluster");
+        assertThat(value(c)).isEqualTo("old");
+    }
+
+    @Test
+    void aLoneMemberThatInheritedAnAddressServesOnWhenStrangersCallIt() throws IOException {
+        script.damaged.add(b);
+        script.isolate(b, true);
+        wipe(b);
+        script.names.put(b, "stranger");
+        script.start(b, Map.of("stranger", List.of(Setups.peerUrl(b.number()))), false);
+        script.put(b, "k", "own");
+
+        script.isolate(b, false);
+        script.run(10 * SECOND);
+
+        assertThat(value(b)).isEqualTo("own");
+    }
+
+    @Test
+    void aWipedVoterMayNotJoinUnderItsIdAndWritesNothing() throws IOException {
+        leaveNewestWithAAndB();
+        wipe(b);
+
+        script.start(b, Script.naming(script.hosts), true);
+
+        assertThat(end(b)).contains("has already been bootstrapped", "etcdctl member remove");
+        assertThat(b.disk().exists(Path.of("/d/data"))).isFalse();
+        assertNothingLost();
+    }
+
+    @Test
+    void aWipedFounderOfThreeThatFoundNoPeerAtItsStartStopsWhenOneComesUp() throws IOException {
+        Script three = new Script(Seed.value(), 3, 10_000);
+        three.run(SECOND);
+        three.hosts.forEach(host -> host.kill(false));
+        Host wiped = three.hosts.getFirst();
+        wiped.replaceDisk();
+        three.start(wiped);
+        three.run(3 * SECOND);
+        wiped.kill(false);
+        three.start(wiped);
+
+        three.start(three.hosts.getLast());
+
+        three.until("it stops", () -> three.deaths.containsKey(wiped));
+        assertThat(three.deaths.get(wiped)).hasMessageContaining("has already been bootstrapped");
+        assertThat(three.member(three.hosts.getLast()).consensus().leaderChanges())
+                .isZero();
+    }
+
+    @Test
+    void aDiskThatWasRolledBackIsFoundOutByAPeerThatLagsAndHasRestarted() {
+        SimDisk image = b.image();
+        script.put(a, "other", "v");
+        script.run(5 * SECOND);
+        leaveNewestWithAAndB();
+        c.kill(true);
+        script.start(c);
+        b.replaceDisk(image);
+
+        script.start(b);
+
+        assertThat(end(b)).contains("knows that it had applied entry");
+        assertNothingLost();
+    }
+
+    @Test
+    void anOldCopyThatNoPeerCanTellFromACurrentOneDoesNotVoteEvenAfterARestart() {
+        SimDisk image = b.image();
+        leaveNewestWithAAndB();
+        image.renewFiles();
+        b.replaceDisk(image);
+
+        for (int start = 0; start < 2; start++) {
+            b.kill(false);
+            script.start(b);
+            script.run(20 * SECOND);
+            assertThat(script.member(c).consensus().leadership().leader()).isZero();
+        }
+
+        assertNothingLost();
+    }
+
+    @Test
+    void aMemberMovedToANewDiskCatchesUpAndVotesAgain() {
+        move(b);
+        script.converged();
+        script.run(SECOND);
+        a.kill(false);
+        b.kill(false);
+        script.start(b);
+
+        assertThat(value(b)).isEqualTo("old");
+    }
+
+    @Test
+    void aMovedMemberWhoseThirdIsLostGoesOnOnceItsFileIsDeleted() throws IOException {
+        a.kill(false);
+        move(b);
+        script.run(10 * SECOND);
+        assertThat(script.member(b).isReady()).isFalse();
+
+        b.kill(false);
+        b.disk().delete(GUARD);
+        script.start(b);
+
+        assertThat(value(b)).isEqualTo("old");
+    }
+
+    @Test
+    void aMajorityThatWasMovedStartsWithoutTheRest() {
+        script.hosts.forEach(host -> host.kill(false));
+        move(b);
+        move(c);
+
+        assertThat(value(b)).isEqualTo("old");
+    }
+
+    @Test
+    void aLearnerThatIsForcedBecomesTheOnlyVoterAndStartsAgainWithoutTheFlag() throws IOException {
+        Host learner = script.grow(true);
+        script.hosts.forEach(host -> host.kill(false));
+
+        script.force(learner);
+        script.put(learner, "k", "new");
+        learner.kill(true);
+        script.start(learner);
+
+        assertThat(value(learner)).isEqualTo("new");
+        assertThat(script.member(learner).membership().members())
+                .singleElement()
+                .matches(only -> !only.learner());
+    }
+
+    @Test
+    void aForcedSurvivorIsNotStoppedByThePeersThatItLeftBehind() {
+        script.damaged.add(c);
+        c.kill(false);
+        script.force(c);
+        script.put(c, "k", "forced");
+        script.run(10 * SECOND);
+
+        assertThat(value(c)).isEqualTo("forced");
+    }
+
+    @Test
+    void aRemovedMemberRefusesToBeForcedBeforeItWritesAnything() {
+        long id = script.member(c).id();
+        script.lead(a);
+        script.must(
+                c,
+                "Cluster/MemberRemove",
+                MemberRemoveRequest.newBuilder().setID(id).build(),
+                MemberRemoveResponse.parser());
+        end(c);
+
+        script.force(c);
+
+        assertThat(script.deaths.get(c))
+                .isInstanceOf(StartError.class)
+                .hasMessageContaining("etcdutl snapshot restore");
+    }
+
+    /** Ends with a and b down, and c back but without the newest write. */
+    private void leaveNewestWithAAndB() {
+        script.lead(a);
+        script.isolate(c, true);
+        script.put(a, "k", "new");
+        a.kill(false);
+        b.kill(false);
+        script.isolate(c, false);
+    }
+
+    private void assertNothingLost() {
+        script.start(a);
+        assertThat(value(c)).isEqualTo("new");
+        assertThat(script.deaths).doesNotContainKeys(a, c);
+    }
+
+    private void wipe(Host host) throws IOException {
+        host.kill(false);
+        host.replaceDisk();
+    }
+
+    private void move(Host host) {
+        host.kill(false);
+        host.disk().renewFiles();
+        script.start(host);
+    }
+
+    private void startAlone(Host host) {
+        script.start(host, Script.naming(List.of(host)), false);
+    }
+
+    private String end(Host host) {
+        script.until("host " + host.number() + " stops", () -> script.deaths.containsKey(host));
+        return String.valueOf(script.deaths.get(host));
+    }
+
+    private String value(Host host) {
+        script.until(
+                "host " + host.number() + " serves", () -> script.member(host).isReady());
+        return script.get(host, "k").getKvs(0).getValue().toStringUtf8();
+    }
+}

@@ -1,0 +1,149 @@
+package io.binnacle.member.consensus;
+
+import io.binnacle.io.Waker;
+import io.binnacle.raft.Message;
+import io.binnacle.raft.NodeId;
+import io.binnacle.raft.Role;
+import io.binnacle.raft.StepResult;
+import io.binnacle.raft.core.RaftNode;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stands between the peers' messages and the core, so that a member which may have lost its memory can be kept from
+ * acting on them. Part of the consensus agent, and confined to the core thread.
+ */
+public final class Admission {
+
+    private static final int HELD_MAX = 64;
+
+    /** What the member may do. Asked on the core thread. */
+    public interface Policy {
+
+        /** Whether to take a message from this member now. */
+        boolean admits(long sender);
+
+        /** Whether the member may vote and campaign. */
+        boolean elects();
+
+        /**
+         * Stops the member by throwing: a leader holds its acknowledgement of entries that its log lacks.
+         *
+         * @param index the last of them
+         */
+        void logLost(long leader, long index);
+    }
+
+    private static final Policy TRUSTING = new Policy() {
+        @Override
+        public boolean admits(long sender) {
+            return true;
+        }
+
+        @Override
+        public boolean elects() {
+            return true;
+        }
+
+        @Override
+        public void logLost(long leader, long index) {
+            throw new IllegalStateException(StepResult.LOG_LOST.text());
+        }
+    };
+
+    private final RaftNode raft;
+    private final PeerInbox inbox;
+    private final Peers peers;
+    private final Waker waker;
+    private final boolean hadSnapshot;
+    /** The last short message of each sender that is not admitted. A lost vote request costs an election timeout. */
+    private final Map<Long, Message> held = new LinkedHashMap<>();
+
+    private Policy policy = TRUSTING;
+
+    Admission(RaftNode raft, PeerInbox inbox, Peers peers, Waker waker, boolean hadSnapshot) {
+        this.raft = raft;
+        this.inbox = inbox;
+        this.peers = peers;
+        this.waker = waker;
+        this.hadSnapshot = hadSnapshot;
+    }
+
+    /** Replaces the policy that admits everything. Call before the agents run. */
+    public void policy(Policy next) {
+        policy = next;
+    }
+
+    /** Acts on a policy that has become more permissive. */
+    public void reconsider() {
+        List<Message> waiting = List.copyOf(held.values());
+        held.clear();
+        waiting.forEach(this::step);
+        campaignIfAlone();
+        waker.wake();
+    }
+
+    /** The index of the log's last entry. */
+    public long lastIndex() {
+        return raft.lastIndex();
+    }
+
+    /** Whether the log holds nothing that a leader wrote. The first leader's term is 2. */
+    public boolean isBlank() {
+        return raft.lastTerm() <= 1;
+    }
+
+    /** Whether the log is blank and did not come from a restored snapshot. */
+    public boolean isEmpty() {
+        return isBlank() && !hadSnapshot;
+    }
+
+    /** Whether this member is the only voter. */
+    public boolean isSoleVoter() {
+        return raft.isSoleVoter();
+    }
+
+    /** The next caller, or null. */
+    public @Nullable Caller nextCaller() {
+        return inbox.nextCaller();
+    }
+
+    /** The URLs of the members that this one dials, by id. A joining member knows them before it has a membership. */
+    public Map<Long, List<String>> peers() {
+        return peers.urls();
+    }
+
+    /** Passes a peer's message to the core, if the policy allows. */
+    void step(Message message) {
+        if (isUsurper(message.from())) return;
+        if (!policy.admits(message.from())) {
+            boolean isShort = message.entries().isEmpty() && message.snapshot() == null;
+            if (isShort && held.size() < HELD_MAX) held.put(message.from(), message);
+            return;
+        }
+        boolean electoral = switch (message.type()) {
+            case VOTE, PRE_VOTE, TIMEOUT_NOW -> true;
+            default -> false;
+        };
+        if (electoral && !policy.elects()) return;
+        if (raft.step(message) == StepResult.LOG_LOST) policy.logLost(message.from(), message.commit());
+    }
+
+    /** Nobody joins a sole voter's cluster without its consent, so a sender that it does not know is no member. */
+    private boolean isUsurper(long sender) {
+        return raft.role() == Role.LEADER && raft.match(sender) == RaftNode.NO_MATCH && raft.isSoleVoter();
+    }
+
+    /** Advances the core's clock. A member that may not campaign has no use for it. */
+    void tick() {
+        if (policy.elects()) raft.tick();
+    }
+
+    /** A sole voter need not wait for an election timeout. */
+    void campaignIfAlone() {
+        boolean idle = raft.role() == Role.FOLLOWER && raft.leader() == NodeId.NONE;
+        if (idle && raft.isSoleVoter() && policy.elects()) raft.campaign();
+    }
+}

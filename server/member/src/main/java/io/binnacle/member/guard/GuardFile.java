@@ -1,0 +1,190 @@
+package io.binnacle.member.guard;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.base.GoJson;
+import io.binnacle.base.json.Json;
+import io.binnacle.io.Disk;
+import io.binnacle.io.DiskFile;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.consensus.DataDirectory;
+import io.binnacle.member.consensus.LocalMember;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * {@code member/guard.json}: how far the members had come, and any verdict on this one. The file records its own time
+ * of creation, which shows when it is a copy. etcd does not read it. Thread-safe.
+ */
+public final class GuardFile {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GuardFile.class);
+    private static final int BYTES_MAX = 1 << 20;
+
+    private final Disk disk;
+    private final Path path;
+    private final String owner;
+
+    private volatile Progress progress = Progress.NONE;
+    private volatile boolean foundedAlone;
+    private volatile boolean copied;
+    private volatile String amnesia = "";
+    private volatile String damage = "";
+    /** What the file holds, less its time of creation; empty if that is not known. */
+    private volatile String stored;
+
+    private boolean closed; // guarded by this
+
+    /**
+     * Reads the member's file, if there is one. {@code --force-new-cluster} is the operator's word that this data
+     * counts, so it discards the contents.
+     */
+    public GuardFile(Disk disk, LocalMember member) throws IOException {
+        this.disk = disk;
+        this.path = DataDirectory.member(member.setup().storage().dataDir()).resolve("guard.json");
+        this.owner = Member.hex(member.clusterId()) + "/" + Member.hex(member.id());
+        this.stored = fields();
+        if (!disk.exists(path)) return;
+        stored = "";
+        if (!member.setup().cluster().forceNewCluster()) load(member);
+    }
+
+    private void load(LocalMember member) throws IOException {
+        Bytes content = read();
+        long created = disk.createdNanos(path);
+        try {
+            Json json = Json.parse(content);
+            if (!json.get("owner").text().equals(owner)) return;
+            amnesia = json.get("amnesia").text();
+            damage = json.get("damage").text();
+            foundedAlone = json.get("foundedAlone").isTrue();
+            Progress known = Progress.of(json.get("applied"));
+            Long recorded = json.get("created").whole();
+            copied = json.get("copy").isTrue()
+                    || (recorded != null && recorded != created)
+                    || known.of(member.id()) > member.consensus().admission().lastIndex();
+            if (copied) return; // the members may all have gone back to copies of different ages
+            progress = known;
+            stored = fields();
+        } catch (IOException malformed) {
+            LOG.atWarn()
+                    .addKeyValue("path", path.toString())
+                    .addKeyValue("error", malformed.getMessage())
+                    .log("failed to parse the guard file; treating the directory as a copy");
+            copied = true;
+        }
+    }
+
+    private Bytes read() throws IOException {
+        try (DiskFile file = disk.open(path, Disk.Open.READ)) {
+            ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(file.size(), BYTES_MAX));
+            file.read(0, buffer);
+            return Bytes.copyOf(buffer.flip());
+        }
+    }
+
+    /** Where the file is. Deleting it lifts its verdicts. */
+    public Path path() {
+        return path;
+    }
+
+    /** Why a hash check refused this member; empty if none has. */
+    public String damage() {
+        return damage;
+    }
+
+    /** Stores the verdict of a hash check, or lifts it if the reason is empty. */
+    public void damage(String reason) {
+        damage = reason;
+        save();
+    }
+
+    /** Why this member must not use its id again; empty if it may. */
+    String amnesia() {
+        return amnesia;
+    }
+
+    void amnesia(String reason) {
+        amnesia = reason;
+        save();
+    }
+
+    Progress progress() {
+        return progress;
+    }
+
+    void progress(Progress now) {
+        progress = now;
+    }
+
+    /** Whether the member began a cluster of one in an empty directory, and has had no peer since. */
+    boolean foundedAlone() {
+        return foundedAlone;
+    }
+
+    void foundedAlone(boolean now) {
+        foundedAlone = now;
+    }
+
+    /** Whether the directory is a copy, and so of unknown age, that has not yet caught up with a cluster. */
+    boolean isCopy() {
+        return copied;
+    }
+
+    void caughtUp() {
+        copied = false;
+    }
+
+    /** Whether {@link #save} has something to write. */
+    boolean isStale() {
+        return !stored.equals(fields());
+    }
+
+    /** Writes and syncs the file if it is stale. A failure is logged: the member is no worse off than without it. */
+    synchronized void save() {
+        String fields = fields();
+        if (closed || fields.equals(stored)) return;
+        Path draft = path.resolveSibling("guard.json.tmp");
+        try {
+            if (disk.exists(draft)) disk.delete(draft);
+            try (DiskFile file = disk.open(draft, Disk.Open.CREATE_NEW)) {
+                long created = disk.createdNanos(draft);
+                write(file, "{\"created\":" + created + "," + fields + "}\n");
+                boolean keepsCreation = disk.createdNanos(draft) == created;
+                if (!keepsCreation) write(file, "{" + fields + "}\n");
+            }
+            disk.rename(draft, path);
+            disk.syncDirectory(Check.present(path.getParent()));
+            stored = fields;
+        } catch (IOException failed) {
+            LOG.atWarn()
+                    .addKeyValue("path", path.toString())
+                    .addKeyValue("error", failed.getMessage())
+                    .log("failed to write the guard file");
+        }
+    }
+
+    private static void write(DiskFile file, String json) throws IOException {
+        file.truncate(0);
+        file.write(0, Bytes.utf8(json).asByteBuffer());
+        file.sync();
+    }
+
+    private String fields() {
+        StringBuilder json = new StringBuilder("\"owner\":\"").append(owner).append("\",\"applied\":");
+        json.append(progress.toJson());
+        if (copied) json.append(",\"copy\":true");
+        if (foundedAlone) json.append(",\"foundedAlone\":true");
+        if (!amnesia.isEmpty()) GoJson.quote(json.append(",\"amnesia\":"), amnesia);
+        if (!damage.isEmpty()) GoJson.quote(json.append(",\"damage\":"), damage);
+        return json.toString();
+    }
+
+    /** Waits for a write in progress, and allows no other. */
+    synchronized void close() {
+        closed = true;
+    }
+}

@@ -1,0 +1,65 @@
+package io.binnacle.member.guard;
+
+import io.binnacle.base.json.Json;
+import io.binnacle.member.apply.Member;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The highest index that each member is known to have applied, by id. A member applies only what is committed and on
+ * its disk, so its log can never again end below that index.
+ */
+record Progress(Map<Long, Long> applied) {
+
+    static final Progress NONE = new Progress(Map.of());
+
+    Progress {
+        applied = Collections.unmodifiableMap(new TreeMap<>(applied));
+    }
+
+    /** Parses what {@link #toJson} wrote. */
+    static Progress of(Json json) throws IOException {
+        Map<Long, Long> applied = new TreeMap<>();
+        for (Map.Entry<String, Json> member : json.fields().entrySet()) {
+            Long index = member.getValue().whole();
+            if (index == null) throw new IOException("invalid index of member " + member.getKey());
+            try {
+                applied.put(Long.parseUnsignedLong(member.getKey(), 16), index);
+            } catch (NumberFormatException invalid) {
+                throw new IOException("invalid member id " + member.getKey(), invalid);
+            }
+        }
+        return new Progress(applied);
+    }
+
+    /** A member's index; 0 if nothing is known. */
+    long of(long member) {
+        return applied.getOrDefault(member, 0L);
+    }
+
+    Progress with(long member, long index) {
+        return merged(new Progress(Map.of(member, index)));
+    }
+
+    Progress merged(Progress other) {
+        Map<Long, Long> both = new TreeMap<>(applied);
+        other.applied.forEach((member, index) -> both.merge(member, index, Math::max));
+        return new Progress(both);
+    }
+
+    Progress only(Set<Long> members) {
+        Map<Long, Long> kept = new TreeMap<>(applied);
+        kept.keySet().retainAll(members);
+        return new Progress(kept);
+    }
+
+    String toJson() {
+        return applied.entrySet().stream()
+                .map(member -> "\"" + Member.hex(member.getKey()) + "\":" + member.getValue())
+                .collect(Collectors.joining(",", "{", "}"));
+    }
+}

@@ -1,0 +1,39 @@
+package io.binnacle.member.guard;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.rpc.HttpExchange;
+import io.binnacle.rpc.HttpHandler;
+import io.binnacle.rpc.Metadata;
+
+/** Tells a peer how far the members are known to have come, and whether this one runs on a copy. Thread-safe. */
+public final class ProgressRoute implements HttpHandler {
+
+    static final String PATH = "/binnacle/progress";
+
+    private final LocalMember member;
+    private final GuardFile file;
+    private final HttpHandler otherwise;
+
+    /** Passes all other requests to {@code otherwise}. */
+    public ProgressRoute(LocalMember member, GuardFile file, HttpHandler otherwise) {
+        this.member = member;
+        this.file = file;
+        this.otherwise = otherwise;
+    }
+
+    @Override
+    public void handle(HttpExchange exchange) {
+        if (!exchange.method().equals("GET") || !exchange.path().equals(PATH)) {
+            otherwise.handle(exchange);
+            return;
+        }
+        Progress known = file.progress().with(member.id(), member.published().appliedIndex());
+        exchange.respond(
+                200,
+                Metadata.of("Content-Type", "application/json", "X-Etcd-Cluster-Id", Member.hex(member.clusterId())),
+                Bytes.utf8("{\"member\":\"" + Member.hex(member.id()) + "\",\"copy\":" + file.isCopy() + ",\"applied\":"
+                        + known.toJson() + "}\n"));
+    }
+}
