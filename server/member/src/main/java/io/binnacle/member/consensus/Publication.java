@@ -11,6 +11,7 @@ import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.mvcc.MvccStore;
 import io.binnacle.raft.NodeId;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,11 +84,16 @@ final class Publication implements Agent {
     }
 
     /**
-     * A member first stores an entry from a leader. A blank log under an id that has been published is then proof that
-     * the member has lost its data.
+     * A member with peers first stores an entry from a leader. A blank log under an id that has been published is then
+     * proof that the member has lost its data.
      */
     private boolean isDue() {
-        return due && member.published().appliedTerm() > 1;
+        return due && (member.published().appliedTerm() > 1 || isAlone());
+    }
+
+    private boolean isAlone() {
+        List<Member> members = member.membership().members();
+        return members.size() == 1 && members.getFirst().id() == member.id();
     }
 
     /**
