@@ -71,10 +71,13 @@ class HealthTest extends ArchiveCase {
     }
 
     @Test
-    void aWriterNoticesThatItsStoreWasEmptiedAndOneBaseMendsIt() throws IOException {
+    void aWriterNoticesThatAllButItsLastRecordIsGoneAndOneBaseMendsIt() throws IOException {
         history.begin(archive, 1);
         history.delta(archive, 2, 3);
-        for (String name : store.names()) store.delete(name);
+        String last = names("binnacle").getLast();
+        for (String name : store.names()) {
+            if (!name.equals(last)) store.delete(name);
+        }
         history.delta(archive, 4, 5);
         assertThat(faults()).contains(Health.Kind.CHAIN);
         assertANewBaseCures(5);

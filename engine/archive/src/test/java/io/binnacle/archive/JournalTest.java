@@ -126,6 +126,20 @@ class JournalTest extends ArchiveCase {
     }
 
     @Test
+    void aWriterForgetsAJournalThatIsGoneHoweverLongItsSuccessorIs() throws IOException {
+        for (int records = 0; records < 5; records++) {
+            for (String name : store.names()) store.delete(name);
+            write(100, 3);
+            for (String name : store.names()) store.delete(name);
+            Archive other = history.open(store);
+            if (records > 0) history.begin(other, 50);
+            for (int i = 1; i < records; i++) history.delta(other, 50 + i, 50 + i);
+            assertThat(archive.idle(1, 3, Observation.NONE)).isFalse();
+            assertThat(archive.tip()).isEqualTo(other.tip());
+        }
+    }
+
+    @Test
     void theNextRecordReplacesALostOne() throws IOException {
         write(100, 4);
         String lost = names("binnacle").get(2);

@@ -3,6 +3,7 @@ package io.binnacle.archive.journal;
 import io.binnacle.archive.format.DamagedObject;
 import io.binnacle.archive.format.Sha256;
 import io.binnacle.objects.ObjectStore;
+import io.binnacle.objects.StoredObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,6 +55,7 @@ public final class Journal {
     private final Set<String> problems = new TreeSet<>();
     private Ledger ledger = new Ledger(0);
     private Tail.Head head = Tail.Head.NONE;
+    private @Nullable StoredObject headEntry;
     private long checkpointed;
 
     /** Reads nothing yet. Takes the least number of records between checkpoints. */
@@ -69,7 +71,7 @@ public final class Journal {
     }
 
     /**
-     * The same, but does not rely on the store. It asks for the next records by name, since a listing may trail them,
+     * Like {@link #state}, but does not rely on listings. It asks for the next records by name, since a listing may trail them,
      * and checks that a new reader would still find what this one has read.
      */
     public synchronized State audit() throws IOException {
@@ -131,7 +133,9 @@ public final class Journal {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             Sha256 hash = new Page(facts, head.hash(), head.facts()).write(name, bytes);
             boolean created = store.create(name, bytes::writeTo) || holds(name, hash);
-            if (created && Shelf.list(store, number).checkpoints().isEmpty()) {
+            Shelf shelf = created ? Shelf.list(store, number) : null;
+            if (shelf != null && shelf.checkpoints().isEmpty()) {
+                headEntry = shelf.entries().get(number);
                 ledger.apply(facts);
                 head = new Tail.Head(number, hash, List.copyOf(facts));
                 return true;
@@ -173,7 +177,7 @@ public final class Journal {
         Tail.Head from = head;
         Set<String> suspected = Set.of();
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-            Tail tail = new Tail(store, from, taken);
+            Tail tail = new Tail(store, from, headEntry, taken);
             if (tail.disowned && from.number() > 0) {
                 from = Tail.Head.NONE;
             } else if (suspected.containsAll(tail.problems)) {
@@ -189,10 +193,12 @@ public final class Journal {
         if (anew) {
             ledger = new Ledger(ledger.generation() + 1);
             problems.clear();
+            checkpointed = 0;
         }
         if (tail.checkpoint != null) ledger.apply(tail.checkpoint.facts());
         ledger.apply(tail.facts);
         head = tail.head;
+        headEntry = tail.headEntry;
         checkpointed = Math.max(checkpointed, tail.checkpointed);
         problems.addAll(tail.problems);
     }

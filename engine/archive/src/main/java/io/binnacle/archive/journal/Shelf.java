@@ -3,6 +3,8 @@ package io.binnacle.archive.journal;
 import io.binnacle.objects.ObjectStore;
 import io.binnacle.objects.StoredObject;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -13,19 +15,23 @@ import java.util.regex.Pattern;
  *
  * @param records the numbers of the records
  * @param checkpoints the numbers of the checkpoints
+ * @param entries how each record is listed
  */
-record Shelf(NavigableSet<Long> records, NavigableSet<Long> checkpoints) {
+record Shelf(NavigableSet<Long> records, NavigableSet<Long> checkpoints, Map<Long, StoredObject> entries) {
     private static final String FOLDER = "binnacle/journal/";
     private static final int DIGITS = 16;
     private static final Pattern NAME = Pattern.compile(FOLDER + "(\\d{" + DIGITS + "})(\\.checkpoint)?");
 
-    /** Lists the records after a number, and the checkpoints from that number on. */
-    static Shelf list(ObjectStore store, long after) throws IOException {
-        Shelf shelf = new Shelf(new TreeSet<>(), new TreeSet<>());
-        for (StoredObject object : store.list(FOLDER, recordName(after))) {
+    /** Lists the records and checkpoints from a number on. */
+    static Shelf list(ObjectStore store, long from) throws IOException {
+        Shelf shelf = new Shelf(new TreeSet<>(), new TreeSet<>(), new HashMap<>());
+        for (StoredObject object : store.list(FOLDER, from == 0 ? recordName(0) : checkpointName(from - 1))) {
             Matcher name = NAME.matcher(object.name());
             if (!name.matches()) continue;
-            (name.group(2) == null ? shelf.records : shelf.checkpoints).add(Long.parseLong(name.group(1)));
+            long number = Long.parseLong(name.group(1));
+            boolean record = name.group(2) == null;
+            (record ? shelf.records : shelf.checkpoints).add(number);
+            if (record) shelf.entries.put(number, object);
         }
         return shelf;
     }

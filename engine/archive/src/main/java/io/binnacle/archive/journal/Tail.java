@@ -3,7 +3,9 @@ package io.binnacle.archive.journal;
 import io.binnacle.archive.format.DamagedObject;
 import io.binnacle.archive.format.Sha256;
 import io.binnacle.objects.ObjectStore;
+import io.binnacle.objects.StoredObject;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -32,7 +34,11 @@ final class Tail {
     /** The last record. */
     Head head;
 
-    /** Whether the next record vouches for another one than the known record. */
+    /** How the last record is listed, if it is. */
+    @Nullable
+    StoredObject headEntry;
+
+    /** Whether the known record is no longer the store's, or the next record vouches for another one. */
     boolean disowned;
 
     /** A record's number, and its hash and facts if it was readable. */
@@ -41,9 +47,16 @@ final class Tail {
     }
 
     /** Reads all after {@code known}, including record {@code taken}, which a listing may not show yet. */
-    Tail(ObjectStore store, Head known, long taken) throws IOException {
+    Tail(ObjectStore store, Head known, @Nullable StoredObject knownEntry, long taken) throws IOException {
         head = known;
         Shelf shelf = Shelf.list(store, known.number());
+        boolean vouched = known.hash() == null
+                || !shelf.checkpoints().isEmpty()
+                || (knownEntry != null && knownEntry.equals(shelf.entries().get(known.number())));
+        if (!vouched && replaced(store, known)) {
+            disowned = true;
+            return;
+        }
         shelf.records().add(taken);
         shelf.records().addAll(shelf.checkpoints());
         readCheckpoint(store, shelf);
@@ -64,6 +77,16 @@ final class Tail {
                 take(number - 1, records);
             }
             take(number, records);
+        }
+        headEntry = shelf.entries().get(head.number());
+    }
+
+    /** The store may have been emptied, and another journal begun in it. Mere damage leaves what was read true. */
+    private static boolean replaced(ObjectStore store, Head known) throws IOException {
+        try {
+            return !Page.read(store, Shelf.recordName(known.number())).hash().equals(known.hash());
+        } catch (DamagedObject damaged) {
+            return damaged.getCause() instanceof NoSuchFileException;
         }
     }
 

@@ -38,9 +38,4 @@ public record Tip(
                 .findFirst()
                 .orElse(null);
     }
-
-    /** The last restore since the timeline began. */
-    public Fact.@Nullable Restored restored() {
-        return restores.isEmpty() ? null : restores.getLast();
-    }
 }
