@@ -26,13 +26,14 @@ public final class Bursts {
     private static final int MARK_BYTES = 200;
     /** An object that was marked longer before it went was stuck, and does not tell when a burst began. */
     private static final double GRACE_SECONDS_MAX = 300;
+    /** The deletion of even a small namespace is worth showing. */
+    private static final long NAMESPACE_WEIGHT_MIN = 50;
 
     private static final Set<String> RENEWED = Set.of("leases", "masterleases");
     private static final Comparator<Burst> BY_END =
             Comparator.comparingLong(burst -> burst.last().revision());
-    private static final Comparator<Burst> BY_WEIGHT = Comparator.comparing(Burst::isWholeNamespace)
-            .thenComparingLong(Burst::count)
-            .thenComparing(BY_END);
+    private static final Comparator<Burst> BY_WEIGHT =
+            Comparator.comparingLong(Bursts::weight).thenComparing(BY_END);
 
     private record Subject(Entry.Kind kind, Burst.Group group) {}
 
@@ -121,14 +122,18 @@ public final class Bursts {
         }
     }
 
+    private static long weight(Burst burst) {
+        return Math.max(burst.count(), burst.isWholeNamespace() ? NAMESPACE_WEIGHT_MIN : 0);
+    }
+
     private void keep(Burst burst) {
         found.add(burst);
         if (found.size() > BURSTS_MAX) found.remove();
     }
 
     /**
-     * Ends the log and lists its bursts in order. If there are too many, deleted namespaces and the largest others
-     * remain. A burst over all keys is listed only if it is not mostly one group's.
+     * Ends the log and lists its largest bursts in order. A burst over all keys is listed only if it is not mostly one
+     * group's.
      */
     public List<Burst> largest(ChangeLog.Extent extent, int countMax) {
         List<Burst> all = end(extent);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * while that tells too little.
  *
  * <p>A Kubernetes object's deletion begins with its mark. Among many keys it is a namespace's deletion or a burst, or
- * without either the last run of deletions.
+ * without either the last run of deletions. Where that leaves doubt, all candidates are returned.
  */
 public final class DeletionSearch {
     private static final Duration HOUR = Duration.ofHours(1);

@@ -47,7 +47,7 @@ final class Story {
     }
 
     long revision() {
-        return changes.size() + 1;
+        return changes.size() + 1L;
     }
 
     void pass(double seconds) {

@@ -51,7 +51,7 @@ final class TimesTest {
             """.lines().toList()) {
             assertThat(times.parse(text)).as(text).isEqualTo("2026-12-26T13:16:57Z");
         }
-        assertThat(times.parse("2026-12-26T08:16:57.123456789Z").getNano()).isEqualTo(123456789);
+        assertThat(times.parse("2026-12-26T08:16:57.123456789Z")).isEqualTo("2026-12-26T08:16:57.123456789Z");
         assertThat(times.parse(" 2026-12-26T08:16Z")).isEqualTo("2026-12-26T08:16:00Z");
         assertThat(times.parse("2026-12-26 UTC")).isEqualTo("2026-12-26T00:00:00Z");
         assertThat(times.parse("Sat Dec  5 12:05:00 AM UTC 2026")).isEqualTo("2026-12-05T00:05:00Z");
