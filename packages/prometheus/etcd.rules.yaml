@@ -111,3 +111,24 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has few file descriptors left"
+      - alert: EtcdCertificateExpiresSoon
+        # Less than 30 days and less than a fifth of its lifetime are left, so automatic renewal has had its turn.
+        expr: >-
+          binnacle_certificate_not_after_seconds{job="etcd"} - time() > 0 < 30 * 86400
+          < (binnacle_certificate_not_after_seconds - binnacle_certificate_not_before_seconds) / 5
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.subject }} in {{ $labels.file }} on {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
+      - alert: EtcdCertificateExpired
+        expr: binnacle_certificate_not_after_seconds{job="etcd"} <= time()
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.subject }} in {{ $labels.file }} on {{ $labels.instance }} has expired; renew or remove it"
+      - alert: EtcdCaFileUnusable
+        expr: binnacle_ca_file_stale{job="etcd"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot reload {{ $labels.file }}; mend it before the next restart"

@@ -7,9 +7,7 @@ import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
-import java.security.cert.CertPathBuilderException;
-import java.security.cert.CertificateExpiredException;
-import java.security.cert.CertificateNotYetValidException;
+import java.security.cert.CertPathValidatorException;
 import java.security.cert.X509Certificate;
 import java.util.Collections;
 import java.util.Locale;
@@ -132,12 +130,7 @@ final class Dialer {
     private static String refusal(IOException failure) {
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) {
-            if (cause instanceof CertificateExpiredException || cause instanceof CertificateNotYetValidException) {
-                return UNVERIFIED + "x509: certificate has expired or is not yet valid: " + cause.getMessage();
-            }
-            if (cause instanceof CertPathBuilderException) {
-                return UNVERIFIED + "x509: certificate signed by unknown authority";
-            }
+            if (cause instanceof CertPathValidatorException) return UNVERIFIED + cause.getMessage();
             cause = cause.getCause();
         }
         return String.valueOf(failure.getMessage());

@@ -1,7 +1,7 @@
 package io.binnacle.rpc;
 
+import io.binnacle.base.pem.Authorities;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param certificate PEM file with the certificate to present, read on each handshake; null for none
  * @param key PEM file with its private key; null for none
- * @param authorities the CAs trusted to sign server certificates; empty for the system's trusted CAs
+ * @param authorities the CAs trusted to sign server certificates; their owner reloads them
  * @param unchecked whether to accept any certificate
  * @param serverName the name the server's certificate must be valid for; empty for the dialled host
  * @param serverHosts the server's certificate must also be valid for one of these names; empty to allow any
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public record TlsDialSettings(
         @Nullable Path certificate,
         @Nullable Path key,
-        List<X509Certificate> authorities,
+        Authorities authorities,
         boolean unchecked,
         String serverName,
         List<String> serverHosts,
@@ -31,7 +31,6 @@ public record TlsDialSettings(
 
     /** Copies the lists. */
     public TlsDialSettings {
-        authorities = List.copyOf(authorities);
         serverHosts = List.copyOf(serverHosts);
         serverNames = List.copyOf(serverNames);
         suites = List.copyOf(suites);

@@ -1,7 +1,7 @@
 package io.binnacle.rpc;
 
+import io.binnacle.base.pem.Authorities;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param certificate PEM file with the server's certificate and the chain to its CA; read on each handshake
  * @param key PEM file with its private key; read on each handshake
  * @param clientsShown whether clients must present a certificate
- * @param authorities the CAs trusted to sign client certificates; empty for the system's trusted CAs
+ * @param authorities the CAs trusted to sign client certificates; their owner reloads them
  * @param revocations DER file listing revoked certificates, read for each connection; null for none
  * @param clientHosts a client's certificate must be valid for one of these names; empty to allow any
  * @param clientNames a client's certificate must have one of these common names; empty to allow any
@@ -26,7 +26,7 @@ public record TlsSettings(
         Path certificate,
         Path key,
         boolean clientsShown,
-        List<X509Certificate> authorities,
+        Authorities authorities,
         @Nullable Path revocations,
         List<String> clientHosts,
         List<String> clientNames,
@@ -38,7 +38,6 @@ public record TlsSettings(
 
     /** Copies the lists. */
     public TlsSettings {
-        authorities = List.copyOf(authorities);
         clientHosts = List.copyOf(clientHosts);
         clientNames = List.copyOf(clientNames);
         suites = List.copyOf(suites);

@@ -176,7 +176,6 @@ final class CertificateIT {
                 "strange-expired",
                 "ca",
                 "elsewhere");
-        mutual.add(probe("none", TlsProbe.with(null)));
         mutual.add(probe(
                 "strange, named", TlsProbe.with(certificates.get("strange")).asking("localhost")));
         mutual.add(probe(
@@ -186,6 +185,9 @@ final class CertificateIT {
         List<Case> members = new ArrayList<>(mutual);
         members.addAll(
                 shown(certificates, "server", "elsewhere6", "nowhere", "elsewhere-nowhere", "by-name", "by-both"));
+        // Last, since the host's next connection is served by the JDK, whose alerts differ.
+        mutual.add(probe("none", TlsProbe.with(null)));
+        members.add(mutual.getLast());
         beds.add(new Bed(
                 "authorities",
                 flags(

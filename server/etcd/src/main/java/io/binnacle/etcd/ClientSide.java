@@ -7,6 +7,7 @@ import io.binnacle.etcd.http.ClientHttp;
 import io.binnacle.etcd.http.DebugVars;
 import io.binnacle.etcd.http.Profiles;
 import io.binnacle.etcd.metrics.Metrics;
+import io.binnacle.etcd.net.CertificateWatch;
 import io.binnacle.etcd.net.ClientListeners;
 import io.binnacle.etcd.net.TlsSide;
 import io.binnacle.io.Offload;
@@ -169,11 +170,11 @@ final class ClientSide {
     }
 
     /** Prepares TLS for the client listeners, with etcd's log lines and warnings. */
-    static TlsSide tls(ServerConfig config, SecureRandom secrets) throws StartError {
+    static TlsSide tls(ServerConfig config, SecureRandom secrets, CertificateWatch watch) throws StartError {
         List<String> urls = config.network().listenClientUrls();
         LOG.atInfo().addKeyValue("listen-client-urls", urls).log("configuring client listeners");
         TlsSide tls = TlsSide.of(
-                "client", config.clientTls(), urls, config.directories().dataDir(), secrets);
+                "client", config.clientTls(), urls, config.directories().dataDir(), secrets, watch);
         tls.warnOfPlain(urls, "http or unix", "client-cert-auth");
         return tls;
     }

@@ -5,6 +5,7 @@ import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.http.PlainAnswers;
 import io.binnacle.etcd.metrics.PeerSeries;
 import io.binnacle.etcd.net.Addresses;
+import io.binnacle.etcd.net.CertificateWatch;
 import io.binnacle.etcd.net.ClientListeners;
 import io.binnacle.etcd.net.TlsSide;
 import io.binnacle.io.Agent;
@@ -159,7 +160,7 @@ final class PeerSide {
     }
 
     /** Prepares TLS for the peer listeners, with etcd's log lines and warnings. */
-    static TlsSide tls(ServerConfig config, SecureRandom secrets) throws StartError {
+    static TlsSide tls(ServerConfig config, SecureRandom secrets, CertificateWatch watch) throws StartError {
         List<String> urls = config.network().listenPeerUrls();
         if (config.network().socketReuseAddress() || config.network().socketReusePort()) {
             LOG.atInfo()
@@ -169,7 +170,7 @@ final class PeerSide {
         }
         LOG.atInfo().addKeyValue("listen-peer-urls", urls).log("configuring peer listeners");
         TlsSide tls =
-                TlsSide.of("peer", config.peerTls(), urls, config.directories().dataDir(), secrets);
+                TlsSide.of("peer", config.peerTls(), urls, config.directories().dataDir(), secrets, watch);
         tls.announce();
         tls.warnOfPlain(urls, "HTTP", "peer-client-cert-auth");
         try {

@@ -10,6 +10,7 @@ import io.binnacle.etcd.metrics.MeteredDisk;
 import io.binnacle.etcd.metrics.Metrics;
 import io.binnacle.etcd.metrics.PeerSeries;
 import io.binnacle.etcd.metrics.UnexpectedErrors;
+import io.binnacle.etcd.net.CertificateWatch;
 import io.binnacle.etcd.net.ClientListeners;
 import io.binnacle.etcd.net.LocalAddress;
 import io.binnacle.etcd.net.PortTrial;
@@ -62,6 +63,7 @@ public final class Server implements AutoCloseable {
     private final UnexpectedErrors unexpected;
     private final MemberThreads threads;
     private final List<RpcServer> listeners = new ArrayList<>();
+    private final CertificateWatch certificates = new CertificateWatch();
     private final RpcLoops loops;
     private final LocalMember member;
     private final LeadershipHandover handover;
@@ -88,8 +90,8 @@ public final class Server implements AutoCloseable {
         try {
             SecureRandom secrets = new SecureRandom();
             Offload offload = threads.offload();
-            TlsSide peerTls = PeerSide.tls(config, secrets);
-            TlsSide clientTls = ClientSide.tls(config, secrets);
+            TlsSide peerTls = PeerSide.tls(config, secrets, certificates);
+            TlsSide clientTls = ClientSide.tls(config, secrets, certificates);
             PortTrial.run(config, loops);
             this.tracing = config.ops().tracing().start();
             boolean restarted = new DataDirectory(disk, directories.dataDir(), directories.walDir()).hasLog();
@@ -182,6 +184,7 @@ public final class Server implements AutoCloseable {
     private Metrics metrics(ClientServices services, PeerSeries peerSeries) {
         Metrics metrics = new Metrics(config, member);
         metrics.add(unexpected);
+        metrics.add(certificates);
         metrics.add(peerSeries);
         metrics.promotions(services.changes());
         metrics.serving(services.watches().hub(), services.shared().clients());
@@ -279,6 +282,7 @@ public final class Server implements AutoCloseable {
         // before the threads, which maintain state the handlers need
         for (RpcServer listener : listeners) listener.close();
         listeners.clear();
+        certificates.close();
         if (tracing != null) tracing.close();
         List<String> late = threads.stop(member);
         if (member != null) member.close();

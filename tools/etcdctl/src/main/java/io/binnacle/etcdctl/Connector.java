@@ -3,7 +3,6 @@ package io.binnacle.etcdctl;
 import io.binnacle.base.Release;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Console;
-import io.binnacle.base.pem.RotatingKey;
 import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.Peer;
 import io.binnacle.client.etcd.Client;
@@ -57,7 +56,7 @@ final class Connector implements Client.Observer {
     static SSLContext context(TlsSettings tls, Console console) throws CommandFailure {
         JsonLog log = new JsonLog(console.err(), "etcd-client");
         try {
-            return tls.context(console, reason -> log.line("warn", RotatingKey.WARNING, "error", reason));
+            return tls.context(console, (message, reason) -> log.line("warn", message, "error", reason));
         } catch (TlsSettings.Unusable e) {
             throw e.exit(Exits.BAD_ARGUMENTS);
         }

@@ -7,6 +7,7 @@ import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.command.Output;
+import io.binnacle.base.pem.Authorities;
 import io.binnacle.base.url.Lookups;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.ClientConfig;
@@ -103,7 +104,7 @@ class ServerNameTest {
                 certificate,
                 key,
                 runs > 1,
-                List.of(authority.certificate()),
+                Authorities.in(Files.writeString(folder.resolve("clients.crt"), authority.certificatePem()), _ -> {}),
                 null,
                 List.of(),
                 List.of(),
@@ -204,7 +205,7 @@ class ServerNameTest {
                 certificate,
                 key,
                 true,
-                List.of(authority.certificate()),
+                Authorities.in(Files.writeString(folder.resolve("clients.crt"), authority.certificatePem()), _ -> {}),
                 null,
                 List.of(),
                 List.of(),

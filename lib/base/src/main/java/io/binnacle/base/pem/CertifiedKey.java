@@ -1,6 +1,7 @@
 package io.binnacle.base.pem;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.base.FileFault;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,13 +40,19 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
         }
     }
 
+    /** Reads a certificate and key from their files; fails as {@link #of} does. */
+    public static CertifiedKey in(Path certificate, Path key) throws IOException, GeneralSecurityException {
+        return of(read(certificate), read(key), certificate, key);
+    }
+
     /**
-     * Parses a certificate and key from PEM.
+     * Parses a certificate and key from PEM. The JDK cannot read some that Go can, so those errors name the file.
      *
      * @throws Mismatch if they do not match
      * @throws GeneralSecurityException if either is unusable
      */
-    public static CertifiedKey of(Bytes certificate, Bytes key) throws GeneralSecurityException {
+    public static CertifiedKey of(Bytes certificate, Bytes key, Path certificateFile, Path keyFile)
+            throws GeneralSecurityException {
         List<String> labels = PemFile.labels(certificate);
         if (labels.isEmpty()) throw new CertificateException("tls: failed to find any PEM data in certificate input");
         if (!labels.contains(CERTIFICATE)) {
@@ -57,7 +64,7 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
                             : "tls: failed to find \"CERTIFICATE\" PEM block in certificate input after skipping PEM"
                                     + " blocks of the following types: " + String.join(" ", labels));
         }
-        CertifiedKey pair = new CertifiedKey(certificates(certificate), keyOf(key));
+        CertifiedKey pair = new CertifiedKey(certificates(certificate, certificateFile), keyOf(key, keyFile));
         PublicKey shown = pair.chain.getFirst().getPublicKey();
         if (!pair.key.getAlgorithm().equals(shown.getAlgorithm())) {
             throw new Mismatch("tls: private key type does not match public key type");
@@ -85,15 +92,21 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
         return checking.verify(signing.sign());
     }
 
-    private static List<X509Certificate> certificates(Bytes text) throws CertificateException {
+    private static List<X509Certificate> certificates(Bytes text, Path file) throws CertificateException {
         try {
             return PemFile.certificates(text);
         } catch (CertificateException malformed) {
-            throw new CertificateException("x509: malformed certificate", malformed);
+            throw new CertificateException(located(malformed, file), malformed);
         }
     }
 
-    private static PrivateKey keyOf(Bytes text) throws InvalidKeyException {
+    /** The message for a failure of {@link PemFile#certificates}, with the file and the JDK's reason. */
+    static String located(CertificateException malformed, Path file) {
+        return malformed.getMessage() + " (" + file + ": "
+                + Check.present(malformed.getCause()).getMessage() + ")";
+    }
+
+    private static PrivateKey keyOf(Bytes text, Path file) throws InvalidKeyException {
         List<String> labels = PemFile.labels(text);
         if (labels.isEmpty()) throw new InvalidKeyException("tls: failed to find any PEM data in key input");
         if (labels.stream().noneMatch(label -> label.endsWith(KEY_SUFFIX))) {
@@ -107,7 +120,8 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
         try {
             return PemFile.privateKey(text);
         } catch (InvalidKeyException malformed) {
-            throw new InvalidKeyException("tls: failed to parse private key", malformed);
+            throw new InvalidKeyException(
+                    "tls: failed to parse private key (" + file + ": " + malformed.getMessage() + ")", malformed);
         }
     }
 

@@ -1,10 +1,15 @@
 package io.binnacle.base.pem;
 
+import io.binnacle.base.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
 
-/** Encodes the subset of ASN.1 DER that keys and certificates need. Pure functions. */
+/** Encodes and reads the subset of ASN.1 DER that keys and certificates need. Pure functions. */
 public final class Der {
 
     /** The SEQUENCE tag: an ordered group. */
@@ -13,6 +18,8 @@ public final class Der {
     public static final int SET = 0x31;
     /** The BOOLEAN tag. */
     public static final int BOOLEAN = 1;
+    /** The INTEGER tag. */
+    public static final int INTEGER = 2;
     /** The BIT STRING tag. */
     public static final int BIT_STRING = 3;
     /** The OCTET STRING tag. */
@@ -24,7 +31,63 @@ public final class Der {
     /** The GeneralizedTime tag: a time with the full year. */
     public static final int GENERALIZED_TIME = 24;
 
+    /** The tag of the optional field [0] of a structure. */
+    public static final int FIELD = 0xa0;
+
+    private static final int LONG_FORM = 0x80; // the rest of this byte gives the size of the length
+    private static final int LENGTH_BYTES_MAX = 4;
+
     private Der() {}
+
+    /** One element as read. */
+    public record Element(int tag, Bytes content) {
+
+        /** The elements that this one consists of. */
+        public List<Element> parts() throws CertificateParsingException {
+            List<Element> parts = new ArrayList<>();
+            for (Bytes rest = content; !rest.isEmpty(); ) {
+                Element next = read(rest);
+                parts.add(next);
+                rest = rest.slice(headBytes(rest) + next.content.length(), rest.length());
+            }
+            return parts;
+        }
+
+        /** One of the elements that this one consists of. */
+        public Element part(int index) throws CertificateParsingException {
+            List<Element> parts = parts();
+            if (index >= parts.size()) throw malformed();
+            return parts.get(index);
+        }
+    }
+
+    /** Reads the first element, and ignores what follows it. */
+    public static Element read(Bytes der) throws CertificateParsingException {
+        int head = headBytes(der);
+        long length = head == 2 ? der.at(1) : 0;
+        for (int at = 2; at < head; at++) length = length << 8 | (der.at(at) & 0xff);
+        if (length > der.length() - head) throw malformed();
+        return new Element(der.at(0) & 0xff, der.slice(head, head + (int) length));
+    }
+
+    private static int headBytes(Bytes der) throws CertificateParsingException {
+        if (der.length() < 2) throw malformed();
+        int first = der.at(1) & 0xff;
+        if (first < LONG_FORM) return 2;
+        int more = first - LONG_FORM;
+        if (more == 0 || more > LENGTH_BYTES_MAX || 2 + more > der.length()) throw malformed();
+        return 2 + more;
+    }
+
+    private static CertificateParsingException malformed() {
+        return new CertificateParsingException("malformed DER");
+    }
+
+    /** The parts of a certificate's extension; none if it is absent. */
+    static List<Element> extension(X509Certificate certificate, String oid) throws CertificateParsingException {
+        byte[] octets = certificate.getExtensionValue(oid);
+        return octets == null ? List.of() : read(Bytes.of(octets)).part(0).parts();
+    }
 
     /** Encodes one element: tag, length, content. */
     public static byte[] of(int tag, byte[]... content) {
@@ -42,7 +105,7 @@ public final class Der {
 
     /** Encodes an integer. */
     public static byte[] integer(BigInteger value) {
-        return of(2, value.toByteArray());
+        return of(INTEGER, value.toByteArray());
     }
 
     /** Encodes an ASCII string. */

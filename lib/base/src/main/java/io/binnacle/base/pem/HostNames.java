@@ -1,10 +1,11 @@
 package io.binnacle.base.pem;
 
+import io.binnacle.base.Bytes;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -16,8 +17,13 @@ import org.jspecify.annotations.Nullable;
 /** The names in a certificate (RFC 5280 §4.2.1.6), read as Go reads them. Pure functions. */
 public final class HostNames {
 
-    private static final int DNS = 2;
-    private static final int IP = 7;
+    static final String ALTERNATIVES = "2.5.29.17";
+    // The DER tags of the kinds of names.
+    static final int EMAIL = 0x81;
+    static final int DNS = 0x82;
+    static final int URI = 0x86;
+    static final int IP = 0x87;
+
     private static final int LISTED_MAX = 100;
     private static final Pattern LITERAL = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*");
 
@@ -25,28 +31,29 @@ public final class HostNames {
 
     /** The DNS names the certificate is valid for, excluding its common name. */
     public static List<String> dnsNames(X509Certificate certificate) {
-        return alternatives(certificate, DNS);
+        return alternatives(certificate, DNS).stream().map(Bytes::toUtf8).toList();
     }
 
     /** The IP addresses that the certificate is valid for, in their shortest form. */
     public static List<String> addresses(X509Certificate certificate) {
         List<String> addresses = new ArrayList<>();
-        for (String each : alternatives(certificate, IP)) {
-            InetAddress address = literal(each);
-            if (address != null) addresses.add(text(address));
+        for (Bytes each : alternatives(certificate, IP)) {
+            try {
+                addresses.add(text(InetAddress.getByAddress(each.toByteArray())));
+            } catch (UnknownHostException wrongLength) {
+                // It matches no address.
+            }
         }
         return addresses;
     }
 
-    private static List<String> alternatives(X509Certificate certificate, int kind) {
+    /** The JDK's own list fails as a whole if it dislikes one name, such as an empty one. */
+    private static List<Bytes> alternatives(X509Certificate certificate, int kind) {
         try {
-            Collection<List<?>> all = certificate.getSubjectAlternativeNames();
-            List<String> names = new ArrayList<>();
-            if (all == null) return names;
-            for (List<?> name : all) {
-                if (Integer.valueOf(kind).equals(name.get(0))) names.add(String.valueOf(name.get(1)));
-            }
-            return names;
+            return Der.extension(certificate, ALTERNATIVES).stream()
+                    .filter(name -> name.tag() == kind)
+                    .map(Der.Element::content)
+                    .toList();
         } catch (CertificateParsingException malformed) {
             return List.of(); // not valid for any name
         }
@@ -92,7 +99,7 @@ public final class HostNames {
     }
 
     private static boolean hasAlternatives(X509Certificate certificate) {
-        return certificate.getExtensionValue("2.5.29.17") != null;
+        return certificate.getExtensionValue(ALTERNATIVES) != null;
     }
 
     /** Parses an IP literal, or returns null for a host name. Performs no DNS lookup. */

@@ -11,13 +11,15 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECPublicKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,58 +29,108 @@ import java.util.regex.Pattern;
  */
 public final class PemFile {
 
-    private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----\\r?\\n([^-]*)-----END \\1-----");
+    private static final String BEGIN = "-----BEGIN ";
+    /**
+     * A block starts a line or follows another, perhaps after a byte order mark or indentation; one that is commented
+     * out does not count. Header lines may precede its data.
+     */
+    private static final Pattern BLOCK = Pattern.compile("(?md)(?:^|(?<=-----))(?:\\xef\\xbb\\xbf)?[ \\t]*+" + BEGIN
+            + "([A-Z0-9 ]+)-----[ \\t\\r]*\\n(?:[^:\\n]*+:.*\\n)*+([^-]*)-----END \\1-----");
     /** INTEGER 0, the version of a PKCS #8 structure. */
     private static final byte[] VERSION = Der.integer(BigInteger.ZERO);
     /** The RSA algorithm identifier, with NULL parameters. */
     private static final byte[] RSA = Der.of(Der.SEQUENCE, Der.oid("1.2.840.113549.1.1.1"), new byte[] {5, 0});
     /** The OID for elliptic-curve keys. */
     private static final byte[] EC = Der.oid("1.2.840.10045.2.1");
-    /** P-256, P-384 and P-521. */
-    private static final List<byte[]> CURVES =
-            List.of(Der.oid("1.2.840.10045.3.1.7"), Der.oid("1.3.132.0.34"), Der.oid("1.3.132.0.35"));
 
+    private static final Set<Integer> CURVE_BITS = Set.of(256, 384, 521);
     private static final List<String> KEY_ALGORITHMS = List.of("RSA", "EC", "Ed25519");
 
     private PemFile() {}
 
-    private record Block(String label, Bytes der) {}
+    private record Block(String label, Bytes der) {
+        /** OpenSSL also writes {@code X509 CERTIFICATE} and {@code TRUSTED CERTIFICATE}. */
+        boolean isCertificate() {
+            return label.endsWith("CERTIFICATE");
+        }
+    }
 
     /** The labels of the PEM blocks, in order; empty if there are no blocks. */
     public static List<String> labels(Bytes text) {
         return blocks(text).stream().map(Block::label).toList();
     }
 
-    /** All certificates in the input, in order; may be empty. */
+    /** Whether the last block has no end, as in a file that is still being written. */
+    static boolean endsInsideBlock(Bytes text) {
+        String latin = latin(text);
+        int end = latin.lastIndexOf("-----END ");
+        return latin.lastIndexOf(BEGIN) > end || (end >= 0 && latin.indexOf("-----", end + "-----END ".length()) < 0);
+    }
+
+    /**
+     * All certificates in the input, in order; may be empty.
+     *
+     * @throws CertificateException with Go's message, and a cause that says what the JDK could not read
+     */
     public static List<X509Certificate> certificates(Bytes text) throws CertificateException {
-        CertificateFactory factory = CertificateFactory.getInstance("X.509");
         List<X509Certificate> all = new ArrayList<>();
         for (Block block : blocks(text)) {
-            if (!block.label.equals("CERTIFICATE")) continue;
-            all.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block.der.toByteArray())));
+            if (block.isCertificate()) all.add(certificate(block));
         }
         return all;
     }
 
+    /** The certificates in the input, without those that cannot be read. */
+    static List<X509Certificate> readableCertificates(Bytes text) {
+        List<X509Certificate> all = new ArrayList<>();
+        for (Block block : blocks(text)) {
+            try {
+                if (block.isCertificate()) all.add(certificate(block));
+            } catch (CertificateException malformed) {
+                // The others still count.
+            }
+        }
+        return all;
+    }
+
+    private static X509Certificate certificate(Block block) throws CertificateException {
+        try {
+            X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
+                    .generateCertificate(new ByteArrayInputStream(block.der.toByteArray()));
+            if (certificate.getEncoded().length != block.der.length()) {
+                throw new CertificateException("data follows it, such as OpenSSL's trust settings");
+            }
+            // The JDK parses keys on other curves, but then fails every signature.
+            if (certificate.getPublicKey() instanceof ECPublicKey key
+                    && !CURVE_BITS.contains(key.getParams().getOrder().bitLength())) {
+                throw new CertificateException("its key is not on P-256, P-384 or P-521");
+            }
+            return certificate;
+        } catch (CertificateException malformed) {
+            throw new CertificateException("x509: malformed certificate", malformed);
+        }
+    }
+
     /**
-     * The first private key in the input.
+     * The first private key in the input. As in Go, its structure tells its format, not its label.
      *
      * @throws InvalidKeyException if there is no key in a supported format
      */
     public static PrivateKey privateKey(Bytes text) throws InvalidKeyException {
         for (Block block : blocks(text)) {
-            switch (block.label) {
-                case "PRIVATE KEY" -> {
-                    return pkcs8(block.der.toByteArray());
-                }
-                case "RSA PRIVATE KEY" -> {
-                    return pkcs8(wrapped(RSA, block.der.toByteArray()));
-                }
-                case "EC PRIVATE KEY" -> {
-                    return pkcs8(wrapped(
-                            Der.of(Der.SEQUENCE, EC, curveOf(block.der.toByteArray())), block.der.toByteArray()));
-                }
-                default -> {} // curve parameters or certificates may precede the key
+            if (!block.label.endsWith("PRIVATE KEY")) continue; // curve parameters or certificates may come first
+            byte[] der = block.der.toByteArray();
+            try {
+                Der.Element key = Der.read(block.der);
+                return switch (key.part(1).tag()) {
+                    case Der.INTEGER -> pkcs8(wrapped(RSA, der));
+                    case Der.OCTETS ->
+                        pkcs8(wrapped(
+                                Der.of(Der.SEQUENCE, EC, key.part(2).content().toByteArray()), der));
+                    default -> pkcs8(der);
+                };
+            } catch (CertificateParsingException malformed) {
+                throw new InvalidKeyException("private key is encrypted or malformed", malformed);
             }
         }
         throw new InvalidKeyException("failed to find a private key in the PEM input");
@@ -111,9 +163,13 @@ public final class PemFile {
         throw new InvalidKeyException("failed to find a public key in the PEM input");
     }
 
+    private static String latin(Bytes text) {
+        return new String(text.toByteArray(), StandardCharsets.ISO_8859_1);
+    }
+
     private static List<Block> blocks(Bytes text) {
         List<Block> blocks = new ArrayList<>();
-        Matcher matcher = BLOCK.matcher(new String(text.toByteArray(), StandardCharsets.ISO_8859_1));
+        Matcher matcher = BLOCK.matcher(latin(text));
         while (matcher.find()) {
             try {
                 blocks.add(new Block(
@@ -133,7 +189,7 @@ public final class PemFile {
                 // Try the next algorithm.
             }
         }
-        throw new InvalidKeyException("private key is neither RSA nor on a supported curve");
+        throw new InvalidKeyException("private key is encrypted, or neither two-prime RSA nor on a supported curve");
     }
 
     private static PublicKey x509(byte[] der) throws InvalidKeyException {
@@ -149,15 +205,5 @@ public final class PemFile {
 
     private static byte[] wrapped(byte[] algorithm, byte[] key) {
         return Der.of(Der.SEQUENCE, VERSION, algorithm, Der.of(Der.OCTETS, key));
-    }
-
-    /** The named curve in field [0] of an SEC 1 key. */
-    private static byte[] curveOf(byte[] sec1) throws InvalidKeyException {
-        for (byte[] curve : CURVES) {
-            for (int at = 0; at + curve.length <= sec1.length; at++) {
-                if (Arrays.equals(sec1, at, at + curve.length, curve, 0, curve.length)) return curve;
-            }
-        }
-        throw new InvalidKeyException("key uses an unknown curve");
     }
 }

@@ -70,7 +70,7 @@ public final class RotatingKey implements Supplier<CertifiedKey> {
     }
 
     private CertifiedKey parse(List<Bytes> files) throws GeneralSecurityException {
-        CertifiedKey parsed = CertifiedKey.of(files.getFirst(), files.getLast());
+        CertifiedKey parsed = CertifiedKey.of(files.getFirst(), files.getLast(), certificate, key);
         rule.check(parsed);
         return parsed;
     }

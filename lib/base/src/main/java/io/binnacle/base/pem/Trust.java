@@ -12,7 +12,12 @@ import javax.net.ssl.TrustManagerFactory;
 public final class Trust {
     private Trust() {}
 
-    /** Accepts what these authorities signed, and nothing else. */
+    /** Accepts what etcd accepts with these CAs, which each handshake reloads. */
+    public static TrustManager[] of(Authorities authorities) {
+        return new TrustManager[] {new TrustChains(authorities)};
+    }
+
+    /** Accepts what these authorities signed, and nothing else, by the JDK's rules for the web. */
     public static TrustManager[] only(List<? extends Certificate> authorities)
             throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());

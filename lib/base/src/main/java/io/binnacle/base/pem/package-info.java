@@ -1,7 +1,8 @@
 /**
- * Keys and certificates in PEM files, and the names that certificates are valid for.
+ * Keys and certificates in PEM files, and the rules by which a certificate is trusted.
  *
- * <p>Entry point: {@link io.binnacle.base.pem.PemFile}. Owning thread: any; pure functions. Must not know: connections.
+ * <p>Entry points: {@link io.binnacle.base.pem.PemFile} and {@link io.binnacle.base.pem.ChainCheck}. Owning thread:
+ * any. Must not know: connections.
  */
 @NullMarked
 package io.binnacle.base.pem;

@@ -2,27 +2,17 @@ package io.binnacle.client.etcd;
 
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Console;
+import io.binnacle.base.pem.Authorities;
 import io.binnacle.base.pem.OwnKey;
 import io.binnacle.base.pem.RotatingKey;
 import io.binnacle.base.pem.Trust;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.BiConsumer;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The TLS options.
@@ -62,53 +52,39 @@ public record TlsSettings(boolean configured, String certificate, String key, St
         }
     }
 
-    /** Builds the SSL context for connections. {@code unreadable} learns why a rotated certificate was not taken. */
-    public SSLContext context(Console console, Consumer<String> unreadable) throws Unusable {
+    /**
+     * Builds the SSL context for connections, which rereads the files at each handshake.
+     *
+     * @param warn receives a log message and the reason when a rotated file is not taken
+     */
+    public SSLContext context(Console console, BiConsumer<String, String> warn) throws Unusable {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            KeyManager[] keys = certificate.isEmpty() ? null : keys(console, unreadable);
-            TrustManager[] trust = null; // system default
-            if (unchecked) {
-                trust = Trust.everybody();
-            } else if (!authority.isEmpty()) {
-                trust = trusted(console.file(authority));
-            }
-            context.init(keys, trust, null);
+            context.init(certificate.isEmpty() ? null : keys(console, warn), trust(console, warn), null);
             return context;
-        } catch (IOException | GeneralSecurityException e) {
+        } catch (IOException e) {
             throw new Unusable("tls: " + e.getMessage());
-        }
-    }
-
-    private KeyManager[] keys(Console console, Consumer<String> unreadable) throws IOException, Unusable {
-        try {
-            RotatingKey own = new RotatingKey(console.file(certificate), console.file(key), _ -> {}, unreadable);
-            return new KeyManager[] {new OwnKey(own)};
         } catch (GeneralSecurityException e) {
             throw new Unusable(String.valueOf(e.getMessage()));
         }
     }
 
-    /** A file with no certificates is not an error; nothing is then trusted. */
-    private static TrustManager[] trusted(Path file) throws IOException, GeneralSecurityException {
-        List<Certificate> authorities = new ArrayList<>();
-        CertificateFactory certificates = CertificateFactory.getInstance("X.509");
-        Matcher pem = Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----")
-                .matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
-        while (pem.find()) {
-            Certificate one = certificate(certificates, pem.group());
-            if (one != null) authorities.add(one);
-        }
-        return Trust.only(authorities);
+    private KeyManager[] keys(Console console, BiConsumer<String, String> warn)
+            throws IOException, GeneralSecurityException {
+        RotatingKey own = new RotatingKey(
+                console.file(certificate),
+                console.file(key),
+                _ -> {},
+                reason -> warn.accept(RotatingKey.WARNING, reason));
+        return new KeyManager[] {new OwnKey(own)};
     }
 
-    /** Parses one certificate; null if it is malformed, in which case it is not trusted. */
-    private static @Nullable Certificate certificate(CertificateFactory certificates, String pem) {
-        try {
-            return certificates.generateCertificate(
-                    new ByteArrayInputStream(pem.getBytes(StandardCharsets.ISO_8859_1)));
-        } catch (CertificateException e) {
-            return null;
-        }
+    private TrustManager[] trust(Console console, BiConsumer<String, String> warn)
+            throws IOException, GeneralSecurityException {
+        if (unchecked) return Trust.everybody();
+        return Trust.of(
+                authority.isEmpty()
+                        ? Authorities.system()
+                        : Authorities.in(console.file(authority), reason -> warn.accept(Authorities.WARNING, reason)));
     }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.rpc.netty;
 
+import io.binnacle.base.pem.ChainCheck;
 import io.binnacle.base.pem.HostNames;
 import java.security.cert.X509Certificate;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.binnacle.rpc.netty;
 
+import io.binnacle.base.Check;
 import io.binnacle.base.url.Lookups;
 import io.binnacle.rpc.HttpTarget;
 import io.binnacle.rpc.Loop;
@@ -166,6 +167,7 @@ final class ClientConnections {
         private final long deadlineNanos;
         private final SocketAddress[] addresses;
         private int tried;
+        private boolean repeated;
         private String failure = ""; // the first address's error
 
         Dial(HttpTarget target, NettyClientCall call, long deadlineNanos, SocketAddress... addresses) {
@@ -180,6 +182,15 @@ final class ClientConnections {
             long left = Math.max(1, deadlineNanos - loop.nanoTime());
             SocketAddress address = addresses[tried];
             connect(this, address, left / (addresses.length - tried++));
+        }
+
+        /** Tries the same address again, unless that has been done already. */
+        boolean repeat() {
+            if (repeated) return false;
+            repeated = true;
+            tried--;
+            next();
+            return true;
         }
 
         void failed(Throwable cause) {
@@ -246,7 +257,7 @@ final class ClientConnections {
         channel.pipeline().addLast(connection);
     }
 
-    private static void connected(Channel channel, @Nullable Throwable cause, Dial dial, ClientConnection connection) {
+    private void connected(Channel channel, @Nullable Throwable cause, Dial dial, ClientConnection connection) {
         if (cause != null) {
             dial.failed(cause);
             return;
@@ -260,10 +271,11 @@ final class ClientConnections {
         tls.handshakeFuture().addListener((FutureListener<Channel>) (Future<Channel> shaken) -> {
             if (shaken.isSuccess()) {
                 ready(connection, call, channel);
-            } else {
-                call.fail(TlsFailure.ofServer(shaken.cause(), channel));
-                channel.close();
+                return;
             }
+            boolean again = Check.present(encryption).worthRetrying(dial.target, tls, shaken.cause());
+            if (!again || !dial.repeat()) call.fail(TlsFailure.ofServer(shaken.cause(), channel));
+            channel.close();
         });
     }
 

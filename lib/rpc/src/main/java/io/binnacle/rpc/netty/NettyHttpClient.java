@@ -43,6 +43,11 @@ public final class NettyHttpClient implements HttpClient {
          * @throws IOException if it cannot be read; the message gives the reason
          */
         SslHandler handler(ByteBufAllocator allocator, HttpTarget target) throws GeneralSecurityException, IOException;
+
+        /** Learns that a handshake has failed, and returns whether the next handler might complete it. */
+        default boolean worthRetrying(HttpTarget target, SslHandler handler, Throwable failure) {
+            return false;
+        }
     }
 
     /**

@@ -1,26 +1,28 @@
 package io.binnacle.rpc.netty;
 
-import io.binnacle.base.FileFault;
-import java.io.ByteArrayInputStream;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.pem.CertifiedKey;
+import io.binnacle.base.pem.Der;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.cert.CRLException;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509CRL;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
- * Checks certificates against a revocation list file. Only serial numbers are compared; the list's signature and dates
- * are ignored. Pure functions apart from reading the file.
+ * Checks certificates against a revocation list, a DER file (RFC 5280 §5.1). As in etcd, only serial numbers are
+ * compared; the list's issuer, signature, dates and extensions are ignored. Pure functions apart from reading the file.
  */
-final class Revocations {
-
-    private static final int SEQUENCE = 0x30;
+public final class Revocations {
 
     private Revocations() {}
+
+    /** Returns the reason why a list rejects every client, or an empty string if it can be read. */
+    public static String flaw(Path file) {
+        return find(file, List.of());
+    }
 
     /**
      * Returns the reason to reject a client with these certificates, or an empty string if none is revoked. An
@@ -28,20 +30,30 @@ final class Revocations {
      */
     static String find(Path file, List<X509Certificate> shown) {
         try {
-            byte[] der = Files.readAllBytes(file);
-            // rejects PEM, which the JDK would accept
-            if (der.length == 0 || der[0] != SEQUENCE) return "x509: malformed crl";
-            X509CRL list = (X509CRL) CertificateFactory.getInstance("X.509").generateCRL(new ByteArrayInputStream(der));
+            Set<Bytes> revoked = serials(CertifiedKey.read(file));
             for (X509Certificate certificate : shown) {
-                if (list.getRevokedCertificate(certificate.getSerialNumber()) == null) continue;
+                if (!revoked.contains(Bytes.of(certificate.getSerialNumber().toByteArray()))) continue;
                 String serial = certificate.getSerialNumber().toString(16); // printed as whole bytes
                 return "transport: certificate serial " + (serial.length() % 2 == 0 ? "" : "0") + serial + " revoked";
             }
             return "";
         } catch (IOException unreadable) {
-            return "open " + file + ": " + FileFault.reason(unreadable);
-        } catch (CRLException | CertificateException malformed) {
+            return String.valueOf(unreadable.getMessage());
+        } catch (CertificateParsingException malformed) {
             return "x509: malformed crl";
         }
+    }
+
+    /** The entries are the only SEQUENCE after the time of issue. A certificate has no such time at this depth. */
+    private static Set<Bytes> serials(Bytes der) throws CertificateParsingException {
+        Set<Bytes> serials = new HashSet<>();
+        boolean dated = false;
+        for (Der.Element field : Der.read(der).part(0).parts()) {
+            dated |= field.tag() == Der.UTC_TIME || field.tag() == Der.GENERALIZED_TIME;
+            if (!dated || field.tag() != Der.SEQUENCE) continue;
+            for (Der.Element entry : field.parts()) serials.add(entry.part(0).content());
+        }
+        if (!dated) throw new CertificateParsingException("not a revocation list");
+        return serials;
     }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.rpc.netty;
 
+import io.binnacle.base.pem.ChainCheck;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslCertificateException;
 import io.netty.internal.tcnative.CertificateVerifier;

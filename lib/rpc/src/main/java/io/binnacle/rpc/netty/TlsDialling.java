@@ -1,6 +1,7 @@
 package io.binnacle.rpc.netty;
 
 import io.binnacle.base.pem.CertifiedKey;
+import io.binnacle.base.pem.ChainCheck;
 import io.binnacle.base.pem.OwnKey;
 import io.binnacle.rpc.HttpTarget;
 import io.binnacle.rpc.TlsDialSettings;
@@ -8,25 +9,23 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS for outgoing connections. Uses BoringSSL if its library loads and supports the servers' key types, and the JDK
- * otherwise. The client certificate is reread for each connection. Only HTTP/1.1 is used, so no ALPN protocols are
- * offered. Thread-safe.
+ * TLS for outgoing connections, with the library that {@link TlsLibraries} chooses. The client certificate and the CAs
+ * can be rotated without a restart. Only HTTP/1.1 is used, so no ALPN protocols are offered. Thread-safe.
  */
 public final class TlsDialling implements NettyHttpClient.Encryption {
 
     private final TlsDialSettings settings;
     private final AllowedNames names;
-    private final @Nullable ReloadedContext shown;
-    // guarded by this; lazy, since plaintext members never need it
-    private @Nullable SslContext anonymous;
+    private final TlsLibraries libraries = new TlsLibraries();
+    private final ReloadedContext context;
 
     /**
      * Creates the dialler, loading the certificate, if any, once to validate it.
@@ -37,38 +36,39 @@ public final class TlsDialling implements NettyHttpClient.Encryption {
     public TlsDialling(TlsDialSettings settings) throws GeneralSecurityException, IOException {
         this.settings = settings;
         this.names = new AllowedNames(settings.serverHosts(), settings.serverNames());
-        Path certificate = settings.certificate();
-        Path key = settings.key();
-        this.shown = certificate == null || key == null ? null : new ReloadedContext(certificate, key, this::make);
-        if (shown != null) shown.now();
+        this.context = new ReloadedContext(settings.certificate(), settings.key(), settings.authorities(), this::make);
+        if (settings.certificate() != null) context.now(library("")); // plaintext members never need a context
+    }
+
+    /** Without a CA file, nothing hints at the servers' keys; etcd's own self-signed ones are on P-521. */
+    private SslProvider library(String server) {
+        return settings.authorities().named().isEmpty() ? SslProvider.JDK : libraries.choose(server);
     }
 
     @Override
     public SslHandler handler(ByteBufAllocator allocator, HttpTarget target)
             throws GeneralSecurityException, IOException {
-        SslContext context = shown != null ? shown.now() : anonymous();
         String name = target.socketFile() ? "localhost" : target.host();
         String host = settings.serverName().isEmpty() ? name : settings.serverName();
-        return context.newHandler(allocator, host, target.port());
+        return context.now(library(target.toString())).newHandler(allocator, host, target.port());
     }
 
-    private synchronized SslContext anonymous() throws GeneralSecurityException, IOException {
-        SslContext made = anonymous;
-        if (made == null) made = make(null);
-        anonymous = made;
-        return made;
+    @Override
+    public boolean worthRetrying(HttpTarget target, SslHandler handler, Throwable failure) {
+        return libraries.failed(target.toString(), handler, failure);
     }
 
-    private SslContext make(@Nullable CertifiedKey own) throws GeneralSecurityException, IOException {
-        ChainCheck chains =
-                settings.unchecked() ? null : new ChainCheck(settings.authorities(), ChainCheck.SERVER_USAGE);
+    private SslContext make(@Nullable CertifiedKey own, SslProvider library)
+            throws GeneralSecurityException, IOException {
+        ChainCheck chains = settings.unchecked()
+                ? null
+                : new ChainCheck(settings.authorities().current(), ChainCheck.SERVER_USAGE);
         SslContextBuilder builder = SslContextBuilder.forClient()
                 .endpointIdentificationAlgorithm(null) // host names are verified by the judge
                 .trustManager(
                         new ShownCertificates((certificates, host) -> judge(chains, certificates, host), List.of()));
         if (own != null) builder.keyManager(new OwnKey(() -> own));
-        boolean common = !settings.authorities().isEmpty() && TlsEncryption.allCommon(own, settings.authorities());
-        return TlsEncryption.build(builder, common, settings.versions(), settings.suites());
+        return TlsEncryption.build(builder, library, settings.versions(), settings.suites());
     }
 
     /** Accepts any certificate if there is no chain check. */
@@ -76,8 +76,10 @@ public final class TlsDialling implements NettyHttpClient.Encryption {
             @Nullable ChainCheck chains, List<X509Certificate> certificates, @Nullable String host) {
         if (chains == null) return null;
         ChainCheck.Flaw flaw = chains.flaw(certificates, host);
-        if (flaw == null) return names.flaw(certificates.getFirst());
-        // Go's only alert here
-        return new ChainCheck.Flaw("tls: failed to verify certificate: " + flaw.text(), ChainCheck.Kind.REJECTED);
+        if (flaw != null) { // Go's only alert here
+            return new ChainCheck.Flaw("tls: failed to verify certificate: " + flaw.text(), ChainCheck.Kind.REJECTED);
+        }
+        libraries.verified(certificates.getFirst());
+        return names.flaw(certificates.getFirst());
     }
 }

@@ -1,6 +1,9 @@
 package io.binnacle.rpc.netty;
 
+import io.binnacle.base.Check;
+import io.binnacle.base.pem.Authorities;
 import io.binnacle.base.pem.CertifiedKey;
+import io.binnacle.base.pem.ChainCheck;
 import io.binnacle.base.url.Lookups;
 import io.binnacle.rpc.TlsSettings;
 import io.netty.channel.ChannelHandlerContext;
@@ -18,18 +21,17 @@ import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
-import java.security.interfaces.ECPublicKey;
-import java.security.interfaces.RSAPublicKey;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS for a server's connections. Uses BoringSSL if its library loads, and the JDK otherwise. The certificate and key
- * are reread for each connection, so they can be rotated without a restart; while they are unusable, clients are
- * rejected with an alert. Thread-safe.
+ * TLS for a server's connections, with the library that {@link TlsLibraries} chooses. The certificate, key and CAs can
+ * be rotated without a restart; while the certificate or key is unusable, clients are rejected with an alert.
+ * Thread-safe.
  */
 public final class TlsEncryption implements RpcServer.Encryption {
 
@@ -40,7 +42,6 @@ public final class TlsEncryption implements RpcServer.Encryption {
     private static final String PLAIN_STORE = "JKS";
 
     private static final long HANDSHAKE_MILLIS_MAX = 10_000;
-    private static final int COMMON_CURVE_BITS_MAX = 384;
     /** The TLS 1.3 cipher suites, which are always offered; a configured list applies only to TLS 1.2. */
     private static final List<String> SUITES_13 =
             List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
@@ -63,7 +64,7 @@ public final class TlsEncryption implements RpcServer.Encryption {
     private final AddressCheck addresses;
     private final Refusals refusals;
     private final AllowedNames names;
-    private final @Nullable ChainCheck chains; // set if client certificates are required
+    private final TlsLibraries libraries = new TlsLibraries();
     private final ReloadedContext context;
 
     /**
@@ -80,9 +81,8 @@ public final class TlsEncryption implements RpcServer.Encryption {
         this.addresses = new AddressCheck(Lookups.ADDRESSES, lookups);
         this.refusals = refusals;
         this.names = new AllowedNames(settings.clientHosts(), settings.clientNames());
-        this.chains = settings.clientsShown() ? new ChainCheck(settings.authorities(), ChainCheck.CLIENT_USAGE) : null;
-        this.context = new ReloadedContext(settings.certificate(), settings.key(), this::make);
-        context.now();
+        this.context = new ReloadedContext(settings.certificate(), settings.key(), settings.authorities(), this::make);
+        context.now(libraries.choose(""));
     }
 
     /** Whether BoringSSL is in use. */
@@ -104,8 +104,15 @@ public final class TlsEncryption implements RpcServer.Encryption {
         TlsGuard guard = new TlsGuard(settings, addresses, refusals);
         pipeline.addFirst(guard);
         ChannelHandlerContext its = pipeline.context(guard);
+        String host = pipeline.channel().remoteAddress() instanceof InetSocketAddress remote
+                ? remote.getAddress().getHostAddress()
+                : "";
         try {
-            SslHandler handler = context.now().newHandler(pipeline.channel().alloc());
+            SslHandler handler = context.now(libraries.choose(host))
+                    .newHandler(pipeline.channel().alloc());
+            handler.handshakeFuture().addListener(shaken -> {
+                if (settings.clientsShown() && !shaken.isSuccess()) libraries.failed(host, handler, shaken.cause());
+            });
             handler.setHandshakeTimeoutMillis(HANDSHAKE_MILLIS_MAX);
             pipeline.addFirst(handler);
         } catch (GeneralSecurityException | IOException unusable) {
@@ -115,30 +122,19 @@ public final class TlsEncryption implements RpcServer.Encryption {
         pipeline.addFirst(new HelloReader((ctx, hello) -> guard.welcome(ctx, hello)));
     }
 
-    private ChainCheck.@Nullable Flaw judge(List<X509Certificate> shown, @Nullable String host) {
-        ChainCheck.Flaw flaw = chains == null ? null : chains.flaw(shown, host);
-        return flaw != null ? flaw : names.flaw(shown.getFirst());
+    private ChainCheck.@Nullable Flaw judge(ChainCheck chains, List<X509Certificate> shown) {
+        ChainCheck.Flaw flaw = chains.flaw(shown, null);
+        if (flaw == null) flaw = names.flaw(shown.getFirst());
+        if (flaw == null) libraries.verified(shown.getFirst());
+        return flaw;
     }
 
-    /**
-     * Predicts whether the peer's key is of a common type. Unlike etcd, BoringSSL does not verify P-521 or Ed25519
-     * signatures. Deployments with such keys use them for their CAs and all members, so this checks the CAs and our own
-     * certificate.
-     */
-    static boolean allCommon(@Nullable CertifiedKey own, List<X509Certificate> authorities) {
-        return (own == null || isCommon(own.chain().getFirst()))
-                && authorities.stream().allMatch(TlsEncryption::isCommon);
-    }
-
-    private static boolean isCommon(X509Certificate certificate) {
-        return switch (certificate.getPublicKey()) {
-            case ECPublicKey curve -> curve.getParams().getOrder().bitLength() <= COMMON_CURVE_BITS_MAX;
-            case RSAPublicKey _ -> true;
-            default -> false;
-        };
-    }
-
-    private SslContext make(CertifiedKey own) throws GeneralSecurityException, IOException {
+    private SslContext make(@Nullable CertifiedKey pair, SslProvider library)
+            throws GeneralSecurityException, IOException {
+        CertifiedKey own = Check.present(pair);
+        Authorities trusted = settings.authorities();
+        ChainCheck chains =
+                new ChainCheck(settings.clientsShown() ? trusted.current() : List.of(), ChainCheck.CLIENT_USAGE);
         SslContextBuilder builder = SslContextBuilder.forServer(own.key(), own.chain())
                 .keyStoreType(PLAIN_STORE)
                 .clientAuth(settings.clientsShown() ? ClientAuth.REQUIRE : ClientAuth.NONE);
@@ -150,20 +146,14 @@ public final class TlsEncryption implements RpcServer.Encryption {
                     settings.protocols()));
         }
         // Also if no certificate is asked for: without a trust manager, Netty loads all of the JDK's root CAs.
-        builder.trustManager(new ShownCertificates(this::judge, settings.authorities()));
-        boolean common = !settings.clientsShown() || allCommon(own, settings.authorities());
-        return build(builder, common, settings.versions(), settings.suites());
+        builder.trustManager(new ShownCertificates((shown, _) -> judge(chains, shown), trusted.named()));
+        return build(builder, library, settings.versions(), settings.suites());
     }
 
-    /**
-     * Builds a context with these versions and cipher suites, using BoringSSL if it is available.
-     *
-     * @param common whether BoringSSL supports the peer's key type
-     */
-    static SslContext build(SslContextBuilder builder, boolean common, List<String> versions, List<String> suites)
+    /** Builds a context with these versions and cipher suites. */
+    static SslContext build(SslContextBuilder builder, SslProvider library, List<String> versions, List<String> suites)
             throws GeneralSecurityException, IOException {
-        builder.sslProvider(common && isNative() ? SslProvider.OPENSSL : SslProvider.JDK)
-                .protocols(versions);
+        builder.sslProvider(library).protocols(versions);
         if (!suites.isEmpty()) {
             List<String> all = new ArrayList<>(SUITES_13);
             all.addAll(suites);

@@ -22,11 +22,14 @@ record TlsFailure(String text, List<X509Certificate> shown) {
     private static final String VERSIONS = "tls: client offered only unsupported versions";
     private static final String REMOTE = "remote error: tls: ";
     private static final String SUITES = "tls: no cipher suite supported by both client and server";
+    private static final String KEY_USAGE =
+            "tls: the certificate's key usage lacks digitalSignature; it will be accepted when this host tries again";
     /** Maps substrings of BoringSSL and JDK messages to Go's messages. The first match wins. */
     private static final List<Map.Entry<String, String>> TEXTS = List.of(
             Map.entry("connection closed while ssl/tls handshake", ""),
             Map.entry("peer_did_not_return_a_certificate", "tls: client didn't provide a certificate"),
             Map.entry("empty client certificate chain", "tls: client didn't provide a certificate"),
+            Map.entry("key_usage_bit_incorrect", KEY_USAGE),
             Map.entry("unsupported_protocol", VERSIONS),
             Map.entry("is not enabled or supported in server context", VERSIONS),
             Map.entry("no_shared_cipher", SUITES),

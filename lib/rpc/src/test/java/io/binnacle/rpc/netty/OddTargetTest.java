@@ -3,6 +3,7 @@ package io.binnacle.rpc.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.pem.Authorities;
 import io.binnacle.base.url.Lookups;
 import io.binnacle.rpc.HttpClientReceiver;
 import io.binnacle.rpc.HttpTarget;
@@ -85,7 +86,7 @@ class OddTargetTest {
     @Test
     void anyHostGetsItsEncryption() throws Exception {
         TlsDialling tls = new TlsDialling(new TlsDialSettings(
-                null, null, List.of(), true, "", List.of(), List.of(), List.of(), List.of("TLSv1.3")));
+                null, null, Authorities.system(), true, "", List.of(), List.of(), List.of(), List.of("TLSv1.3")));
         for (String host : HOSTS) {
             SslHandler made = tls.handler(ByteBufAllocator.DEFAULT, new HttpTarget(true, host, 1));
             assertThat(made.engine().getUseClientMode()).isTrue();

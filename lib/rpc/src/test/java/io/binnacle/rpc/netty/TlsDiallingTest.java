@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.pem.Authorities;
 import io.binnacle.base.pem.CertifiedKey;
 import io.binnacle.base.pem.HostNames;
 import io.binnacle.rpc.CertificateMaker;
@@ -19,7 +20,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -86,11 +86,16 @@ class TlsDiallingTest {
         Files.writeString(directory.resolve(name + ".key"), made.keyPem());
     }
 
-    private int serve(String name, List<X509Certificate> authorities, List<String> names) throws Exception {
+    private Authorities trusting(Made made) throws Exception {
+        Path file = Files.createTempFile(directory, "ca", ".crt");
+        return Authorities.in(Files.writeString(file, made.certificatePem()), refused::add);
+    }
+
+    private int serve(String name, Authorities authorities, List<String> names) throws Exception {
         TlsSettings settings = new TlsSettings(
                 directory.resolve(name + ".crt"),
                 directory.resolve(name + ".key"),
-                !authorities.isEmpty(),
+                !authorities.named().isEmpty(),
                 authorities,
                 null,
                 List.of(),
@@ -113,11 +118,12 @@ class TlsDiallingTest {
         return started.port();
     }
 
-    private TlsDialSettings dialling(@Nullable String name, Made trusted, boolean unchecked, List<String> names) {
+    private TlsDialSettings dialling(@Nullable String name, Made trusted, boolean unchecked, List<String> names)
+            throws Exception {
         return new TlsDialSettings(
                 name == null ? null : directory.resolve(name + ".crt"),
                 name == null ? null : directory.resolve(name + ".key"),
-                List.of(trusted.certificate()),
+                trusting(trusted),
                 unchecked,
                 "",
                 List.of(),
@@ -170,7 +176,7 @@ class TlsDiallingTest {
 
     @Test
     void membersThatKnowEachOtherSpeak() throws Exception {
-        int port = serve("member", List.of(authority.certificate()), List.of("member"));
+        int port = serve("member", trusting(authority), List.of("member"));
 
         assertThat(get(dialling("member", authority, false, List.of("member")), port))
                 .isEqualTo("1 shown");
@@ -179,7 +185,7 @@ class TlsDiallingTest {
 
     @Test
     void aServerOfAnotherAuthorityNameOrAddressIsNotSpokenWith() throws Exception {
-        int port = serve("member", List.of(), List.of());
+        int port = serve("member", Authorities.system(), List.of());
 
         assertThat(get(dialling(null, stranger, false, List.of()), port))
                 .isEqualTo("tls: failed to verify certificate: x509: certificate signed by unknown authority");
@@ -194,19 +200,20 @@ class TlsDiallingTest {
 
     @Test
     void whoIsRefusedHearsGosWordsForTheAlert() throws Exception {
-        int port = serve("member", List.of(authority.certificate()), List.of());
+        int port = serve("member", trusting(authority), List.of());
         store("strange", make("member", "secp256r1", List.of(), stranger));
 
+        assertThat(get(dialling("strange", authority, false, List.of()), port))
+                .isEqualTo("remote error: tls: unknown certificate authority");
+        assertThat(refusal()).endsWith("unknown authority");
         assertThat(get(dialling(null, authority, false, List.of()), port))
                 .isEqualTo("remote error: tls: certificate required");
         assertThat(refusal()).isEqualTo("tls: client didn't provide a certificate");
-        assertThat(get(dialling("strange", authority, false, List.of()), port))
-                .isEqualTo("remote error: tls: unknown certificate authority");
     }
 
     @Test
     void aCertificateIsHeldAgainstTheAddressItComesFrom() throws Exception {
-        int port = serve("member", List.of(authority.certificate()), List.of());
+        int port = serve("member", trusting(authority), List.of());
         store("elsewhere", make("member", "secp256r1", List.of("10.0.0.5"), authority));
         store("named", make("member", "secp256r1", List.of("10.0.0.5", "localhost"), authority));
         store("free", make("member", "secp256r1", List.of(), authority));
@@ -222,14 +229,14 @@ class TlsDiallingTest {
     void keysThatBoringSslDoesNotVerifyAreServedByTheJdk() throws Exception {
         Made long521 = make("authority", "secp521r1", List.of(), null);
         store("long", make("member", "secp521r1", List.of("127.0.0.1"), long521));
-        int port = serve("long", List.of(long521.certificate()), List.of());
+        int port = serve("long", trusting(long521), List.of());
 
         assertThat(get(dialling("long", long521, false, List.of()), port)).isEqualTo("1 shown");
         assertThat(get(
                         new TlsDialSettings(
                                 directory.resolve("long.crt"),
                                 directory.resolve("long.key"),
-                                List.of(),
+                                Authorities.system(),
                                 true,
                                 "",
                                 List.of(),
@@ -241,8 +248,16 @@ class TlsDiallingTest {
     }
 
     @Test
+    void aServerWithAnUncommonKeyUnderACommonAuthorityIsReachedByTheFirstCall() throws Exception {
+        store("long", make("member", "secp521r1", List.of("127.0.0.1"), authority));
+        int port = serve("long", trusting(authority), List.of());
+
+        assertThat(get(dialling("member", authority, false, List.of()), port)).isEqualTo("1 shown");
+    }
+
+    @Test
     void aPairThatIsReplacedOneByOneIsServedMeanwhile() throws Exception {
-        int port = serve("member", List.of(), List.of());
+        int port = serve("member", Authorities.system(), List.of());
         assertThat(get(dialling(null, authority, false, List.of()), port)).isEqualTo("0 shown");
         Made next = make("next", "secp256r1", List.of("127.0.0.1"), authority);
 
@@ -256,22 +271,22 @@ class TlsDiallingTest {
 
     @Test
     void filesThatCannotBeUsedAreNamedInGosWords() throws Exception {
-        Bytes certificate = CertifiedKey.read(directory.resolve("member.crt"));
-        Bytes key = CertifiedKey.read(directory.resolve("member.key"));
+        Path certificate = directory.resolve("member.crt");
+        Path key = directory.resolve("member.key");
         store("other", make("other", "secp256r1", List.of(), authority));
-        Bytes otherKey = CertifiedKey.read(directory.resolve("other.key"));
-        Bytes junk = Bytes.utf8("junk");
+        Path otherKey = directory.resolve("other.key");
+        Path junk = Files.writeString(directory.resolve("junk"), "junk");
 
-        assertThatThrownBy(() -> CertifiedKey.of(junk, key))
+        assertThatThrownBy(() -> CertifiedKey.in(junk, key))
                 .hasMessage("tls: failed to find any PEM data in certificate input");
-        assertThatThrownBy(() -> CertifiedKey.of(certificate, junk))
+        assertThatThrownBy(() -> CertifiedKey.in(certificate, junk))
                 .hasMessage("tls: failed to find any PEM data in key input");
-        assertThatThrownBy(() -> CertifiedKey.of(key, certificate))
+        assertThatThrownBy(() -> CertifiedKey.in(key, certificate))
                 .hasMessage("tls: failed to find certificate PEM data in certificate "
                         + "input, but did find a private key; PEM inputs may have been switched");
-        assertThatThrownBy(() -> CertifiedKey.of(certificate, certificate))
+        assertThatThrownBy(() -> CertifiedKey.in(certificate, certificate))
                 .hasMessage("tls: found a certificate rather than a key in the PEM for the private key");
-        assertThatThrownBy(() -> CertifiedKey.of(certificate, otherKey))
+        assertThatThrownBy(() -> CertifiedKey.in(certificate, otherKey))
                 .hasMessage("tls: private key does not match public key");
         assertThatThrownBy(() -> CertifiedKey.read(directory.resolve("none")))
                 .hasMessage("open " + directory.resolve("none") + ": no such file or directory");

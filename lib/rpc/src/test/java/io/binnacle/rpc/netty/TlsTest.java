@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.base.pem.Authorities;
 import io.binnacle.base.pem.Der;
 import io.binnacle.base.pem.HostNames;
 import io.binnacle.rpc.CertificateMaker;
@@ -105,12 +106,13 @@ class TlsTest {
         file("server.key", own.keyPem());
     }
 
-    private TlsSettings settings(boolean clientsShown, @Nullable Path revocations, List<String> hosts) {
+    private TlsSettings settings(boolean clientsShown, @Nullable Path revocations, List<String> hosts)
+            throws Exception {
         return new TlsSettings(
                 directory.resolve("server.crt"),
                 directory.resolve("server.key"),
                 clientsShown,
-                clientsShown ? List.of(authority.certificate()) : List.of(),
+                Authorities.in(file("ca.crt", authority.certificatePem()), refused::add),
                 revocations,
                 hosts,
                 List.of(),
@@ -351,7 +353,7 @@ class TlsTest {
                 tls.certificate(),
                 tls.key(),
                 false,
-                List.of(),
+                tls.authorities(),
                 null,
                 List.of(),
                 List.of(),
@@ -375,7 +377,7 @@ class TlsTest {
                 tls.certificate(),
                 tls.key(),
                 false,
-                List.of(),
+                tls.authorities(),
                 null,
                 List.of(),
                 List.of(),

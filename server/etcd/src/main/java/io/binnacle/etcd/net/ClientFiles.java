@@ -1,23 +1,17 @@
 package io.binnacle.etcd.net;
 
-import io.binnacle.base.Bytes;
+import io.binnacle.base.pem.Authorities;
 import io.binnacle.base.pem.OwnKey;
-import io.binnacle.base.pem.PemFile;
 import io.binnacle.base.pem.RotatingKey;
+import io.binnacle.base.pem.Trust;
 import io.binnacle.rpc.TlsDialSettings;
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,30 +27,36 @@ public record ClientFiles(String certificate, String key, String authorities, bo
 
     private static final Logger LOG = LoggerFactory.getLogger(ClientFiles.class);
 
-    /** Creates an SSL context that rereads the certificate and key at each handshake. */
+    /** Creates an SSL context that rereads the files at each handshake. */
     public SSLContext context() throws IOException, GeneralSecurityException {
-        return context(_ -> {});
+        Authorities trusted = unchecked || authorities.isEmpty()
+                ? Authorities.system()
+                : Authorities.in(
+                        Path.of(authorities), reason -> warn(Authorities.WARNING, "file", authorities, reason));
+        return context(trusted, _ -> {});
     }
 
-    /** Like {@link #context()}, but only ever presents certificates that pass the rule. */
-    public SSLContext context(RotatingKey.Rule rule) throws IOException, GeneralSecurityException {
+    /** Like {@link #context()}, but the files are watched, and only certificates that pass the rule are presented. */
+    public SSLContext context(CertificateWatch watch, RotatingKey.Rule rule)
+            throws IOException, GeneralSecurityException {
+        watch.presented(certificate);
+        return context(watch.authorities(unchecked ? "" : authorities), rule);
+    }
+
+    private SSLContext context(Authorities trusted, RotatingKey.Rule rule)
+            throws IOException, GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
-        TrustManager @Nullable [] trust = null; // system default
-        if (unchecked) {
-            trust = InsecureTrustManagerFactory.INSTANCE.getTrustManagers();
-        } else if (!authorities.isEmpty()) {
-            trust = trusted();
-        }
-        context.init(certificate.isEmpty() ? null : keys(rule), trust, null);
+        context.init(
+                certificate.isEmpty() ? null : keys(rule), unchecked ? Trust.everybody() : Trust.of(trusted), null);
         return context;
     }
 
     /** Returns the equivalent TLS settings for HTTP connections. */
-    public TlsDialSettings dialSettings() throws IOException, GeneralSecurityException {
+    public TlsDialSettings dialSettings(CertificateWatch watch) throws IOException, GeneralSecurityException {
         return new TlsDialSettings(
                 certificate.isEmpty() ? null : Path.of(certificate),
                 certificate.isEmpty() ? null : Path.of(key),
-                authorities.isEmpty() ? List.of() : certificates(authorities),
+                watch.authorities(authorities),
                 unchecked,
                 "",
                 List.of(),
@@ -67,7 +67,7 @@ public record ClientFiles(String certificate, String key, String authorities, bo
 
     /** Reads the certificates from a PEM file. */
     public static List<X509Certificate> certificates(String file) throws IOException, GeneralSecurityException {
-        return PemFile.certificates(Bytes.of(Files.readAllBytes(Path.of(file))));
+        return Authorities.in(Path.of(file), _ -> {}).current();
     }
 
     private KeyManager[] keys(RotatingKey.Rule rule) throws IOException, GeneralSecurityException {
@@ -75,20 +75,11 @@ public record ClientFiles(String certificate, String key, String authorities, bo
                 Path.of(certificate),
                 Path.of(key),
                 rule,
-                reason -> LOG.atWarn()
-                        .addKeyValue("cert-file", certificate)
-                        .addKeyValue("error", reason)
-                        .log(RotatingKey.WARNING));
+                reason -> warn(RotatingKey.WARNING, "cert-file", certificate, reason));
         return new KeyManager[] {new OwnKey(own)};
     }
 
-    private TrustManager[] trusted() throws IOException, GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
-        List<X509Certificate> trusted = certificates(authorities);
-        for (int at = 0; at < trusted.size(); at++) store.setCertificateEntry("ca" + at, trusted.get(at));
-        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init(store);
-        return factory.getTrustManagers();
+    private static void warn(String message, String field, String file, String reason) {
+        LOG.atWarn().addKeyValue(field, file).addKeyValue("error", reason).log(message);
     }
 }

@@ -1,9 +1,7 @@
 package io.binnacle.etcd.net;
 
-import io.binnacle.base.Bytes;
 import io.binnacle.base.pem.CertifiedKey;
 import io.binnacle.base.pem.HostNames;
-import io.binnacle.base.pem.PemFile;
 import io.binnacle.base.url.Lookups;
 import io.binnacle.client.dns.ReverseResolver;
 import io.binnacle.etcd.config.TlsFlags;
@@ -13,6 +11,7 @@ import io.binnacle.rpc.CertificateMaker.Made;
 import io.binnacle.rpc.CertificateMaker.Subject;
 import io.binnacle.rpc.TlsDialSettings;
 import io.binnacle.rpc.TlsSettings;
+import io.binnacle.rpc.netty.Revocations;
 import io.binnacle.rpc.netty.TlsDialling;
 import io.binnacle.rpc.netty.TlsEncryption;
 import java.io.IOException;
@@ -22,7 +21,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
-import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,15 +52,17 @@ public final class TlsSide {
 
     private final String name;
     private final TlsFlags flags;
+    private final CertificateWatch watch;
     private final boolean selfMade;
     /** The contexts built so far, by whether their port also serves plaintext. */
     private final Map<Boolean, TlsEncryption> encryptions = new HashMap<>();
 
     private boolean pairsChecked;
 
-    private TlsSide(String name, TlsFlags flags, boolean selfMade) {
+    private TlsSide(String name, TlsFlags flags, CertificateWatch watch, boolean selfMade) {
         this.name = name;
         this.flags = flags;
+        this.watch = watch;
         this.selfMade = selfMade;
     }
 
@@ -71,17 +71,19 @@ public final class TlsSide {
      *
      * @param name {@code client} or {@code peer}
      * @param urls the listen URLs
+     * @param watch is given the files as they come into use
      * @throws StartError if a cipher suite is unknown or the certificate cannot be generated
      */
-    public static TlsSide of(String name, TlsFlags flags, List<String> urls, Path dataDir, SecureRandom random)
+    public static TlsSide of(
+            String name, TlsFlags flags, List<String> urls, Path dataDir, SecureRandom random, CertificateWatch watch)
             throws StartError {
         if (!flags.unknownSuite().isEmpty()) {
             throw new StartError("unexpected TLS cipher suite \"" + flags.unknownSuite() + "\"");
         }
-        if (!flags.auto()) return new TlsSide(name, flags, false);
+        if (!flags.auto()) return new TlsSide(name, flags, watch, false);
         if (flags.filesGiven()) {
             LOG.warn("ignoring {} auto TLS since certs given", name);
-            return new TlsSide(name, flags, false);
+            return new TlsSide(name, flags, watch, false);
         }
         if (flags.autoYears() == 0) {
             String why = "selfSignedCertValidity is invalid,it should be greater than 0";
@@ -98,7 +100,7 @@ public final class TlsSide {
         } catch (GeneralSecurityException | IOException failed) {
             throw new StartError(String.valueOf(failed.getMessage()), failed);
         }
-        return new TlsSide(name, flags.selfMade(certificate.toString(), key.toString()), true);
+        return new TlsSide(name, flags.selfMade(certificate.toString(), key.toString()), watch, true);
     }
 
     private static void make(
@@ -197,13 +199,14 @@ public final class TlsSide {
     private TlsEncryption encryption(boolean plainToo) throws StartError {
         try {
             checkPairs();
+            checkRevocations();
             boolean shown = flags.clientCertAuth() || !flags.authorities().isEmpty();
             return new TlsEncryption(
                     new TlsSettings(
                             Path.of(flags.certificate()),
                             Path.of(flags.key()),
                             shown,
-                            authorities(),
+                            watch.authorities(flags.authorities()),
                             path(flags.revocations()),
                             flags.clientHosts(),
                             flags.allowedNames(),
@@ -227,7 +230,7 @@ public final class TlsSide {
             return new TlsDialling(new TlsDialSettings(
                     path(own ? flags.clientCertificate() : flags.certificate()),
                     path(own ? flags.clientKey() : flags.key()),
-                    authorities(),
+                    watch.authorities(flags.authorities()),
                     selfMade,
                     "",
                     hasCertificate() ? flags.clientHosts() : List.of(),
@@ -249,20 +252,20 @@ public final class TlsSide {
             throw new StartError("KeyFile and CertFile must both be present[key: " + flags.key() + ", cert: "
                     + flags.certificate() + "]");
         }
-        CertifiedKey.of(CertifiedKey.read(Path.of(flags.certificate())), CertifiedKey.read(Path.of(flags.key())));
+        CertifiedKey.in(Path.of(flags.certificate()), Path.of(flags.key()));
         if (flags.clientKey().isEmpty() != flags.clientCertificate().isEmpty()) {
             throw new StartError("ClientKeyFile and ClientCertFile must both be present or both absent: key: "
                     + flags.clientKey() + ", cert: " + flags.clientCertificate() + "]");
         }
         if (!flags.clientKey().isEmpty()) {
-            CertifiedKey.of(
-                    CertifiedKey.read(Path.of(flags.clientCertificate())),
-                    CertifiedKey.read(Path.of(flags.clientKey())));
+            CertifiedKey.in(Path.of(flags.clientCertificate()), Path.of(flags.clientKey()));
         }
         if (!flags.allowedNames().isEmpty() && !flags.clientHosts().isEmpty()) {
             throw new StartError("AllowedCNs and AllowedHostnames are mutually exclusive (cns="
                     + quoted(flags.allowedNames()) + ", hostnames=" + quoted(flags.clientHosts()) + ")");
         }
+        watch.presented(flags.certificate());
+        watch.presented(flags.clientCertificate());
         pairsChecked = true;
     }
 
@@ -271,10 +274,14 @@ public final class TlsSide {
                 + String.join(" ", names.stream().map(each -> '"' + each + '"').toList()) + "]";
     }
 
-    private List<X509Certificate> authorities() throws IOException, CertificateException {
-        if (flags.authorities().isEmpty()) return List.of();
-        Bytes text = CertifiedKey.read(Path.of(flags.authorities()));
-        return PemFile.certificates(text);
+    /** As in etcd, an unusable list does not prevent the start, since it can be mended without another. */
+    private void checkRevocations() {
+        String flaw = flags.revocations().isEmpty() ? "" : Revocations.flaw(Path.of(flags.revocations()));
+        if (flaw.isEmpty()) return;
+        LOG.atWarn()
+                .addKeyValue("file", flags.revocations())
+                .addKeyValue("error", flaw)
+                .log("the revocation list must be a DER file; until it is, all certificates are refused");
     }
 
     private void refused(String remote, String serverName, List<X509Certificate> shown, String why) {

@@ -16,6 +16,7 @@ import io.binnacle.etcd.http.Profiles;
 import io.binnacle.etcd.log.Markers;
 import io.binnacle.etcd.metrics.UnexpectedErrors;
 import io.binnacle.etcd.net.Addresses;
+import io.binnacle.etcd.net.CertificateWatch;
 import io.binnacle.etcd.net.ClientFiles;
 import io.binnacle.etcd.net.ClientListeners;
 import io.binnacle.etcd.net.TlsSide;
@@ -69,6 +70,7 @@ final class ProxyProcess implements AutoCloseable {
 
     private final FlagValues flags;
     private final UnexpectedErrors unexpected = new UnexpectedErrors(new SystemClock());
+    private final CertificateWatch certificates = new CertificateWatch();
     private final RpcLoops loops;
     private final List<Runnable> endings = new ArrayList<>(); // component shutdown actions, in start order
     private @Nullable RpcServer server;
@@ -120,16 +122,16 @@ final class ProxyProcess implements AutoCloseable {
         // The first endpoint's scheme decides whether to use TLS. Without a scheme, use TLS if any certificate option
         // is set.
         SSLContext context = Endpoint.of(endpoints.getFirst()).secured(said)
-                ? files.context(pair -> refuseNamed(pair.chain(), files.certificate()))
+                ? files.context(certificates, pair -> refuseNamed(pair.chain(), files.certificate()))
                 : null;
         Upstream upstream = upstream(endpoints, context, !files.unchecked());
         GrpcProxy proxy = new GrpcProxy(upstream, settings());
         endings.add(proxy::close);
         Upstream self = self(secure);
         endings.add(self::close);
-        ProxySeries series = new ProxySeries(proxy, unexpected);
+        ProxySeries series = new ProxySeries(proxy, unexpected, certificates);
         MemberMetrics metrics = new MemberMetrics(
-                new NettyHttpClient(loops, new TlsDialling(files.dialSettings())),
+                new NettyHttpClient(loops, new TlsDialling(files.dialSettings(certificates))),
                 endpoints.stream().map(Endpoint::of).toList(),
                 said);
         HttpRoutes routes = new ProxyHttp(upstream, self, series, metrics).routes(offload);
@@ -224,7 +226,8 @@ final class ProxyProcess implements AutoCloseable {
                 TlsFlags.versions(flags.string("tls-min-version"), flags.string("tls-max-version")),
                 flags.bool("auto-tls"),
                 flags.number("self-signed-cert-validity"));
-        return TlsSide.of("proxy", given, List.of(url), Path.of(flags.string("data-dir")), new SecureRandom());
+        return TlsSide.of(
+                "proxy", given, List.of(url), Path.of(flags.string("data-dir")), new SecureRandom(), certificates);
     }
 
     private RpcConfig limits() {
@@ -276,12 +279,8 @@ final class ProxyProcess implements AutoCloseable {
 
     /** If the certificate had a common name, the cluster would authenticate every client of the proxy as that user. */
     private static void refuseNamed(List<X509Certificate> chain, String file) throws GeneralSecurityException {
-        for (X509Certificate certificate : chain) {
-            String name = HostNames.commonName(certificate);
-            if (!name.isEmpty()) {
-                throw new CertificateException("cert has non empty Common Name (" + name + "): " + file);
-            }
-        }
+        String name = chain.isEmpty() ? "" : HostNames.commonName(chain.getFirst());
+        if (!name.isEmpty()) throw new CertificateException("cert has non empty Common Name (" + name + "): " + file);
     }
 
     /** Connects to this proxy as a client would. Its certificate does not need to be verified. */
@@ -350,6 +349,7 @@ final class ProxyProcess implements AutoCloseable {
                     .join();
         }
         endings.reversed().forEach(Runnable::run);
+        certificates.close();
         loops.close();
     }
 }

@@ -4,6 +4,7 @@ import io.binnacle.base.metrics.ProcessSeries;
 import io.binnacle.base.metrics.Series;
 import io.binnacle.etcd.metrics.RpcSeries;
 import io.binnacle.etcd.metrics.UnexpectedErrors;
+import io.binnacle.etcd.net.CertificateWatch;
 import io.binnacle.proxy.grpc.GrpcProxy;
 import io.binnacle.rpc.RpcObserver;
 
@@ -13,7 +14,7 @@ final class ProxySeries {
     private final Series series = new Series();
     private final RpcSeries rpc = new RpcSeries(false);
 
-    ProxySeries(GrpcProxy proxy, UnexpectedErrors unexpected) {
+    ProxySeries(GrpcProxy proxy, UnexpectedErrors unexpected, CertificateWatch certificates) {
         series.read("etcd_grpc_proxy_cache_hits_total", "gauge", "Total number of cache hits", proxy::cacheHits);
         series.read(
                 "etcd_grpc_proxy_cache_keys_total", "gauge", "Total number of keys/ranges cached", proxy::cacheSize);
@@ -25,6 +26,7 @@ final class ProxySeries {
                 proxy::sharedWatchers);
         series.family(rpc);
         series.family(unexpected);
+        series.family(certificates);
         ProcessSeries.add(series);
     }
 

@@ -62,7 +62,7 @@ public final class Identity {
     SSLContext context() throws RpcFailure {
         try {
             // While a rotation is half done, the previous pair serves. Lasting damage fails the next client.
-            return tls.context(console, _ -> {});
+            return tls.context(console, (_, _) -> {});
         } catch (TlsSettings.Unusable e) {
             throw unusable(e);
         }

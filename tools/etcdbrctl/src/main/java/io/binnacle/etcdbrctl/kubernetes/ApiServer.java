@@ -94,7 +94,7 @@ record ApiServer(URI url, Tls tls, Map<String, String> headers) {
         }
         Bytes certificate = pem(user, "client-certificate", file);
         if (certificate.isEmpty()) return new Tls(null, authorities);
-        CertifiedKey own = CertifiedKey.of(certificate, pem(user, "client-key", file));
+        CertifiedKey own = CertifiedKey.of(certificate, pem(user, "client-key", file), file, file);
         return new Tls(() -> own, authorities);
     }
 

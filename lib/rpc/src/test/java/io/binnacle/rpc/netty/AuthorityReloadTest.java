@@ -1,0 +1,174 @@
+package io.binnacle.rpc.netty;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.pem.Authorities;
+import io.binnacle.base.pem.CertifiedKey;
+import io.binnacle.base.pem.OwnKey;
+import io.binnacle.base.pem.Trust;
+import io.binnacle.rpc.CertificateMaker;
+import io.binnacle.rpc.CertificateMaker.Made;
+import io.binnacle.rpc.CertificateMaker.Subject;
+import io.binnacle.rpc.Metadata;
+import io.binnacle.rpc.TlsSettings;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A CA file changes under a running server. */
+class AuthorityReloadTest {
+    private static final String P256 = "secp256r1";
+
+    private final Path folder;
+    private final Path file;
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
+    private final RpcLoops loops = RpcLoops.start(1, "reload-loop", failure -> warnings.add("failure: " + failure));
+    private final Made old = make("ca", P256, null);
+    private final Made next = make("ca", P256, null);
+    private final Authorities authorities;
+
+    AuthorityReloadTest(@TempDir Path folder) throws Exception {
+        this.folder = folder;
+        this.file = Files.writeString(folder.resolve("ca.crt"), old.certificatePem());
+        this.authorities = Authorities.in(file, warnings::add);
+    }
+
+    @AfterEach
+    void stop() {
+        loops.close();
+    }
+
+    private static Made make(String name, String curve, @Nullable Made issuer) throws GeneralSecurityException {
+        Subject subject = new Subject("", name, List.of(), issuer == null, List.of());
+        Instant now = Instant.now();
+        return CertificateMaker.make(
+                subject, curve, now.minusSeconds(60), now.plusSeconds(3600), issuer, new SecureRandom());
+    }
+
+    private RpcServer serve(String curve) throws Exception {
+        Made own = make("server", curve, old);
+        TlsSettings settings = new TlsSettings(
+                Files.writeString(folder.resolve("tls.crt"), own.certificatePem()),
+                Files.writeString(folder.resolve("tls.key"), own.keyPem()),
+                true,
+                authorities,
+                null,
+                List.of(),
+                List.of(),
+                false,
+                List.of(),
+                List.of("TLSv1.2", "TLSv1.3"),
+                List.of(),
+                false);
+        RpcServer server = RpcServer.builder(loops)
+                .http(exchange -> exchange.respond(200, Metadata.EMPTY, Bytes.utf8("served")))
+                .encryption(new TlsEncryption(settings, TestServer.NO_NAMES, (_, _, _, _) -> {}))
+                .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
+        server.serve();
+        return server;
+    }
+
+    /** A client that resumes its sessions wherever the server lets it. */
+    private static SSLContext client(Made own) throws GeneralSecurityException {
+        SSLContext context = SSLContext.getInstance("TLS");
+        CertifiedKey pair = new CertifiedKey(List.of(own.certificate()), own.key());
+        context.init(new KeyManager[] {new OwnKey(() -> pair)}, Trust.everybody(), null);
+        return context;
+    }
+
+    private static boolean served(SSLContext client, RpcServer server, String version) {
+        try (SSLSocket socket = (SSLSocket) client.getSocketFactory().createSocket("localhost", server.port())) {
+            socket.setSoTimeout(30_000);
+            socket.setEnabledProtocols(new String[] {version});
+            socket.getOutputStream()
+                    .write("GET / HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8).endsWith("served");
+        } catch (IOException refused) {
+            return false;
+        }
+    }
+
+    private void rewrite(String text) throws IOException {
+        Files.writeString(file, text);
+        authorities.reload();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"secp256r1,TLSv1.2", "secp256r1,TLSv1.3", "secp521r1,TLSv1.2", "secp521r1,TLSv1.3"}) // both libraries
+    void anAddedAuthorityCountsAndNoSessionOutlivesARemovedOne(String curve, String version) throws Exception {
+        SSLContext veteran = client(make("veteran", P256, old));
+        SSLContext newcomer = client(make("newcomer", P256, next));
+        try (RpcServer server = serve(curve)) {
+            assertThat(served(newcomer, server, version)).isFalse();
+
+            rewrite(old.certificatePem() + next.certificatePem());
+            for (SSLContext client : List.of(veteran, veteran, newcomer)) {
+                assertThat(served(client, server, version)).isTrue();
+            }
+
+            rewrite(next.certificatePem());
+            assertThat(served(veteran, server, version)).isFalse();
+            assertThat(served(newcomer, server, version)).isTrue();
+        }
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void anUnusableFileIsReportedOnceAndChangesNothing() throws Exception {
+        String pem = next.certificatePem();
+        List<String> unusable = List.of(
+                "",
+                pem + pem.substring(0, 100),
+                pem + "-----BEGIN CERTIFICATE-----\nMAA=\n-----END CERTIFICATE-----\n",
+                pem + pem.substring(0, pem.length() - 3));
+        for (String text : unusable) {
+            rewrite(text);
+            authorities.reload();
+            assertThat(authorities.current()).containsExactly(old.certificate());
+        }
+        Files.delete(file);
+        authorities.reload();
+        assertThat(authorities.stale()).isTrue();
+        assertThat(warnings).hasSize(unusable.size() + 1).allMatch(line -> line.contains(file.toString()));
+
+        rewrite(pem);
+        assertThat(authorities.current()).containsExactly(next.certificate());
+        assertThat(authorities.stale()).isFalse();
+    }
+
+    @Test
+    void whatIsNoRegularFileIsReadOnlyOnce() throws Exception {
+        Path link = Files.createSymbolicLink(folder.resolve("device"), Path.of("/dev/null"));
+        Authorities once = Authorities.in(link, warnings::add);
+        Files.delete(link);
+        once.reload();
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void aClientWithAnUncommonKeyIsServedAtItsSecondAttempt() throws Exception {
+        SSLContext client = client(make("long", "secp521r1", old));
+        try (RpcServer server = serve(P256)) {
+            assertThat(served(client, server, "TLSv1.3")).isEqualTo(!TlsEncryption.isNative());
+            assertThat(served(client, server, "TLSv1.3")).isTrue();
+        }
+    }
+}
