@@ -88,8 +88,8 @@ final class DataDirectoryTest {
         for (int steps = 0; killed; steps++) {
             Path home = temp.resolve("after" + steps);
             Path root = withOldData(home.resolve("data"));
-            Path volume =
-                    Files.createDirectories(home.resolve("volume/lost+found")).getParent();
+            Path volume = home.resolve("volume");
+            Files.createDirectories(volume.resolve("lost+found"));
             for (String segment : List.of("1.wal", "2.wal")) Files.writeString(volume.resolve(segment), "old");
             Path log = Files.createSymbolicLink(home.resolve("wal"), volume);
             try {
