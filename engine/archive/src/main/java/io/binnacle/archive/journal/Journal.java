@@ -71,8 +71,8 @@ public final class Journal {
     }
 
     /**
-     * Like {@link #state}, but does not rely on listings. It asks for the next records by name, since a listing may trail them,
-     * and checks that a new reader would still find what this one has read.
+     * Like {@link #state}, but asks for the next records by name, since a listing may trail them, and checks that a new
+     * reader would still find what this one has read.
      */
     public synchronized State audit() throws IOException {
         boolean known = head.number() > 0;
