@@ -28,6 +28,9 @@ public final class Backup implements AutoCloseable {
     private final Scheduler.@Nullable Task following;
     private final List<Scheduler.Task> tasks = new ArrayList<>();
 
+    /** A single run has failed, and another try while closing would only repeat the error. */
+    private boolean abandoned;
+
     /** Starts the deltas. */
     Backup(Context shared, @Nullable Archive secondary, BackupListener listener) {
         context = shared.forRun(event -> {
@@ -56,6 +59,7 @@ public final class Backup implements AutoCloseable {
         try {
             delta();
         } catch (IOException reported) {
+            abandoned = true;
             return false;
         }
         Routine first = full ? new Routine(context, taking.duty(), taking.bell(), bases::takeNow) : taking;
@@ -90,8 +94,8 @@ public final class Backup implements AutoCloseable {
         boolean interrupted = Thread.interrupted();
         tasks.forEach(Scheduler.Task::interrupt);
         try (Scheduler.Task deltas = following) {
-            if (follower.attached()) flushLast();
-            if (follower.stop() && deltas != null) deltas.join(STOP_STEP_MAX.toNanos());
+            if (follower.attached() && !abandoned) flushLast();
+            if (follower.stop() && deltas != null && !abandoned) deltas.join(STOP_STEP_MAX.toNanos());
         } catch (InterruptedException again) {
             interrupted = true;
         }

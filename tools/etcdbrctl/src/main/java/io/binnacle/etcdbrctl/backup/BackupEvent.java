@@ -72,7 +72,7 @@ public sealed interface BackupEvent {
     }
 
     /**
-     * What the store holds; sent when its newest base or its size may have changed.
+     * What the store holds; sent after each look at it.
      *
      * @param base the newest base
      * @param deltas the deltas after it

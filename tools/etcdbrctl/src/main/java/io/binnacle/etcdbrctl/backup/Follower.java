@@ -40,9 +40,10 @@ final class Follower {
                 if (e instanceof Capture.Jump) jump = Log.describe(e);
                 boolean needsBase = e instanceof Changes.Compacted || e instanceof Capture.Jump;
                 if (++failures == 1 && needsBase) continue; // the next attempt says so
-                context.failed(duty, e, began);
+                boolean outvoted = e instanceof HashVote.Outvoted;
+                context.failed(outvoted ? BackupEvent.Duty.BASE : duty, e, began);
                 members.failed();
-                if (failures == 1 && e instanceof HashVote.Outvoted && members.hasChoice()) continue;
+                if (failures == 1 && outvoted && members.hasChoice()) continue;
                 signals.flushes().refuse(signals.flushes().open(), Log.describe(e));
                 adopted = false;
                 if (!stopping) {

@@ -4,6 +4,8 @@ import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.etcdbrctl.backup.BackupListener;
 import io.binnacle.etcdbrctl.backup.Readiness;
 import io.binnacle.etcdbrctl.backup.Stored;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the events of a running backup into log lines, metrics and calls of the webhook. Thread-safe. */
 public final class BackupReport implements BackupListener {
@@ -16,6 +18,7 @@ public final class BackupReport implements BackupListener {
 
     // Guarded by this.
     private final Readiness readiness;
+    private @Nullable Instant verified;
     private long baseRevision;
     private long storedRevision;
     private long clusterRevision;
@@ -72,13 +75,12 @@ public final class BackupReport implements BackupListener {
                 storedRevision = observed.storedRevision();
             }
             case BackupEvent.Fresh fresh -> metrics.storedUpTo(fresh.asOf());
-            case BackupEvent.Verified _ -> metrics.set(Metric.VERIFICATION_FAILED, 0);
             case BackupEvent.Pruned pruned -> {
                 metrics.add(Metric.SNAPSHOT_GC_TOTAL, pruned.fulls(), FULL, "true");
                 metrics.add(Metric.SNAPSHOT_GC_TOTAL, pruned.deltas(), DELTA, "true");
             }
             case BackupEvent.Failed failed -> failed(failed);
-            case BackupEvent.Following _,
+            case BackupEvent.Following _, BackupEvent.Verified _,
                     BackupEvent.BaseNeeded _,
                     BackupEvent.Synced _,
                     BackupEvent.Crashed _,
@@ -107,8 +109,11 @@ public final class BackupReport implements BackupListener {
         metrics.set(Metric.SNAPSTORE_LATEST_DELTAS_TOTAL, survey.deltas().size());
         metrics.set(Metric.SNAPSTORE_SIZE_BYTES, survey.storedBytes());
         metrics.storedAtLeastUpTo(survey.base().created());
-        if (survey.verified() != null) {
-            metrics.set(Metric.VERIFICATION_LATEST_TIMESTAMP, survey.verified().getEpochSecond());
+        // A new pass counts whoever made it, but an old one must not hide that later attempts have failed.
+        if (survey.verified() instanceof Instant passed && !passed.equals(verified)) {
+            verified = passed;
+            metrics.set(Metric.VERIFICATION_FAILED, 0);
+            metrics.set(Metric.VERIFICATION_LATEST_TIMESTAMP, passed.getEpochSecond());
         }
     }
 

@@ -48,6 +48,7 @@ final class LeaseRenewal implements BackupListener {
 
     // Owned by the renewing thread.
     private long heartbeatDue = System.nanoTime();
+    private @Nullable Stored renewedBase;
 
     LeaseRenewal(Invocation call, EtcdConfig config, Monitor monitor) throws CommandFailure, IOException {
         this.monitor = monitor;
@@ -87,8 +88,8 @@ final class LeaseRenewal implements BackupListener {
 
     private void renew(SnapshotLeases leases) throws InterruptedException {
         Stored full = base.get();
-        if (full != null && renewed(() -> leases.renewFull(full.lastRevision(), full.created()))) {
-            base.compareAndSet(full, null);
+        if (full != null && !full.equals(renewedBase) && renewed(() -> leases.renewFull(full.lastRevision(), full.created()))) {
+            renewedBase = full;
         }
         BackupEvent.Fresh delta = fresh.getAndSet(null); // the next period brings another
         if (delta != null) renewed(() -> leases.renewDelta(delta.revision(), delta.asOf()));

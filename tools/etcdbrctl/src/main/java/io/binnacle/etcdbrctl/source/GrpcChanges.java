@@ -15,7 +15,6 @@ import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.etcdbrctl.cluster.Cluster;
-import io.binnacle.etcdbrctl.http.Response;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

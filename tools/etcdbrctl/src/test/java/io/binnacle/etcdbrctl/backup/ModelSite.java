@@ -4,7 +4,6 @@ import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.format.Change;
 import io.binnacle.archive.journal.LiveHash;
 import io.binnacle.base.Check;
-import io.binnacle.etcdbrctl.http.Response;
 import io.binnacle.etcdbrctl.source.Changes;
 import io.binnacle.etcdbrctl.source.Member;
 import io.binnacle.etcdbrctl.source.Source;
