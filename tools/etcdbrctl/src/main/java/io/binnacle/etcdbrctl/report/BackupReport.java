@@ -80,7 +80,8 @@ public final class BackupReport implements BackupListener {
                 metrics.add(Metric.SNAPSHOT_GC_TOTAL, pruned.deltas(), DELTA, "true");
             }
             case BackupEvent.Failed failed -> failed(failed);
-            case BackupEvent.Following _, BackupEvent.Verified _,
+            case BackupEvent.Following _,
+                    BackupEvent.Verified _,
                     BackupEvent.BaseNeeded _,
                     BackupEvent.Synced _,
                     BackupEvent.Crashed _,

@@ -88,7 +88,9 @@ final class LeaseRenewal implements BackupListener {
 
     private void renew(SnapshotLeases leases) throws InterruptedException {
         Stored full = base.get();
-        if (full != null && !full.equals(renewedBase) && renewed(() -> leases.renewFull(full.lastRevision(), full.created()))) {
+        if (full != null
+                && !full.equals(renewedBase)
+                && renewed(() -> leases.renewFull(full.lastRevision(), full.created()))) {
             renewedBase = full;
         }
         BackupEvent.Fresh delta = fresh.getAndSet(null); // the next period brings another

@@ -31,15 +31,15 @@ final class Operators {
             List.of(Duration.ofHours(2), Duration.ofDays(60), Duration.ofHours(-2), Duration.ofDays(-60));
 
     private enum Action {
-        WRITE(6),
+        WRITE(3),
         COMPACT(2),
         WAIT(3),
-        BACK_UP_BY_HAND(7),
+        BACK_UP_BY_HAND(6),
         START_OR_STOP_SERVICE(3),
-        RECREATE_CLUSTER(1),
-        RESTORE(2),
-        FOLLOW_REMEDIES(1),
-        STEP_CLOCK(2),
+        RECREATE_CLUSTER(2),
+        RESTORE(3),
+        FOLLOW_REMEDIES(3),
+        STEP_CLOCK(3),
         EMPTY_STORE(1),
         EXPIRE_OBJECTS(1),
         DAMAGE_OBJECT(2),
@@ -104,7 +104,10 @@ final class Operators {
             case START_OR_STOP_SERVICE -> startOrStop(site);
             case RECREATE_CLUSTER -> recreate(site);
             case RESTORE -> restore(site);
-            case FOLLOW_REMEDIES -> followRemedies(site);
+            case FOLLOW_REMEDIES -> {
+                followRemedies(site);
+                if (random.nextBoolean()) startOrStop(site);
+            }
             case STEP_CLOCK -> stepClock(site);
             case EMPTY_STORE -> survive(() -> deleteObjects(Instant.MAX));
             case EXPIRE_OBJECTS -> survive(() -> deleteObjects(anyObjectsTime()));
@@ -134,6 +137,10 @@ final class Operators {
                 ? RetentionRequest.of(little, RetentionRequest.Caller.ONE_OFF)
                 : RetentionRequest.none(RetentionRequest.Caller.ONE_OFF);
         once(world.run(site, random.nextInt(5) == 0 ? Keyring.NONE : keys, retention), random.nextInt(3) == 0);
+    }
+
+    private World.Run timer(ModelSite site) throws IOException {
+        return world.run(site, keys, RetentionRequest.none(RetentionRequest.Caller.ONE_OFF));
     }
 
     private boolean once(World.Run run, boolean full) throws IOException, InterruptedException {
@@ -167,16 +174,17 @@ final class Operators {
     }
 
     /** With its old id. It may get further than the old one, and compact, before a writer looks. */
-    private void recreate(ModelSite site) throws InterruptedException {
+    private void recreate(ModelSite site) throws IOException, InterruptedException {
         long reached = Math.min(site.cluster.revision(), 20);
         world.replace(site, new ModelCluster(site.cluster.id, site.cluster.size));
-        if (random.nextBoolean()) return;
+        if (random.nextInt(3) == 0) return;
         while (site.cluster.revision() <= reached + 1) world.write(site);
         if (random.nextBoolean()) site.cluster.compactRevision = site.cluster.revision();
+        once(timer(site), false);
     }
 
     /** A user who may only read the store leaves no record. */
-    private void restore(ModelSite site) throws IOException {
+    private void restore(ModelSite site) throws IOException, InterruptedException {
         if (promises.moments().isEmpty()) return;
         Promises.Moment moment = any(promises.moments());
         long revision = moment.plan().revision();
@@ -195,12 +203,13 @@ final class Operators {
         Archive archive = world.archive();
         if (recorded) archive.restored(moment.plan(), start, id);
         owner = world.services.isEmpty() && (recorded || archive.profile().clusterId() == id) ? restored : null;
+        if (random.nextInt(4) != 0) once(timer(site), false);
     }
 
     private void followRemedies(ModelSite site) throws IOException, InterruptedException {
         for (World.Run service : List.copyOf(world.services)) service.close();
         for (int attempt = 0; attempt < 3; attempt++) {
-            World.Run run = world.run(site, keys, RetentionRequest.none(RetentionRequest.Caller.ONE_OFF));
+            World.Run run = timer(site);
             if (once(run, attempt == 2)) return;
             Matcher accept = ACCEPT.matcher(String.join(" ", run.failures));
             if (!accept.find()) continue;
@@ -216,7 +225,7 @@ final class Operators {
             world.clockError = any(CLOCK_ERRORS);
             world.log("the clock is off by " + world.clockError);
             write(site);
-            backUpByHand(site);
+            once(timer(site), true);
             if (!world.services.isEmpty()) world.scheduler.pass(World.SETTLING);
             promises.check();
             if (random.nextInt(4) == 0) return;
