@@ -43,11 +43,13 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A member survives clients that ask, all at once, for more data than fits in its heap and are slow to read it. It may
- * disconnect them, but must keep serving everybody else.
+ * disconnect them, but must keep serving everybody else. The same holds for clients that open more than it has room
+ * for.
  */
 final class SmallHeapIT {
     private static final int KEYS = 6;
@@ -191,6 +193,51 @@ final class SmallHeapIT {
             assertServes(member, client, "unfinished JSON requests");
         } finally {
             for (Socket socket : sockets) socket.close();
+        }
+    }
+
+    @Test
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aMemberSurvivesMoreStreamsAndConnectionsThanItHasRoomFor(@TempDir Path temp) throws Exception {
+        int metricsPort = ServerSetup.freePort();
+        ServerSetup setup = ServerSetup.recorded(
+                temp, List.of("--listen-metrics-urls=http://127.0.0.1:" + metricsPort, "--snapshot-count=5"));
+        ServerCommand command = smallHeap().under("sh", "-c", "ulimit -n 400 && exec \"$@\"", "sh");
+        List<Socket> sockets = new ArrayList<>();
+        try (ServerProcess member = ServerProcess.start(command, setup);
+                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
+            client.awaitReads();
+            Socket watches = connect(setup.clientPort());
+            sockets.add(watches);
+            Read watch = new Read("watch", "/etcdserverpb.Watch/Watch", "application/grpc", Bytes.of(new byte[5]));
+            watches.getOutputStream().write(http2(watch, 8_000));
+            for (int count = 0; count < 400; count++) sockets.add(connect(setup.clientPort()));
+            for (int count = 0; count < 60; count++) sockets.add(connect(setup.peerPort()));
+            for (int count = 0; count < 12; count++) sockets.add(connect(metricsPort));
+
+            for (String limit :
+                    List.of("call_bytes", "client_connections", "peer_connections", "metrics_connections")) {
+                String never = "binnacle_limit_reached_total{limit=\"" + limit + "\"} 0";
+                while (get(metricsPort, "/metrics").contains(never)) assertServes(member, client, limit);
+            }
+            for (int count = 0; count < 20; count++) assertServes(member, client, "snapshots need new files");
+            assertThat(get(setup.peerPort(), "/version")).contains("etcdserver");
+            for (Socket socket : sockets) socket.close();
+            assertThat(get(setup.clientPort(), "/health")).contains("true");
+            assertThat(member.log().lines())
+                    .filteredOn(line -> line.contains("too many client connections"))
+                    .hasSize(1);
+        } finally {
+            for (Socket socket : sockets) socket.close();
+        }
+    }
+
+    private static String get(int port, String path) throws IOException {
+        try (Socket socket = connect(port)) {
+            socket.getOutputStream().write(ascii("GET " + path + " HTTP/1.0\r\nHost: localhost\r\n\r\n"));
+            String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertThat(answer).contains(" 200 OK");
+            return answer;
         }
     }
 

@@ -9,6 +9,7 @@ import io.binnacle.etcd.http.Profiles;
 import io.binnacle.etcd.metrics.Metrics;
 import io.binnacle.etcd.net.CertificateWatch;
 import io.binnacle.etcd.net.ClientListeners;
+import io.binnacle.etcd.net.HostShares;
 import io.binnacle.etcd.net.TlsSide;
 import io.binnacle.io.Offload;
 import io.binnacle.jsonapi.JsonApi;
@@ -39,15 +40,18 @@ final class ClientSide {
 
     private final ServerConfig config;
     private final RpcLoops loops;
+    private final HostShares shares;
     private final LocalMember member;
     private final Metrics metrics;
     private final TlsSide tls;
     private @Nullable ClientListeners listeners;
     private @Nullable ClientListeners apart; // HTTP-only listeners, often none
 
-    ClientSide(ServerConfig config, RpcLoops loops, LocalMember member, Metrics metrics, TlsSide tls) {
+    ClientSide(
+            ServerConfig config, RpcLoops loops, HostShares shares, LocalMember member, Metrics metrics, TlsSide tls) {
         this.config = config;
         this.loops = loops;
+        this.shares = shares;
         this.member = member;
         this.metrics = metrics;
         this.tls = tls;
@@ -110,7 +114,7 @@ final class ClientSide {
 
     /** Configures a client port. gRPC is off if there are no methods, and HTTP is off if there is no handler. */
     private RpcServer.Builder port(List<RpcMethod> methods, @Nullable ClientHttp http) {
-        RpcServer.Builder builder = RpcServer.builder(loops);
+        RpcServer.Builder builder = RpcServer.builder(loops).limits(shares.clients());
         if (http != null) builder = builder.http(http);
         return builder.methods(methods)
                 .observer(metrics.rpc())
@@ -153,7 +157,9 @@ final class ClientSide {
         if (config.network().listenMetricsUrls().isEmpty()) return;
         ClientListeners metricsOnly = ClientListeners.bind(
                 config.network().listenMetricsUrls(),
-                () -> RpcServer.builder(loops).http(ClientHttp.metricsPort(member, metrics, offload)),
+                () -> RpcServer.builder(loops)
+                        .limits(shares.metrics())
+                        .http(ClientHttp.metricsPort(member, metrics, offload)),
                 tls,
                 binding,
                 "client TLS key/cert (--cert-file, --key-file) must be provided for metrics secure url");

@@ -7,6 +7,7 @@ import io.binnacle.etcd.metrics.PeerSeries;
 import io.binnacle.etcd.net.Addresses;
 import io.binnacle.etcd.net.CertificateWatch;
 import io.binnacle.etcd.net.ClientListeners;
+import io.binnacle.etcd.net.HostShares;
 import io.binnacle.etcd.net.TlsSide;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
@@ -40,6 +41,7 @@ import io.binnacle.rpc.netty.NettyHttpClient;
 import io.binnacle.rpc.netty.RpcConfig;
 import io.binnacle.rpc.netty.RpcLoops;
 import io.binnacle.rpc.netty.RpcServer;
+import io.binnacle.rpc.netty.TlsDialling;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.security.SecureRandom;
@@ -59,6 +61,7 @@ final class PeerSide {
     private final ServerConfig config;
     private final TlsSide tls;
     private final RpcLoops loops;
+    private final HostShares shares;
     private final Clock clock;
     private final Disk disk;
     private final Offload offload;
@@ -78,6 +81,7 @@ final class PeerSide {
             TlsSide tls,
             @Nullable InetAddress from,
             RpcLoops loops,
+            HostShares shares,
             Machine machine,
             Disk disk,
             Offload offload)
@@ -85,11 +89,15 @@ final class PeerSide {
         this.config = config;
         this.tls = tls;
         this.loops = loops;
+        this.shares = shares;
         this.clock = machine.clock();
         this.disk = disk;
         this.offload = offload;
-        this.http = machine.peers(new NettyHttpClient(loops, tls.dialling(), from));
-        this.requests = new PeerRequests(http, List.copyOf(loops.loops()));
+        TlsDialling dialling = tls.dialling();
+        this.http = machine.peers(new NettyHttpClient(loops, dialling, from, NettyHttpClient.UNLIMITED));
+        // Clients decide how many requests are forwarded, so those have a limit. Raft's never wait behind them.
+        HttpClient limited = machine.peers(new NettyHttpClient(loops, dialling, from, shares.forwardsPerLoop()));
+        this.requests = new PeerRequests(limited, List.copyOf(loops.loops()));
     }
 
     /** Creates the Raft transport. Call once, when the member's identity is known. */
@@ -137,6 +145,7 @@ final class PeerSide {
     ClientListeners bind(LocalMember member, ClientServices services, GuardFile guard, ClientListeners.Binding binding)
             throws StartError, IOException {
         Supplier<RpcServer.Builder> port = () -> RpcServer.builder(loops)
+                .limits(shares.peers())
                 .config(RpcConfig.defaults().withBodySilence(silenceNanos()))
                 .http(routes(member, services.shared(), services.changes(), guard));
         try {

@@ -6,12 +6,14 @@ import io.binnacle.etcd.config.AuthTokenFlag;
 import io.binnacle.etcd.config.DirectoryFlags;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.discovery.Founders;
+import io.binnacle.etcd.metrics.LimitSeries;
 import io.binnacle.etcd.metrics.MeteredDisk;
 import io.binnacle.etcd.metrics.Metrics;
 import io.binnacle.etcd.metrics.PeerSeries;
 import io.binnacle.etcd.metrics.UnexpectedErrors;
 import io.binnacle.etcd.net.CertificateWatch;
 import io.binnacle.etcd.net.ClientListeners;
+import io.binnacle.etcd.net.HostShares;
 import io.binnacle.etcd.net.LocalAddress;
 import io.binnacle.etcd.net.PortTrial;
 import io.binnacle.etcd.net.TlsSide;
@@ -20,6 +22,7 @@ import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Disk;
 import io.binnacle.io.Offload;
+import io.binnacle.io.SystemClock;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.SemVer;
@@ -65,6 +68,7 @@ public final class Server implements AutoCloseable {
     private final List<RpcServer> listeners = new ArrayList<>();
     private final CertificateWatch certificates = new CertificateWatch();
     private final RpcLoops loops;
+    private final HostShares shares;
     private final LocalMember member;
     private final LeadershipHandover handover;
     private final ClientSide clients;
@@ -86,6 +90,7 @@ public final class Server implements AutoCloseable {
         Disk system = config.storage().unsafeNoFsync() ? SystemDisk.unsynced() : new SystemDisk();
         this.disk = new MeteredDisk(machine.disk(system), clock, directories.walDir());
         this.loops = machine.loops(this::onLoop);
+        this.shares = HostShares.ofProcess(loops.loops().size());
         boolean done = false;
         try {
             SecureRandom secrets = new SecureRandom();
@@ -99,7 +104,7 @@ public final class Server implements AutoCloseable {
             InetAddress from = LocalAddress.of(config);
             CompactionPolicy compaction = config.ops().autoCompaction();
             StartLine.log(config, restarted, founders, from == null ? "" : from.getHostAddress(), compaction);
-            PeerSide peerSide = new PeerSide(config, peerTls, from, loops, machine, disk, offload);
+            PeerSide peerSide = new PeerSide(config, peerTls, from, loops, shares, machine, disk, offload);
             MemberWiring wiring = new MemberWiring(config, disk, clock, threads);
             TokenScheme tokens = AuthTokenFlag.read(config.auth().token(), secrets);
             StartNotes.early(config);
@@ -113,7 +118,8 @@ public final class Server implements AutoCloseable {
             ClientServices services =
                     ClientServices.of(config, member, others, tokens, loops.loops(), offload, secrets);
             List<RpcMethod> methods = tracing == null ? services.methods() : tracing.follow(services.methods());
-            this.clients = new ClientSide(config, loops, member, metrics(services, peerSide.series()), clientTls);
+            this.clients =
+                    new ClientSide(config, loops, shares, member, metrics(services, peerSide.series()), clientTls);
             clients.bind(methods, commandLine, offload, this::bind);
             GuardFile guardFile = new GuardFile(disk, member);
             this.peers = peerSide.bind(member, services, guardFile, this::bind);
@@ -186,6 +192,8 @@ public final class Server implements AutoCloseable {
         metrics.add(unexpected);
         metrics.add(certificates);
         metrics.add(peerSeries);
+        metrics.add(new LimitSeries(shares, new SystemClock())
+                .ofMember(shares.peers().connections(), services.watches().hub().watcherBytes()));
         metrics.promotions(services.changes());
         metrics.serving(services.watches().hub(), services.shared().clients());
         metrics.files(disk, peerSeries);

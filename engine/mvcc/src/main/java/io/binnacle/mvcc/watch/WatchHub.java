@@ -1,5 +1,6 @@
 package io.binnacle.mvcc.watch;
 
+import io.binnacle.base.Allowance;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Waker;
@@ -13,6 +14,7 @@ public final class WatchHub {
     private final List<WatchShard> shards;
     private final WatchCatchUp catchUp;
     private final WatchCounts counts = new WatchCounts();
+    private final Allowance watcherBytes = new Allowance(Runtime.getRuntime().maxMemory() / 4);
 
     /**
      * Creates a hub with one shard per loop.
@@ -23,7 +25,9 @@ public final class WatchHub {
     public WatchHub(List<? extends WatchLoop> loops, WatchSource source, WatchLimits limits, Clock clock, Waker waker) {
         this.catchUp = new WatchCatchUp(source, limits, clock, waker, loops.size());
         List<WatchShard> made = new ArrayList<>();
-        for (WatchLoop loop : loops) made.add(new WatchShard(loop, source, limits, catchUp, counts, clock));
+        for (WatchLoop loop : loops) {
+            made.add(new WatchShard(loop, source, limits, catchUp, counts, watcherBytes, clock));
+        }
         this.shards = List.copyOf(made);
     }
 
@@ -66,6 +70,11 @@ public final class WatchHub {
     /** Metrics on responses sent to watchers. Thread-safe. */
     public WatchCounts counts() {
         return counts;
+    }
+
+    /** The heap that watchers may take, a quarter of it. Further ones are refused. Thread-safe. */
+    public Allowance watcherBytes() {
+        return watcherBytes;
     }
 
     /** The number of streams. Thread-safe. */

@@ -2,6 +2,7 @@ package io.binnacle.mvcc.watch;
 
 import io.binnacle.api.kv.ResponseHeader;
 import io.binnacle.api.kv.WatchRequest;
+import io.binnacle.base.Allowance;
 import io.binnacle.io.Clock;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.mvcc.watch.Watcher.State;
@@ -35,6 +36,7 @@ public final class WatchShard {
     private final WatchSource source;
     private final WatchLimits limits;
     private final WatchCounts counts;
+    private final Allowance watcherBytes;
     private final Clock clock;
 
     private final Queue<PublishedBatch> queue;
@@ -78,11 +80,13 @@ public final class WatchShard {
             WatchLimits limits,
             WatchCatchUp catchUp,
             WatchCounts counts,
+            Allowance watcherBytes,
             Clock clock) {
         this.loop = loop;
         this.source = source;
         this.limits = limits;
         this.counts = counts;
+        this.watcherBytes = watcherBytes;
         this.clock = clock;
         this.queue = new SpscVarHandleArrayQueue<>(limits.queueBatches());
         this.recent = new RecentBatches(limits.recentBatches(), limits.recentBytes());
@@ -150,7 +154,7 @@ public final class WatchShard {
 
     /** Opens a stream. */
     public WatchStream open(WatchSink sink, WatchGate gate) {
-        WatchStream stream = new WatchStream(this, sink, gate, limits);
+        WatchStream stream = new WatchStream(this, sink, gate, limits, watcherBytes);
         streams.add(stream);
         streamCount = streams.size();
         return stream;

@@ -2,6 +2,7 @@ package io.binnacle.mvcc.watch;
 
 import io.binnacle.api.kv.WatchRequest;
 import io.binnacle.api.kv.WatchResponse;
+import io.binnacle.base.Allowance;
 import io.binnacle.base.Bytes;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.mvcc.watch.Watcher.State;
@@ -32,27 +33,34 @@ public final class WatchStream {
     /** Clients cannot accept a longer message: most treat the lengths within one as 31-bit numbers. */
     private static final String TOO_LONG = "mvcc: events of one revision are too long for a response without fragments";
 
+    private static final String TOO_MANY = "mvcc: too many watchers for this member's memory";
+    /** The heap that a watcher takes beside its keys. */
+    private static final int WATCHER_BYTES = 384;
+
     private final WatchShard shard;
     private final WatchSink sink;
     private final WatchGate gate;
     private final WatchLimits limits;
+    private final Allowance watcherBytes;
     private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
     private final Set<Watcher> lagging = new LinkedHashSet<>();
     /** Watchers that might not be eligible for a progress notification; all others are. */
     private final Set<Watcher> doubtful = new LinkedHashSet<>();
 
     private final Outlet outlet;
+    private long takenBytes;
     private long nextId;
     private boolean resumes;
     private boolean reportAsked;
     private boolean reportAskedAgain;
     private boolean closed;
 
-    WatchStream(WatchShard shard, WatchSink sink, WatchGate gate, WatchLimits limits) {
+    WatchStream(WatchShard shard, WatchSink sink, WatchGate gate, WatchLimits limits, Allowance watcherBytes) {
         this.shard = shard;
         this.sink = sink;
         this.gate = gate;
         this.limits = limits;
+        this.watcherBytes = watcherBytes;
         this.outlet = new Outlet(sink, limits);
     }
 
@@ -152,6 +160,7 @@ public final class WatchStream {
     }
 
     private void forget() {
+        give(takenBytes);
         watchers.clear();
         lagging.clear();
         doubtful.clear();
@@ -178,7 +187,7 @@ public final class WatchStream {
         sink.breakOff();
     }
 
-    /** Validates in etcd's order: revision, permissions, range, id. */
+    /** Validates in etcd's order: revision, permissions, range, id. Then checks that there is room. */
     private void create(WatchRequest.Create request) {
         Bytes key = request.key().isEmpty() ? ZERO_KEY : request.key();
         Bytes end = request.rangeEnd();
@@ -190,12 +199,13 @@ public final class WatchStream {
             fail(unexpected);
             return;
         }
+        KeyRange range = KeyRange.of(key.compact(), end.compact());
+        if (reason == null && !tryTake(heapBytes(range))) reason = TOO_MANY;
         if (reason != null) {
             answer(new WatchResponse(shard.newestHeader(), REFUSED, true, true, 0, reason, false));
             return;
         }
         long id = request.watchId() == 0 ? freeId() : request.watchId();
-        KeyRange range = KeyRange.of(key.compact(), end.compact());
         Watcher watcher = shard.add(this, id, range, request, rights);
         watchers.put(id, watcher);
         doubtful.add(watcher);
@@ -212,6 +222,22 @@ public final class WatchStream {
         return request.watchId() != 0 && watchers.containsKey(request.watchId()) ? DUPLICATE_ID : null;
     }
 
+    private static long heapBytes(KeyRange range) {
+        Bytes to = range.to();
+        return (long) WATCHER_BYTES + range.from().length() + (to == null ? 0 : to.length());
+    }
+
+    private boolean tryTake(long bytes) {
+        if (!watcherBytes.tryTake(bytes)) return false;
+        takenBytes += bytes;
+        return true;
+    }
+
+    private void give(long bytes) {
+        takenBytes -= bytes;
+        watcherBytes.give(bytes);
+    }
+
     private long freeId() {
         while (watchers.containsKey(nextId)) nextId++;
         return nextId++;
@@ -224,7 +250,7 @@ public final class WatchStream {
 
     private void cancel(Watcher watcher, String reason) {
         shard.remove(watcher);
-        watchers.remove(watcher.id);
+        if (watchers.remove(watcher.id) != null) give(heapBytes(watcher.group.range));
         lagging.remove(watcher);
         doubtful.remove(watcher);
         answer(new WatchResponse(shard.newestHeader(), watcher.id, false, true, 0, reason, false));

@@ -7,6 +7,7 @@ import io.binnacle.api.kv.ResponseHeader;
 import io.binnacle.api.kv.WatchRequest;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.backend.ModelBackend;
+import io.binnacle.base.Allowance;
 import io.binnacle.base.Bytes;
 import io.binnacle.io.Clock;
 import io.binnacle.mvcc.EventBatch;
@@ -261,6 +262,25 @@ class WatchStepsTest {
         assertThat(client.events).isEqualTo(cancelled ? 0 : KEYS);
         assertThat(bed.hub.watchers()).isEqualTo(cancelled ? 0 : 1);
         assertThat(client.brokenOff).isFalse();
+    }
+
+    @Test
+    void watchersBeyondTheirMemoryAreRefusedUntilOthersEnd() {
+        Bed bed = new Bed();
+        Allowance memory = bed.hub.watcherBytes();
+        long others = memory.max() - 1000;
+        memory.take(others);
+        Client client = new Client();
+        WatchStream stream = bed.open(client);
+        for (int count = 0; count < 3; count++) stream.request(all(0, false, false));
+        assertThat(client.heard).extracting(WatchResponse::getCanceled).containsExactly(false, false, true);
+        assertThat(client.heard.getLast().getCancelReason()).contains("too many watchers");
+
+        stream.request(new WatchRequest.Cancel(0));
+        stream.request(all(0, false, false));
+        assertThat(bed.hub.watchers()).isEqualTo(2);
+        stream.close();
+        assertThat(memory.used()).isEqualTo(others);
     }
 
     /** One client requests progress while 200 revisions are pending for 500 clients. */

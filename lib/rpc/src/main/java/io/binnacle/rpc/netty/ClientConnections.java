@@ -52,6 +52,7 @@ final class ClientConnections {
     private final NettyHttpClient.@Nullable Encryption encryption;
     private final @Nullable SocketAddress from;
     private final Lookups<String, InetAddress> lookups;
+    private final CallTurns turns;
     private final Map<HttpTarget, ArrayDeque<ClientConnection>> idle = new HashMap<>();
 
     ClientConnections(
@@ -59,25 +60,29 @@ final class ClientConnections {
             RpcLoops loops,
             NettyHttpClient.@Nullable Encryption encryption,
             @Nullable SocketAddress from,
+            int callsMax,
             Lookups<String, InetAddress> lookups) {
         this.loop = loop;
         this.loops = loops;
         this.lookups = lookups;
         this.encryption = encryption;
         this.from = from;
+        this.turns = new CallTurns(loop, callsMax);
     }
 
     NettyLoop loop() {
         return loop;
     }
 
-    /** Assigns the call an idle connection, or opens a new one. Dial failures are reported to the call. */
+    /** In its turn, assigns the call an idle connection or opens a new one. Dial failures are reported to the call. */
     void open(HttpTarget target, long connectNanos, NettyClientCall call) {
-        try {
-            find(target, connectNanos, call);
-        } catch (RuntimeException | Error thrown) {
-            broken(call, thrown);
-        }
+        turns.take(target, call, () -> {
+            try {
+                find(target, connectNanos, call);
+            } catch (RuntimeException | Error thrown) {
+                broken(call, thrown);
+            }
+        });
     }
 
     private void broken(NettyClientCall call, Throwable thrown) {

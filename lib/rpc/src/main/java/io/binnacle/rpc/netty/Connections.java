@@ -5,6 +5,7 @@ import io.binnacle.rpc.RpcObserver;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
@@ -12,9 +13,10 @@ import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A server's open connections: builds their pipelines and counts, drains and stops them. Thread-safe. */
@@ -32,27 +34,36 @@ final class Connections {
     private static final RecvByteBufAllocator READING =
             new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_FIRST, READ_BYTES_MAX);
 
+    /** Time for a handshake and a first request, before a connection may be closed to make room. */
+    private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private static final long SWEEP_NANOS = GRACE_NANOS / 5;
+
     private final RpcLoops loops;
     private final RpcConfig config;
+    private final ServerLimits limits;
     private final List<MethodTable> tables;
     private final @Nullable HttpHandler http;
     private final RpcServer.@Nullable Encryption encryption;
     private final RpcObserver observer;
-    private final Set<Channel> open = ConcurrentHashMap.newKeySet();
+    private final Map<Channel, Long> open = new ConcurrentHashMap<>(); // with the time of acceptance
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
     private final List<Channel> listeners = new ArrayList<>(); // guarded by this
+    private boolean sweeps; // guarded by this
     private volatile boolean serving;
     private volatile boolean draining;
 
     Connections(
             RpcLoops loops,
             RpcConfig config,
+            ServerLimits limits,
             List<MethodTable> tables,
             @Nullable HttpHandler http,
             RpcServer.@Nullable Encryption encryption,
             RpcObserver observer) {
         this.loops = loops;
         this.config = config;
+        this.limits = limits;
         this.tables = List.copyOf(tables);
         this.http = http;
         this.encryption = encryption;
@@ -69,31 +80,60 @@ final class Connections {
 
     void serve() {
         serving = true;
+        limits.connections().onReached(this::admit);
+        limits.connections().onFreed(this::admit);
         admit();
     }
 
     /** Accepts connections while below the limit; further ones wait in the kernel's backlog. */
     private synchronized void admit() {
-        boolean room = serving && !draining && (config.connectionsMax() == 0 || open.size() < config.connectionsMax());
+        if (!serving || draining) return;
+        boolean room = limits.connections().hasRoom();
         for (Channel listener : listeners) listener.config().setAutoRead(room);
+        if (room || sweeps || !limits.closesIdle()) return;
+        sweeps = true;
+        loops.at(0).schedule(this::sweep, SWEEP_NANOS);
+    }
+
+    private synchronized void sweep() {
+        sweeps = false;
+        long now = System.nanoTime();
+        open.forEach((channel, acceptedNanos) -> {
+            if (now - acceptedNanos < GRACE_NANOS) return;
+            channel.eventLoop().execute(() -> {
+                ServedConnection served = served(channel);
+                if (served == null || served.isIdle()) cut(channel);
+            });
+        });
+        admit();
+    }
+
+    /** A listener's handler. Counts each connection before the next is accepted; {@link #accepted} runs later. */
+    ChannelHandler counter() {
+        return new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(ChannelHandlerContext ctx, Object connection) {
+                limits.connections().take(1);
+                ctx.fireChannelRead(connection);
+            }
+        };
     }
 
     /** Builds the pipeline for a new connection. Runs on the connection's loop. */
     void accepted(Channel channel) {
+        channel.closeFuture().addListener(_ -> limits.connections().give(1));
         if (draining) {
             channel.close();
             return;
         }
         NettyLoop loop = loops.of(channel.eventLoop());
-        open.add(channel);
+        open.put(channel, loop.nanoTime());
         observer.connectionOpened(loop.index());
         HeadTimer timer = new HeadTimer(channel, config.headReadNanos());
-        if (config.connectionsMax() > 0) admit();
         channel.closeFuture().addListener((ChannelFutureListener) _ -> {
             timer.stop();
             open.remove(channel);
             observer.connectionClosed(loop.index());
-            if (config.connectionsMax() > 0) admit();
             if (draining && open.isEmpty()) gone.complete(null);
         });
         channel.config().setRecvByteBufAllocator(READING);
@@ -101,18 +141,19 @@ final class Connections {
         RpcServer.Encryption tls = encryption;
         if (tls != null) tls.encrypt(pipeline);
         ReadGate gate = new ReadGate();
-        pipeline.addLast(new WriteGate(loop.outflow()));
+        WriteGate writes = new WriteGate(loop.outflow());
+        pipeline.addLast(writes);
         pipeline.addLast(gate);
-        pipeline.addLast(new ProtocolSniffer(timer, (ctx, protocol) -> {
+        pipeline.addLast(new ProtocolSniffer(timer, new Undecoded(writes), (ctx, protocol) -> {
             switch (protocol) {
-                case HTTP2 -> http2(ctx, loop);
-                case HTTP1 -> http1(ctx, loop, gate, timer);
+                case HTTP2 -> http2(ctx, loop, writes);
+                case HTTP1 -> http1(ctx, loop, writes, gate, timer);
             }
         }));
         if (draining) channel.close(); // the drain may have run before this channel was in the set
     }
 
-    private void http2(ChannelHandlerContext ctx, NettyLoop loop) {
+    private void http2(ChannelHandlerContext ctx, NettyLoop loop, WriteGate writes) {
         Peer peer = Peer.of(ctx.channel());
         HttpHandler handler = http;
         if (handler != null && !peer.secure() && tables.get(loop.index()).isEmpty()) {
@@ -121,23 +162,24 @@ final class Connections {
         }
         // plaintext HTTP/2 is only for gRPC; over TLS every kind of client uses HTTP/2
         HttpHandler others = peer.secure() ? handler : null;
-        Http2Codec codec = Http2Codec.of(config, peer.secure());
+        Http2Codec codec = Http2Codec.of(config, peer.secure(), limits.callBytes(), loop.outflow());
         ctx.pipeline().addLast(codec.batch());
-        ctx.pipeline().addLast(new GrpcConnection(codec, config, loop, tables.get(loop.index()), peer, others));
+        ctx.pipeline().addLast(new GrpcConnection(codec, config, loop, writes, tables.get(loop.index()), peer, others));
         ctx.pipeline().addLast(new CloseOnHalfClose());
     }
 
-    private void http1(ChannelHandlerContext ctx, NettyLoop loop, ReadGate gate, HeadTimer timer) {
+    private void http1(ChannelHandlerContext ctx, NettyLoop loop, WriteGate writes, ReadGate gate, HeadTimer timer) {
         HttpHandler handler = http;
         if (handler == null) {
             ctx.close();
             return;
         }
-        HttpCodec codec = new HttpCodec(new RequestDecoder(config.headerBytesMax(), READ_BYTES_MAX, timer));
+        HttpCodec codec = new HttpCodec(
+                new RequestDecoder(config.headerBytesMax(), READ_BYTES_MAX, timer, new Undecoded(writes)));
         ctx.pipeline().addLast(codec);
         ctx.pipeline()
                 .addLast(new HttpConnection(
-                        loop, handler, Peer.of(ctx.channel()), gate, codec, config.bodySilenceNanos()));
+                        loop, handler, Peer.of(ctx.channel()), gate, writes, codec, config.bodySilenceNanos()));
     }
 
     /**
@@ -155,7 +197,7 @@ final class Connections {
     /** Drains every connection; the future completes when none is left. */
     CompletableFuture<Void> drain() {
         draining = true;
-        for (Channel channel : open) {
+        for (Channel channel : open.keySet()) {
             channel.eventLoop().execute(() -> {
                 ServedConnection served = served(channel);
                 if (served == null) {
@@ -169,20 +211,21 @@ final class Connections {
         return gone;
     }
 
-    /** Closes every socket behind the back of its handlers, which would say goodbye. */
+    /** Closes every socket without a last word. */
     void abort() {
         draining = true;
-        for (Channel channel : open) {
-            channel.eventLoop().execute(() -> {
-                ChannelHandlerContext first = channel.pipeline().firstContext();
-                if (first != null) first.close();
-            });
-        }
+        for (Channel channel : open.keySet()) channel.eventLoop().execute(() -> cut(channel));
+    }
+
+    /** Closes a socket behind the back of its handlers, which would say goodbye. */
+    private static void cut(Channel channel) {
+        ChannelHandlerContext first = channel.pipeline().firstContext();
+        if (first != null) first.close();
     }
 
     /** Closes every connection immediately. */
     void stop() {
-        for (Channel channel : open) {
+        for (Channel channel : open.keySet()) {
             channel.eventLoop().execute(() -> {
                 ServedConnection served = served(channel);
                 if (served == null) {

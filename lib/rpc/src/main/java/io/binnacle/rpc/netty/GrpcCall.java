@@ -35,6 +35,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     private final Http2Headers headers;
     private final AsciiString contentType;
     private final boolean gzip;
+    private final int heapBytes;
     private final long deadlineNanos;
     private final long startedNanos;
     private final Deframer inbound;
@@ -64,6 +65,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
         this.headers = headers;
         this.contentType = contentType;
         this.gzip = request.encoding() == RequestHead.Encoding.GZIP;
+        this.heapBytes = request.heapBytes();
         this.startedNanos = connection.loop().nanoTime();
         long timeout = request.timeoutNanos();
         // Capped at half the range so that time differences cannot overflow; a timeout over 146 years means no
@@ -140,6 +142,11 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     public void clientEnded() {
         clientDone = true;
         inbound.data(Unpooled.EMPTY_BUFFER, true);
+    }
+
+    @Override
+    public int heapBytes() {
+        return heapBytes;
     }
 
     @Override

@@ -46,7 +46,9 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     private final Http2Connection.PropertyKey callKey;
     private final KeepAlive keepAlive;
     private final CallLimits limits;
-    private @Nullable WriteGate gate;
+    private final CallMemory memory;
+    private final WriteGate gate;
+    private final Undecoded undecoded;
     private @Nullable ChannelHandlerContext context;
     private boolean reading;
     private boolean flushAsked;
@@ -59,6 +61,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
             Http2Codec codec,
             RpcConfig config,
             NettyLoop loop,
+            WriteGate gate,
             MethodTable methods,
             Peer peer,
             @Nullable HttpHandler http) {
@@ -71,6 +74,9 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         this.callKey = connection().newKey();
         this.keepAlive = codec.keepAlive();
         this.limits = codec.limits();
+        this.memory = codec.memory();
+        this.gate = gate;
+        this.undecoded = new Undecoded(gate);
         this.lastReadNanos = loop.nanoTime();
         codec.decoder().frameListener(new GrpcFrames(this));
         connection().addListener(new Http2ConnectionAdapter() {
@@ -117,7 +123,6 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) throws Exception {
         context = ctx;
-        gate = ctx.pipeline().get(WriteGate.class);
         super.handlerAdded(ctx);
         if (config.pings()) watchSilence(config.keepAliveIntervalNanos());
     }
@@ -131,6 +136,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
 
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) throws Exception {
+        undecoded.settle(this, ctx, internalBuffer(), 0);
         reading = false;
         if (limits.tooManyResets()) refuseMore();
         super.channelReadComplete(ctx); // flushes
@@ -170,6 +176,11 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
             touch();
             watchSilence(config.keepAliveTimeoutNanos());
         }
+    }
+
+    @Override
+    public boolean isIdle() {
+        return connection().numActiveStreams() == 0;
     }
 
     @Override
@@ -276,8 +287,8 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         HttpHandler other = http;
         boolean calls = request.isGrpc() && !methods.isEmpty();
         if (other != null && (!calls || other.claims(request.path().toString()))) {
-            Http2Exchange exchange = new Http2Exchange(this, stream, headers);
-            stream.setProperty(callKey, exchange);
+            Http2Exchange exchange = new Http2Exchange(this, stream, headers, request.heapBytes());
+            if (!admit(stream, exchange)) return;
             exchange.begin(other);
             if (end) exchange.clientEnded();
             return;
@@ -305,10 +316,21 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
             refuse(stream, "200", contentType, GrpcCall.DEADLINE, end);
         } else {
             GrpcCall call = new GrpcCall(this, stream, method, headers, request, contentType);
-            stream.setProperty(callKey, call);
+            if (!admit(stream, call)) return;
             call.begin();
             if (end) call.clientEnded();
         }
+    }
+
+    /** Attaches the call to its stream, or refuses the stream if open calls take too much memory. */
+    private boolean admit(Http2Stream stream, ServedStream call) {
+        boolean room = memory.tryTake(call.heapBytes());
+        if (room) {
+            stream.setProperty(callKey, call);
+        } else {
+            reset(stream, Http2Error.REFUSED_STREAM);
+        }
+        return room;
     }
 
     private void refuse(
@@ -321,19 +343,21 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
 
     private void streamClosed(Http2Stream stream) {
         ServedStream call = call(stream);
-        if (call != null) call.streamClosed();
+        if (call == null) return;
+        memory.give(call.heapBytes());
+        call.streamClosed();
     }
 
     // Writes made by calls. None of these methods flush.
 
     /** Accounts for additional heap bytes held for the client: queued responses, or incomplete or unread requests. */
     void holds(long more) {
-        if (gate != null) gate.holdsBefore(more);
+        gate.holdsBefore(more);
     }
 
     /** See {@link WriteGate#givenUp}. */
     boolean givenUp() {
-        return gate != null && gate.givenUp();
+        return gate.givenUp();
     }
 
     ChannelPromise promise() {

@@ -1,9 +1,9 @@
 package io.binnacle.rpc.netty;
 
+import io.binnacle.base.Allowance;
 import io.netty.handler.codec.http2.DefaultHttp2Connection;
 import io.netty.handler.codec.http2.DefaultHttp2ConnectionDecoder;
 import io.netty.handler.codec.http2.DefaultHttp2ConnectionEncoder;
-import io.netty.handler.codec.http2.DefaultHttp2FrameReader;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersEncoder;
 import io.netty.handler.codec.http2.DefaultHttp2LocalFlowController;
@@ -25,10 +25,11 @@ record Http2Codec(
         FrameBatch batch,
         Http2Settings settings,
         KeepAlive keepAlive,
-        CallLimits limits) {
+        CallLimits limits,
+        CallMemory memory) {
 
     /** Creates the components for a new connection. */
-    static Http2Codec of(RpcConfig config, boolean secure) {
+    static Http2Codec of(RpcConfig config, boolean secure, Allowance callBytes, Outflow outflow) {
         Http2Connection connection = new DefaultHttp2Connection(true);
         // The connection window is replenished on arrival, so that a call that is not being read cannot stall the
         // others.
@@ -51,13 +52,13 @@ record Http2Codec(
         Http2ConnectionDecoder decoder = new DefaultHttp2ConnectionDecoder(
                 connection,
                 encoder,
-                new DefaultHttp2FrameReader(headers),
+                new ClientFrames(headers, outflow),
                 Http2PromisedRequestVerifier.ALWAYS_VERIFY,
                 true,
                 true,
                 true);
         Http2Settings settings = new Http2Settings().maxFrameSize(RpcConfig.FRAME_BYTES_MAX);
         if (config.limitsStreams()) settings.maxConcurrentStreams(config.maxConcurrentStreams());
-        return new Http2Codec(decoder, encoder, batch, settings, keepAlive, limits);
+        return new Http2Codec(decoder, encoder, batch, settings, keepAlive, limits, new CallMemory(callBytes));
     }
 }

@@ -51,6 +51,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     private final String target;
     private final Metadata headers;
     private final CallLoop loop;
+    private final int heapBytes;
     private final long startedNanos;
     private final ByteArrayOutputStream unread = new ByteArrayOutputStream();
     private int unreadWindow; // window bytes occupied by unread data
@@ -66,7 +67,8 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     private @Nullable Runnable resumed;
     private @Nullable Runnable gone;
 
-    Http2Exchange(GrpcConnection connection, Http2Stream stream, Http2Headers head) {
+    Http2Exchange(GrpcConnection connection, Http2Stream stream, Http2Headers head, int heapBytes) {
+        this.heapBytes = heapBytes;
         this.connection = connection;
         this.stream = stream;
         this.method = String.valueOf(head.method());
@@ -166,7 +168,13 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     }
 
     @Override
+    public int heapBytes() {
+        return heapBytes;
+    }
+
+    @Override
     public void streamClosed() {
+        if (body instanceof WholeBody whole) whole.drop();
         giveBack();
         if (ended || left) return;
         left = true;
@@ -226,7 +234,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
 
     @Override
     public void readAll(int bytesMax, Consumer<Bytes> whole, Runnable tooLong) {
-        read(new WholeBody(bytesMax, whole, tooLong));
+        read(new WholeBody(this, bytesMax, whole, tooLong));
     }
 
     @Override

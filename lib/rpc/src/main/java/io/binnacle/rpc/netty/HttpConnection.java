@@ -18,6 +18,7 @@ import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -28,6 +29,7 @@ import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +47,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
     private final HttpHandler handler;
     private final Peer peer;
     private final ReadGate gate;
+    private final WriteGate writes;
     private final HttpCodec codec;
     private final BodyTimer bodyTimer;
     private final ArrayDeque<Object> ahead = new ArrayDeque<>();
@@ -53,6 +56,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
     private boolean bodyEnded = true;
     private boolean ignoring; // the response is complete but the request body is not
     private long ignoredBytes;
+    private long aheadBytes; // the heap for that queue, as counted against the connection
     private boolean keepAlive;
     private boolean paused;
     private boolean reading;
@@ -65,11 +69,18 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
     private boolean upgraded; // to a raw byte stream
 
     HttpConnection(
-            NettyLoop loop, HttpHandler handler, Peer peer, ReadGate gate, HttpCodec codec, long bodySilenceNanos) {
+            NettyLoop loop,
+            HttpHandler handler,
+            Peer peer,
+            ReadGate gate,
+            WriteGate writes,
+            HttpCodec codec,
+            long bodySilenceNanos) {
         this.loop = loop;
         this.handler = handler;
         this.peer = peer;
         this.gate = gate;
+        this.writes = writes;
         this.codec = codec;
         this.bodyTimer = new BodyTimer(loop, bodySilenceNanos, this::bodyCut);
     }
@@ -128,6 +139,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
             ahead.poll();
             ReferenceCountUtil.release(next);
         }
+        if (ahead.isEmpty()) countAhead(0);
         NettyExchange present = exchange;
         boolean open = !closing && !upgraded;
         bodyTimer.await(open && !bodyEnded && ahead.isEmpty() && (present == null || present.wantsBody()));
@@ -293,7 +305,45 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
         reading = false;
+        if (!ahead.isEmpty()) settleAhead();
         ctx.flush();
+    }
+
+    /** Queued messages may wait for ever, so they let go of the read buffer and count against the connection. */
+    private void settleAhead() {
+        long bytes = 0;
+        for (int left = ahead.size(); left > 0; left--) {
+            Object message = ahead.remove();
+            bytes += RequestDecoder.FIELD_BYTES;
+            if (message instanceof HttpRequest request) {
+                bytes += request.uri().length() + heapBytes(request.headers());
+            } else if (message instanceof HttpContent content) {
+                bytes += content.content().readableBytes();
+                if (content instanceof LastHttpContent last) bytes += heapBytes(last.trailingHeaders());
+                if (content.content().isReadable() && content.content().isDirect()) {
+                    message = content.replace(Unpooled.copiedBuffer(content.content()));
+                    content.release();
+                }
+            }
+            ahead.add(message);
+        }
+        countAhead(bytes);
+    }
+
+    private static long heapBytes(HttpHeaders fields) {
+        long bytes = 0;
+        for (Map.Entry<String, String> field : fields) {
+            bytes += RequestDecoder.FIELD_BYTES
+                    + field.getKey().length()
+                    + field.getValue().length();
+        }
+        return bytes;
+    }
+
+    private void countAhead(long bytes) {
+        long more = bytes - aheadBytes;
+        aheadBytes = bytes;
+        if (more != 0) writes.holdsBefore(more);
     }
 
     @Override
@@ -337,6 +387,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
             loop.failed(cause); // not specific to an exchange, so the whole connection closes
         }
         ctx.close();
+    }
+
+    @Override
+    public boolean isIdle() {
+        return exchange == null;
     }
 
     @Override

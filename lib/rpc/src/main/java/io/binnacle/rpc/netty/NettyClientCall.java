@@ -31,6 +31,7 @@ final class NettyClientCall implements HttpClientCall {
     private boolean paused;
     private boolean ended;
     private @Nullable Runnable resumed;
+    private Runnable afterEnd = () -> {};
 
     NettyClientCall(
             ClientConnections owner, @Nullable HttpRequest request, boolean noBody, HttpClientReceiver receiver) {
@@ -42,6 +43,16 @@ final class NettyClientCall implements HttpClientCall {
 
     boolean ended() {
         return ended;
+    }
+
+    /** Sets what runs when the call ends, in whichever way. */
+    void onEnd(Runnable task) {
+        afterEnd = task;
+    }
+
+    private void end() {
+        ended = true;
+        afterEnd.run();
     }
 
     boolean bodyComplete() {
@@ -134,7 +145,7 @@ final class NettyClientCall implements HttpClientCall {
     @Override
     public void abort() {
         if (ended) return;
-        ended = true;
+        end();
         early.clear();
         if (connection != null) connection.close();
     }
@@ -150,14 +161,14 @@ final class NettyClientCall implements HttpClientCall {
     /** Called when the response has ended and the call has released its connection. */
     void complete() {
         if (ended) return;
-        ended = true;
+        end();
         receiver.end();
     }
 
     /** Fails the call because the response is missing or incomplete. */
     void fail(String why) {
         if (ended) return;
-        ended = true;
+        end();
         early.clear();
         receiver.failed(why);
     }

@@ -173,7 +173,7 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
 
     @Override
     public void readAll(int bytesMax, Consumer<Bytes> whole, Runnable tooLong) {
-        read(new WholeBody(bytesMax, whole, () -> {
+        read(new WholeBody(this, bytesMax, whole, () -> {
             mustClose = true;
             tooLong.run();
         }));

@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NettyHttpClient implements HttpClient {
 
+    /** No limit on the requests that run at a time. */
+    public static final int UNLIMITED = Integer.MAX_VALUE;
+
     private final RpcLoops loops;
     private final List<ClientConnections> connections = new ArrayList<>(); // by loop
 
@@ -51,31 +54,34 @@ public final class NettyHttpClient implements HttpClient {
     }
 
     /**
-     * Creates a client on the given loops.
+     * Creates a client on the given loops, without a limit on its requests.
      *
      * @param encryption used for secure targets; if null, they are rejected
      */
     public NettyHttpClient(RpcLoops loops, @Nullable Encryption encryption) {
-        this(loops, encryption, null);
+        this(loops, encryption, null, UNLIMITED);
     }
 
     /**
-     * Like {@link #NettyHttpClient(RpcLoops, Encryption)}, but binds connections to the given source address,
-     * if any.
+     * Like {@link #NettyHttpClient(RpcLoops, Encryption)}, with more settings.
+     *
+     * @param from the source address of connections; null for any
+     * @param callsMax the requests that run at a time, per loop and server; further ones wait
      */
-    public NettyHttpClient(RpcLoops loops, @Nullable Encryption encryption, @Nullable InetAddress from) {
-        this(loops, encryption, from, Lookups.ADDRESSES);
+    public NettyHttpClient(RpcLoops loops, @Nullable Encryption encryption, @Nullable InetAddress from, int callsMax) {
+        this(loops, encryption, from, callsMax, Lookups.ADDRESSES);
     }
 
     NettyHttpClient(
             RpcLoops loops,
             @Nullable Encryption encryption,
             @Nullable InetAddress from,
+            int callsMax,
             Lookups<String, InetAddress> lookups) {
         SocketAddress local = from == null ? null : new InetSocketAddress(from, 0);
         this.loops = loops;
         for (int index = 0; index < loops.count(); index++) {
-            connections.add(new ClientConnections(loops.at(index), loops, encryption, local, lookups));
+            connections.add(new ClientConnections(loops.at(index), loops, encryption, local, callsMax, lookups));
         }
     }
 

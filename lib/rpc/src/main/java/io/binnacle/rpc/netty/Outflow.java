@@ -9,7 +9,7 @@ import java.util.Set;
  * Accounts for all data buffered for an event loop's clients. Data handed to sockets uses direct memory, which is
  * scarce; once the loop's share is used up, slow clients get only small chunks. Output queued on the heap, together
  * with incomplete or unread client input, is limited to a share of the heap; beyond that, the connection holding the
- * most is closed. Owned by the loop.
+ * most is closed. Unfinished header blocks get another share of direct memory. Owned by the loop.
  */
 final class Outflow {
 
@@ -27,6 +27,7 @@ final class Outflow {
     private final long heldBytesMax;
     private final Set<WriteGate> holders = Collections.newSetFromMap(new IdentityHashMap<>());
     private long socketBytes;
+    private long headerBlockBytes;
     private long heldBytes;
     private long closingBytes; // still held by connections that are about to be closed
 
@@ -55,6 +56,12 @@ final class Outflow {
     /** Accounts for additional bytes pending in sockets because their clients have not read them yet. */
     void inSockets(long more) {
         socketBytes += more;
+    }
+
+    /** Accounts for additional bytes in unfinished HTTP/2 header blocks. Returns false if they are too many. */
+    boolean inHeaderBlocks(long more) {
+        headerBlockBytes += more;
+        return more < 0 || headerBlockBytes <= socketBytesMax / 2; // a buffer may be twice as long as its block
     }
 
     /** Records a change in a connection's heap usage. */

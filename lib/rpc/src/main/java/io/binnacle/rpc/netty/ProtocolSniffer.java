@@ -2,6 +2,7 @@ package io.binnacle.rpc.netty;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import java.io.IOException;
@@ -27,15 +28,35 @@ final class ProtocolSniffer extends ByteToMessageDecoder {
     }
 
     private final HeadTimer timer;
+    private final Undecoded undecoded;
     private final BiConsumer<ChannelHandlerContext, Protocol> chosen;
     private int searched; // bytes of the first line scanned so far
     private boolean binary; // one of them is not text
 
     /** Starts the timer. For HTTP/1 it keeps running until the first request head is complete. */
-    ProtocolSniffer(HeadTimer timer, BiConsumer<ChannelHandlerContext, Protocol> chosen) {
+    ProtocolSniffer(HeadTimer timer, Undecoded undecoded, BiConsumer<ChannelHandlerContext, Protocol> chosen) {
         this.timer = timer;
+        this.undecoded = undecoded;
         this.chosen = chosen;
         timer.start();
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext ctx) throws Exception {
+        undecoded.settle(this, ctx, internalBuffer(), 0);
+        super.channelReadComplete(ctx);
+    }
+
+    @Override
+    protected void handlerRemoved0(ChannelHandlerContext ctx) {
+        undecoded.release();
+    }
+
+    /** A client that leaves before its first request, as a port check does, frees its descriptor at once. */
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) throws Exception {
+        super.userEventTriggered(ctx, event);
+        if (event instanceof ChannelInputShutdownEvent && !ctx.isRemoved()) ctx.close();
     }
 
     @Override

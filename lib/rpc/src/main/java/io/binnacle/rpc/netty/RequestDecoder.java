@@ -24,8 +24,17 @@ final class RequestDecoder extends HttpRequestDecoder {
 
     private static final int LINE_BYTES_MAX = 64 * 1024;
 
+    /** The heap that a parsed field takes beside its text. */
+    static final int FIELD_BYTES = 128;
+
+    private static final int FIELD_WIRE_BYTES_MIN = 4;
+
     private final int headerBytesMax;
     private final HeadTimer timer;
+    private final Undecoded undecoded;
+    private int lines; // of the current head, so far
+    private long headBytesMax; // the heap for the largest head so far; Netty never shrinks its line buffer
+    private long framingBytes; // consumed since the last part of the body; trailers are parsed as they arrive
     private boolean inBody;
     private boolean lost; // everything after invalid HTTP is discarded
     private int searched; // bytes of the current head scanned so far
@@ -33,7 +42,7 @@ final class RequestDecoder extends HttpRequestDecoder {
     private int requestLineBytes; // 0 until the request line is complete
     private boolean bare; // some line ends with a bare LF
 
-    RequestDecoder(int headerBytesMax, int chunkBytesMax, HeadTimer timer) {
+    RequestDecoder(int headerBytesMax, int chunkBytesMax, HeadTimer timer, Undecoded undecoded) {
         super(new HttpDecoderConfig()
                 .setMaxInitialLineLength(LINE_BYTES_MAX)
                 .setMaxHeaderSize(headerBytesMax)
@@ -41,6 +50,13 @@ final class RequestDecoder extends HttpRequestDecoder {
                 .setHeadersFactory(DefaultHttpHeadersFactory.headersFactory().withValidation(false)));
         this.headerBytesMax = headerBytesMax;
         this.timer = timer;
+        this.undecoded = undecoded;
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext ctx) throws Exception {
+        undecoded.settle(this, ctx, internalBuffer(), headBytesMax);
+        super.channelReadComplete(ctx);
     }
 
     @Override
@@ -49,7 +65,10 @@ final class RequestDecoder extends HttpRequestDecoder {
         if (lost) {
             in.skipBytes(in.readableBytes());
         } else if (inBody) {
+            int from = in.readerIndex();
             super.decode(ctx, in, out);
+            framingBytes = out.size() > before ? 0 : framingBytes + in.readerIndex() - from;
+            headBytesMax = Math.max(headBytesMax, framingBytes * FIELD_BYTES / FIELD_WIRE_BYTES_MIN);
         } else {
             head(ctx, in, out);
         }
@@ -74,6 +93,7 @@ final class RequestDecoder extends HttpRequestDecoder {
             return;
         }
         timer.stop();
+        headBytesMax = Math.max(headBytesMax, 3L * length + (long) lines * FIELD_BYTES);
         if (!isRequestLine(in)) {
             refuse(in, out, new IllegalArgumentException("malformed request line"));
         } else if (bare) {
@@ -82,6 +102,7 @@ final class RequestDecoder extends HttpRequestDecoder {
             super.decode(ctx, in, out);
         }
         searched = 0;
+        lines = 0;
         lineAt = 0;
         requestLineBytes = 0;
         bare = false;
@@ -110,6 +131,7 @@ final class RequestDecoder extends HttpRequestDecoder {
             bare |= !returned;
             searched = feed + 1 - start;
             lineAt = searched;
+            lines++;
             if (requestLineBytes == 0) requestLineBytes = searched;
             if (empty) return searched;
         }

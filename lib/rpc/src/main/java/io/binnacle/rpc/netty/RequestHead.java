@@ -23,6 +23,8 @@ final class RequestHead {
     private static final AsciiString TE = AsciiString.cached("te");
     private static final AsciiString ACCEPT_ENCODING = AsciiString.cached("grpc-accept-encoding");
 
+    private static final int FIELD_BYTES = 64;
+
     /** The compression specified by a request. */
     enum Encoding {
         /** None, or identity. */
@@ -39,6 +41,7 @@ final class RequestHead {
     private long timeoutNanos = -1;
     private @Nullable String malformed; // describes the first malformed field
     private boolean hasConnectionField;
+    private int heapBytes = CallMemory.STREAM_BYTES;
 
     RequestHead(Http2Headers headers) {
         this.headers = headers;
@@ -46,6 +49,7 @@ final class RequestHead {
     }
 
     private void see(CharSequence name, CharSequence value) {
+        heapBytes += FIELD_BYTES + 2 * (name.length() + value.length()); // as received, and as metadata
         switch (name.length()) {
             case 12 -> {
                 if (AsciiString.contentEquals(ResponseHeaders.CONTENT_TYPE, name)) {
@@ -93,6 +97,11 @@ final class RequestHead {
 
     private void malformed(String what) {
         if (malformed == null) malformed = what;
+    }
+
+    /** An estimate of the heap that the request's stream takes while it is open. */
+    int heapBytes() {
+        return heapBytes;
     }
 
     /** Whether there is a field that HTTP/2 forbids, for which the stream is reset. */

@@ -18,8 +18,6 @@ import java.util.concurrent.TimeUnit;
  * @param headReadNanos the timeout for reading the client's preface and each HTTP/1 request head
  * @param bodySilenceNanos how long an expected HTTP/1 request body may stall before the request is aborted; 0 for no
  *     timeout
- * @param connectionsMax the maximum number of open connections per server, across all its listeners; further ones wait
- *     in the kernel; 0 for no limit
  * @param queueBytesHigh the number of queued bytes at which a call becomes unwritable
  * @param queueBytesLow the number at which it becomes writable again
  */
@@ -32,7 +30,6 @@ public record RpcConfig(
         long keepAliveTimeoutNanos,
         long headReadNanos,
         long bodySilenceNanos,
-        int connectionsMax,
         int queueBytesHigh,
         int queueBytesLow) {
 
@@ -76,7 +73,6 @@ public record RpcConfig(
                 TimeUnit.SECONDS.toNanos(20),
                 TimeUnit.MINUTES.toNanos(5),
                 0,
-                0,
                 256 * 1024,
                 64 * 1024);
     }
@@ -92,7 +88,6 @@ public record RpcConfig(
                 keepAliveTimeoutNanos,
                 headReadNanos,
                 bodySilenceNanos,
-                connectionsMax,
                 queueBytesHigh,
                 queueBytesLow);
     }
@@ -108,7 +103,6 @@ public record RpcConfig(
                 keepAliveTimeoutNanos,
                 headReadNanos,
                 bodySilenceNanos,
-                connectionsMax,
                 queueBytesHigh,
                 queueBytesLow);
     }
@@ -124,7 +118,6 @@ public record RpcConfig(
                 keepAliveTimeoutNanos,
                 headReadNanos,
                 bodySilenceNanos,
-                connectionsMax,
                 queueBytesHigh,
                 queueBytesLow);
     }
@@ -140,23 +133,6 @@ public record RpcConfig(
                 timeoutNanos,
                 headReadNanos,
                 bodySilenceNanos,
-                connectionsMax,
-                queueBytesHigh,
-                queueBytesLow);
-    }
-
-    /** Returns a copy with the given connection limit. */
-    public RpcConfig withConnectionsMax(int connections) {
-        return new RpcConfig(
-                receiveBytesMax,
-                maxConcurrentStreams,
-                headerBytesMax,
-                keepAliveMinNanos,
-                keepAliveIntervalNanos,
-                keepAliveTimeoutNanos,
-                headReadNanos,
-                bodySilenceNanos,
-                connections,
                 queueBytesHigh,
                 queueBytesLow);
     }
@@ -172,7 +148,6 @@ public record RpcConfig(
                 keepAliveTimeoutNanos,
                 nanos,
                 bodySilenceNanos,
-                connectionsMax,
                 queueBytesHigh,
                 queueBytesLow);
     }
@@ -188,7 +163,6 @@ public record RpcConfig(
                 keepAliveTimeoutNanos,
                 headReadNanos,
                 nanos,
-                connectionsMax,
                 queueBytesHigh,
                 queueBytesLow);
     }

@@ -63,6 +63,7 @@ public final class RpcServer implements AutoCloseable {
         private RpcObserver observer = RpcObserver.NONE;
         private @Nullable HttpHandler http;
         private @Nullable Encryption encryption;
+        private ServerLimits limits = ServerLimits.none();
         private boolean reusePort;
 
         private Builder(RpcLoops loops) {
@@ -81,9 +82,15 @@ public final class RpcServer implements AutoCloseable {
             return this;
         }
 
-        /** Sets the limits. */
-        public Builder config(RpcConfig limits) {
-            config = limits;
+        /** Sets the limits of each connection. */
+        public Builder config(RpcConfig each) {
+            config = each;
+            return this;
+        }
+
+        /** Sets the limits of all connections together. */
+        public Builder limits(ServerLimits all) {
+            limits = all;
             return this;
         }
 
@@ -119,7 +126,7 @@ public final class RpcServer implements AutoCloseable {
         public RpcServer bind(List<? extends SocketAddress> addresses) throws IOException {
             List<MethodTable> tables = new ArrayList<>();
             for (int loop = 0; loop < loops.count(); loop++) tables.add(new MethodTable(methods, observer, loop));
-            Connections connections = new Connections(loops, config, tables, http, encryption, observer);
+            Connections connections = new Connections(loops, config, limits, tables, http, encryption, observer);
             RpcServer server = new RpcServer(loops, connections);
             for (SocketAddress address : addresses) server.bind(address, reusePort);
             return server;
@@ -137,6 +144,7 @@ public final class RpcServer implements AutoCloseable {
                 .channel(loops.channelOf(address))
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .option(ChannelOption.AUTO_READ, false)
+                .handler(connections.counter())
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .childOption(
                         ChannelOption.WRITE_BUFFER_WATER_MARK,

@@ -8,4 +8,7 @@ interface ServedConnection {
 
     /** Ends all calls and closes. */
     void stop();
+
+    /** Whether no request is in progress. */
+    boolean isIdle();
 }

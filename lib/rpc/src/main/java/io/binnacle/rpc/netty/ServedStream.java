@@ -16,6 +16,9 @@ interface ServedStream {
     /** The client half-closed the stream without further data. */
     void clientEnded();
 
+    /** The value of {@link RequestHead#heapBytes} for this stream. */
+    int heapBytes();
+
     /** The stream has closed. */
     void streamClosed();
 

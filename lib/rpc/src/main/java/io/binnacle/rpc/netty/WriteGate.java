@@ -177,6 +177,8 @@ final class WriteGate extends ChannelDuplexHandler {
     @Override
     public void handlerRemoved(ChannelHandlerContext ctx) {
         drop();
+        holdsBefore(-othersBytes); // all of it goes with the connection
+        givenUp = true;
     }
 
     private void drop() {

@@ -163,7 +163,7 @@ class HttpClientTest {
             return answer.join();
         });
         try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
-            NettyHttpClient client = new NettyHttpClient(server.loops, null, null, lookups);
+            NettyHttpClient client = new NettyHttpClient(server.loops, null, null, 1, lookups);
             HttpTarget target = new HttpTarget(false, "member", server.port());
             Collected first = new Collected();
             client.open(server.loops.at(0), target, "GET", "/hello", Metadata.EMPTY, 0, SECOND / 20, first);
@@ -424,6 +424,7 @@ class HttpClientTest {
                     server.loops,
                     null,
                     null,
+                    1,
                     new Lookups<>(_ -> new Lookups.Found<>(List.of(known.removeFirst()), "", 0)));
             HttpTarget target = new HttpTarget(false, "member", server.port());
             assertThat(get(client, server, target, "/hello").failure)

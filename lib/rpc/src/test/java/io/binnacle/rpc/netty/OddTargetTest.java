@@ -38,7 +38,7 @@ class OddTargetTest {
 
     private String get(HttpTarget target) throws Exception {
         NettyHttpClient client = new NettyHttpClient(
-                loops, null, null, new Lookups<>(name -> Lookups.Found.none(name + " was looked up")));
+                loops, null, null, 1, new Lookups<>(name -> Lookups.Found.none(name + " was looked up")));
         CompletableFuture<String> outcome = new CompletableFuture<>();
         client.open(
                 loops.at(0),

@@ -14,11 +14,13 @@ import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.http.ClientHttp;
 import io.binnacle.etcd.http.Profiles;
 import io.binnacle.etcd.log.Markers;
+import io.binnacle.etcd.metrics.LimitSeries;
 import io.binnacle.etcd.metrics.UnexpectedErrors;
 import io.binnacle.etcd.net.Addresses;
 import io.binnacle.etcd.net.CertificateWatch;
 import io.binnacle.etcd.net.ClientFiles;
 import io.binnacle.etcd.net.ClientListeners;
+import io.binnacle.etcd.net.HostShares;
 import io.binnacle.etcd.net.TlsSide;
 import io.binnacle.io.Offload;
 import io.binnacle.io.SystemClock;
@@ -72,12 +74,14 @@ final class ProxyProcess implements AutoCloseable {
     private final UnexpectedErrors unexpected = new UnexpectedErrors(new SystemClock());
     private final CertificateWatch certificates = new CertificateWatch();
     private final RpcLoops loops;
+    private final HostShares shares;
     private final List<Runnable> endings = new ArrayList<>(); // component shutdown actions, in start order
     private @Nullable RpcServer server;
 
     private ProxyProcess(FlagValues flags) {
         this.flags = flags;
         this.loops = RpcLoops.start(RpcLoops.defaultCount(), "client", unexpected);
+        this.shares = HostShares.ofProcess(loops.loops().size());
     }
 
     /** Halts on a broken invariant, since it is unsafe to continue. */
@@ -129,9 +133,11 @@ final class ProxyProcess implements AutoCloseable {
         endings.add(proxy::close);
         Upstream self = self(secure);
         endings.add(self::close);
-        ProxySeries series = new ProxySeries(proxy, unexpected, certificates);
+        ProxySeries series =
+                new ProxySeries(proxy, unexpected, certificates, new LimitSeries(shares, new SystemClock()));
         MemberMetrics metrics = new MemberMetrics(
-                new NettyHttpClient(loops, new TlsDialling(files.dialSettings(certificates))),
+                new NettyHttpClient(
+                        loops, new TlsDialling(files.dialSettings(certificates)), null, shares.forwardsPerLoop()),
                 endpoints.stream().map(Endpoint::of).toList(),
                 said);
         HttpRoutes routes = new ProxyHttp(upstream, self, series, metrics).routes(offload);
@@ -143,6 +149,7 @@ final class ProxyProcess implements AutoCloseable {
         ClientListeners clients = ClientListeners.bind(
                 List.of(url),
                 () -> RpcServer.builder(loops)
+                        .limits(shares.clients())
                         .methods(methods)
                         .http(http)
                         .observer(series.rpc())
@@ -169,7 +176,7 @@ final class ProxyProcess implements AutoCloseable {
         String address = metricsUrl.substring(metricsUrl.indexOf("://") + 3);
         ClientListeners apart = ClientListeners.bind(
                 List.of(url(Addresses.isSecure(metricsUrl), address)),
-                () -> RpcServer.builder(loops).http(http),
+                () -> RpcServer.builder(loops).limits(shares.metrics()).http(http),
                 tls,
                 this::bind,
                 NO_CERTIFICATE);

@@ -2,6 +2,7 @@ package io.binnacle.etcd.proxy;
 
 import io.binnacle.base.metrics.ProcessSeries;
 import io.binnacle.base.metrics.Series;
+import io.binnacle.etcd.metrics.LimitSeries;
 import io.binnacle.etcd.metrics.RpcSeries;
 import io.binnacle.etcd.metrics.UnexpectedErrors;
 import io.binnacle.etcd.net.CertificateWatch;
@@ -14,7 +15,7 @@ final class ProxySeries {
     private final Series series = new Series();
     private final RpcSeries rpc = new RpcSeries(false);
 
-    ProxySeries(GrpcProxy proxy, UnexpectedErrors unexpected, CertificateWatch certificates) {
+    ProxySeries(GrpcProxy proxy, UnexpectedErrors unexpected, CertificateWatch certificates, LimitSeries limits) {
         series.read("etcd_grpc_proxy_cache_hits_total", "gauge", "Total number of cache hits", proxy::cacheHits);
         series.read(
                 "etcd_grpc_proxy_cache_keys_total", "gauge", "Total number of keys/ranges cached", proxy::cacheSize);
@@ -27,6 +28,7 @@ final class ProxySeries {
         series.family(rpc);
         series.family(unexpected);
         series.family(certificates);
+        series.family(limits);
         ProcessSeries.add(series);
     }
 

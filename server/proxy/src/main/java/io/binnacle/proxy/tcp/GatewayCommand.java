@@ -6,6 +6,7 @@ import io.binnacle.base.command.Flag;
 import io.binnacle.base.command.FlagType;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.ShownLine;
+import io.binnacle.base.metrics.Descriptors;
 import io.binnacle.client.dns.ClientRecord;
 import io.binnacle.client.dns.LookupFailure;
 import io.binnacle.client.dns.SrvResolver;
@@ -31,6 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class GatewayCommand {
 
     private static final Logger LOG = LoggerFactory.getLogger(GatewayCommand.class);
+    private static final int BACKLOG = 4096;
     private static final int PORT_MAX = 65_535;
 
     private final OutputStream out;
@@ -91,17 +93,21 @@ public final class GatewayCommand {
         if (endpoints.isEmpty()) throw failure(call, "no endpoints found");
         try (ServerSocket socket = new ServerSocket()) {
             socket.setReuseAddress(true);
-            socket.bind(address);
+            socket.bind(address, BACKLOG);
             ready.run();
             new TcpProxy(
                             socket,
                             new Endpoints(endpoints, new SplittableRandom()),
-                            call.flags().nanos("retry-delay"))
+                            call.flags().nanos("retry-delay"),
+                            TcpProxy.connectionsMax(
+                                    Descriptors.spare(), Runtime.getRuntime().maxMemory()))
                     .run();
         } catch (IOException failed) {
             String why = String.valueOf(failed.getMessage()).toLowerCase(Locale.ROOT);
             call.err().print("listen tcp " + listen + ": bind: " + why + "\n");
             throw CommandFailure.silent(1);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 

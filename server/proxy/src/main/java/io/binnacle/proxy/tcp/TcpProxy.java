@@ -8,14 +8,16 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /**
  * Accepts connections and forwards each to an endpoint, byte for byte. Endpoints that refuse connections are skipped
- * until they respond again.
+ * until they respond again. Connections beyond a limit wait in the kernel.
  */
 final class TcpProxy implements AutoCloseable {
 
@@ -23,29 +25,67 @@ final class TcpProxy implements AutoCloseable {
     private static final int BUFFER_BYTES = 32 << 10;
     private static final int DIAL_MILLIS_MAX = (int) TimeUnit.SECONDS.toMillis(30);
 
+    /** Both buffers and both threads. */
+    private static final int CONNECTION_BYTES = 2 * BUFFER_BYTES + (16 << 10);
+
+    private static final int OWN_DESCRIPTORS = 96; // for classes, lookups and probes
+    private static final long PAUSE_MILLIS = 100;
+    private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     private final ServerSocket listener;
     private final Endpoints endpoints;
     private final long retryNanos;
+    private final int connectionsMax;
+    private final Semaphore room;
+    private long nextWarningNanos = System.nanoTime(); // owned by the accepting thread
 
     /** Takes a bound socket; {@code retryNanos} is the interval between probes of inactive endpoints. */
-    TcpProxy(ServerSocket listener, Endpoints endpoints, long retryNanos) {
+    TcpProxy(ServerSocket listener, Endpoints endpoints, long retryNanos, int connectionsMax) {
         this.listener = listener;
         this.endpoints = endpoints;
         this.retryNanos = retryNanos > 0 ? retryNanos : TimeUnit.MINUTES.toNanos(5);
+        this.connectionsMax = connectionsMax;
+        this.room = new Semaphore(connectionsMax);
     }
 
-    /** Serves until it is closed or the socket fails. */
-    void run() throws IOException {
+    /** The clients that fit into half of the heap, with two descriptors each. */
+    static int connectionsMax(long spareDescriptors, long heapBytes) {
+        long descriptors = Math.max(spareDescriptors - OWN_DESCRIPTORS, spareDescriptors / 2);
+        return Math.clamp(Math.min(descriptors / 2, heapBytes / 2 / CONNECTION_BYTES), 1, Integer.MAX_VALUE);
+    }
+
+    /** Serves until it is closed or interrupted. */
+    void run() throws InterruptedException {
         LOG.atInfo()
                 .addKeyValue(
                         "endpoints",
                         endpoints.all().stream().map(Endpoint::address).toList())
                 .log("ready to proxy client requests");
         Threads.virtual("retry", LOG::error).start(this::retry);
-        while (true) { // until the socket closes
+        while (!listener.isClosed()) {
+            if (room.availablePermits() == 0) warn("too many client connections; further ones wait", "");
+            if (room.tryAcquire(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) accept();
+        }
+    }
+
+    private void accept() throws InterruptedException {
+        try {
             Socket client = listener.accept();
             Threads.virtual("client", LOG::error).start(() -> serve(client));
+        } catch (IOException failed) { // such as a host without descriptors; open connections go on
+            room.release();
+            if (listener.isClosed()) return;
+            warn("failed to accept a connection; retrying", String.valueOf(failed.getMessage()));
+            Thread.sleep(PAUSE_MILLIS);
         }
+    }
+
+    private void warn(String message, String error) {
+        long now = System.nanoTime();
+        if (now - nextWarningNanos < 0) return;
+        nextWarningNanos = now + QUIET_NANOS;
+        LoggingEventBuilder line = LOG.atWarn().addKeyValue("max", connectionsMax);
+        (error.isEmpty() ? line : line.addKeyValue("error", error)).log(message);
     }
 
     @Override
@@ -75,6 +115,8 @@ final class TcpProxy implements AutoCloseable {
             LOG.debug("a connection ended", gone);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
+        } finally {
+            room.release();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.binnacle.proxy.tcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.base.SharedFolder;
@@ -10,6 +11,7 @@ import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,12 +98,12 @@ class GatewayCommandTest {
         return new Endpoint("127.0.0.1", server.getLocalPort(), 0, 0);
     }
 
-    private static void serve(TcpProxy proxy, ServerSocket socket) {
+    private static void serve(TcpProxy proxy) {
         Thread.ofVirtual().start(() -> {
             try {
                 proxy.run();
-            } catch (IOException closed) {
-                assertThat(socket.isClosed()).isTrue();
+            } catch (InterruptedException never) {
+                throw new AssertionError(never);
             }
         });
     }
@@ -116,6 +118,36 @@ class GatewayCommandTest {
     }
 
     @Test
+    void clientsBeyondTheLimitWaitUntilOneLeaves() throws Exception {
+        try (ServerSocket member = new ServerSocket(0, 10, LOCAL);
+                ServerSocket socket = new ServerSocket(0, 10, LOCAL);
+                TcpProxy proxy =
+                        new TcpProxy(socket, new Endpoints(List.of(at(member)), new SplittableRandom(1)), 0, 1);
+                Socket first = new Socket(LOCAL, socket.getLocalPort());
+                Socket second = new Socket(LOCAL, socket.getLocalPort())) {
+            serve(proxy);
+            first.getOutputStream().write(1);
+            second.getOutputStream().write(2);
+            try (Socket forwarded = member.accept()) {
+                assertThat(forwarded.getInputStream().read()).isEqualTo(1);
+                member.setSoTimeout(200);
+                assertThatThrownBy(member::accept).isInstanceOf(SocketTimeoutException.class);
+            }
+            member.setSoTimeout(20_000);
+            try (Socket forwarded = member.accept()) {
+                assertThat(forwarded.getInputStream().read()).isEqualTo(2);
+            }
+        }
+    }
+
+    @Test
+    void theLimitFollowsTheDescriptorsAndTheHeap() {
+        assertThat(TcpProxy.connectionsMax(1000, 1L << 30)).isEqualTo(452);
+        assertThat(TcpProxy.connectionsMax(65_000, 128 << 20)).isEqualTo(819);
+        assertThat(TcpProxy.connectionsMax(0, 128 << 20)).isEqualTo(1);
+    }
+
+    @Test
     void connectionsGoToTheMembersInTurnAndPastThoseThatAreDown() throws Exception {
         ServerSocket down = new ServerSocket(0, 1, LOCAL);
         Endpoint absent = at(down);
@@ -126,8 +158,9 @@ class GatewayCommandTest {
                 TcpProxy proxy = new TcpProxy(
                         socket,
                         new Endpoints(List.of(absent, at(a), at(b)), new SplittableRandom(1)),
-                        TimeUnit.MINUTES.toNanos(1))) {
-            serve(proxy, socket);
+                        TimeUnit.MINUTES.toNanos(1),
+                        10)) {
+            serve(proxy);
             List<String> answers = new ArrayList<>();
             for (int asked = 0; asked < 4; asked++) answers.add(ask(socket, "hello"));
 
@@ -159,8 +192,9 @@ class GatewayCommandTest {
                 TcpProxy proxy = new TcpProxy(
                         socket,
                         new Endpoints(List.of(at(member)), new SplittableRandom(1)),
-                        TimeUnit.MINUTES.toNanos(1))) {
-            serve(proxy, socket);
+                        TimeUnit.MINUTES.toNanos(1),
+                        10)) {
+            serve(proxy);
             try (Socket client = new Socket(LOCAL, socket.getLocalPort())) {
                 client.setSoTimeout(20_000);
                 assertThat(client.getInputStream().read()).isEqualTo('a');
@@ -176,8 +210,8 @@ class GatewayCommandTest {
         Endpoints endpoints = new Endpoints(List.of(at(first)), new SplittableRandom(1));
         first.close();
         try (ServerSocket socket = new ServerSocket(0, 10, LOCAL);
-                TcpProxy proxy = new TcpProxy(socket, endpoints, TimeUnit.MILLISECONDS.toNanos(50))) {
-            serve(proxy, socket);
+                TcpProxy proxy = new TcpProxy(socket, endpoints, TimeUnit.MILLISECONDS.toNanos(50), 10)) {
+            serve(proxy);
             try (Socket client = new Socket(LOCAL, socket.getLocalPort())) {
                 client.setSoTimeout(20_000);
                 assertThat(client.getInputStream().read()).as("nobody is there").isEqualTo(-1);

@@ -1,0 +1,47 @@
+package io.binnacle.rpc.netty;
+
+import io.binnacle.base.Allowance;
+
+/**
+ * The heap that one connection's open streams take. A few streams are free, so that a client with many of them cannot
+ * shut out the others. Beyond that, room is drawn from the shared allowance by doubling, so that most calls touch no
+ * shared state. Owned by the connection's loop.
+ */
+final class CallMemory {
+
+    /** A stream without its headers. An open watch, the largest kind, takes about this much. */
+    static final int STREAM_BYTES = 2048;
+
+    private static final int FREE_BYTES = 8 * 1024;
+
+    private final Allowance shared;
+    private long roomBytes = FREE_BYTES;
+    private long usedBytes;
+
+    CallMemory(Allowance shared) {
+        this.shared = shared;
+    }
+
+    /** Accounts for a new stream, unless there is no room for it. */
+    boolean tryTake(int bytes) {
+        while (usedBytes + bytes > roomBytes) {
+            if (!shared.tryTake(2 * roomBytes)) { // as much again must be left for other connections
+                give(0); // what the earlier rounds drew
+                return false;
+            }
+            shared.give(roomBytes);
+            roomBytes *= 2;
+        }
+        usedBytes += bytes;
+        return true;
+    }
+
+    /** Accounts for a stream that has closed. */
+    void give(int bytes) {
+        usedBytes -= bytes;
+        while (roomBytes > FREE_BYTES && usedBytes <= roomBytes / 4) {
+            roomBytes /= 2;
+            shared.give(roomBytes);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.binnacle.rpc.netty;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http2.DefaultHttp2FrameReader;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2Flags;
+import io.netty.handler.codec.http2.Http2FrameListener;
+import io.netty.handler.codec.http2.Http2FrameTypes;
+import io.netty.handler.codec.http2.Http2HeadersDecoder;
+
+/**
+ * Netty's frame reader, with a limit on the unfinished header blocks of all of a loop's connections. Netty collects
+ * each in direct memory and does not tell its size, so the frames are counted here. Owned by the connection's loop.
+ */
+final class ClientFrames extends DefaultHttp2FrameReader {
+
+    private final Outflow outflow;
+    private int aheadBytes; // from the reader's place in the input to the first frame not yet counted
+    private long blockBytes; // of the latest block, without its last frame
+    private boolean blockEnds; // that last frame has begun
+    private long countedBytes;
+    private boolean refused;
+
+    ClientFrames(Http2HeadersDecoder headers, Outflow outflow) {
+        super(headers);
+        this.outflow = outflow;
+    }
+
+    @Override
+    public void readFrame(ChannelHandlerContext ctx, ByteBuf input, Http2FrameListener listener) throws Http2Exception {
+        if (refused) {
+            input.skipBytes(input.readableBytes());
+            return;
+        }
+        int at = input.readerIndex() + aheadBytes;
+        while (at <= input.writerIndex() - Http2CodecUtil.FRAME_HEADER_LENGTH) at += see(input, at);
+        try {
+            super.readFrame(ctx, input, listener);
+        } finally {
+            aheadBytes = Math.max(0, at - input.readerIndex());
+        }
+        if (!count(blockEnds && aheadBytes == 0 ? 0 : blockBytes)) {
+            refused = true;
+            close(); // now, since the connection may stay until the client reads the error
+            throw Http2Exception.connectionError(Http2Error.ENHANCE_YOUR_CALM, "too many unfinished header blocks");
+        }
+    }
+
+    /** Returns the length of the frame that starts here. */
+    private int see(ByteBuf input, int at) {
+        int lengthAndType = input.getInt(at);
+        int length = lengthAndType >>> 8;
+        byte type = (byte) lengthAndType;
+        if (blockEnds) blockBytes = 0;
+        if (type == Http2FrameTypes.HEADERS
+                || type == Http2FrameTypes.PUSH_PROMISE
+                || type == Http2FrameTypes.CONTINUATION) {
+            blockEnds = (input.getByte(at + 4) & Http2Flags.END_HEADERS) != 0;
+            if (!blockEnds) blockBytes += Math.min(length, RpcConfig.FRAME_BYTES_MAX); // Netty rejects longer ones
+        }
+        return Http2CodecUtil.FRAME_HEADER_LENGTH + length;
+    }
+
+    private boolean count(long bytes) {
+        long more = bytes - countedBytes;
+        countedBytes = bytes;
+        return more == 0 || outflow.inHeaderBlocks(more);
+    }
+
+    @Override
+    public void close() {
+        super.close();
+        blockBytes = 0;
+        count(0);
+    }
+}

@@ -1,0 +1,73 @@
+package io.binnacle.rpc.netty;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.rpc.HttpClientCall;
+import io.binnacle.rpc.HttpClientReceiver;
+import io.binnacle.rpc.HttpExchange;
+import io.binnacle.rpc.HttpTarget;
+import io.binnacle.rpc.Metadata;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class CallTurnsTest {
+
+    private final BlockingQueue<HttpExchange> arrived = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> outcomes = new LinkedBlockingQueue<>();
+
+    private HttpClientCall open(NettyHttpClient client, TestServer server, int port, String path) {
+        HttpClientReceiver receiver = new HttpClientReceiver() {
+            @Override
+            public void head(int status, Metadata headers) {}
+
+            @Override
+            public void chunk(Bytes bytes) {}
+
+            @Override
+            public void end() {
+                outcomes.add(path);
+            }
+
+            @Override
+            public void failed(String why) {
+                outcomes.add(path + " failed");
+            }
+        };
+        HttpTarget target = new HttpTarget(false, "127.0.0.1", port);
+        long nanos = TimeUnit.SECONDS.toNanos(30);
+        return client.open(server.loops.at(0), target, "GET", path, Metadata.EMPTY, 0, nanos, receiver);
+    }
+
+    @Test
+    void requestsBeyondTheLimitWaitInOrderHoweverTheEarlierOnesEnd() throws IOException, InterruptedException {
+        try (TestServer server = new TestServer(RpcConfig.defaults(), arrived::add)) {
+            NettyLoop loop = server.loops.at(0);
+            NettyHttpClient client = new NettyHttpClient(server.loops, null, null, 1);
+            List<HttpClientCall> calls = new ArrayList<>();
+            for (int at = 0; at < 5; at++) calls.add(open(client, server, server.port(), "/" + at));
+            loop.execute(calls.get(2)::abort);
+            open(client, server, 66_000, "/other");
+            assertThat(outcomes.take()).as("another server has its own turns").isEqualTo("/other failed");
+
+            HttpExchange first = arrived.take();
+            assertThat(server.server.connectionCount()).isEqualTo(1);
+            loop.execute(() -> first.respond(204, Metadata.EMPTY, Bytes.EMPTY));
+            assertThat(outcomes.take()).isEqualTo("/0");
+            HttpExchange second = arrived.take();
+            assertThat(second.remoteAddress()).isEqualTo(first.remoteAddress());
+            loop.execute(second::abort);
+            assertThat(outcomes.take()).isEqualTo("/1 failed");
+            assertThat(arrived.take().path()).isEqualTo("/3");
+            loop.execute(calls.get(3)::abort);
+            assertThat(arrived.take().path()).isEqualTo("/4");
+        }
+    }
+}

@@ -1,0 +1,216 @@
+package io.binnacle.rpc.netty;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.base.Allowance;
+import io.binnacle.base.Bytes;
+import io.binnacle.rpc.CallKind;
+import io.binnacle.rpc.HttpExchange;
+import io.binnacle.rpc.Metadata;
+import io.binnacle.rpc.RpcMethod;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What clients leave open or unfinished is counted and limited. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class ServerLimitsTest {
+
+    private static final int REFUSED_STREAM = 7;
+    private static final String GET = "GET / HTTP/1.1\r\nHost: a\r\n\r\n";
+    private static final String NEVER = "GET /never HTTP/1.1\r\nHost: a\r\n\r\n";
+    private static final RpcMethod ECHO = new RpcMethod(
+            "test.Test", "Echo", CallKind.UNARY, TestServer.onMessage((call, message) -> call.reply(message)));
+
+    private final ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
+    private final RpcLoops loops = RpcLoops.start(1, "test-loop", failures::add);
+    private final List<AutoCloseable> opened = new ArrayList<>();
+    private final Allowance connections = new Allowance(4);
+    private final Allowance callBytes = new Allowance(200_000);
+
+    @AfterEach
+    void stop() throws Exception {
+        for (AutoCloseable each : opened.reversed()) each.close();
+        loops.close();
+        assertThat(failures).isEmpty();
+    }
+
+    private int serve(boolean closesIdle) throws IOException {
+        RpcServer server = RpcServer.builder(loops)
+                .limits(new ServerLimits(connections, closesIdle, callBytes))
+                .methods(List.of(ECHO))
+                .http(ServerLimitsTest::handle)
+                .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
+        opened.add(server);
+        server.serve();
+        return server.port();
+    }
+
+    private static void handle(HttpExchange exchange) {
+        if (exchange.path().equals("/never")) return;
+        exchange.readAll(1 << 20, _ -> exchange.respond(204, Metadata.EMPTY, Bytes.EMPTY), exchange::abort);
+    }
+
+    private Socket connect(int port, String sent) throws IOException {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        opened.add(socket);
+        send(socket, sent);
+        return socket;
+    }
+
+    private static void send(Socket socket, String text) throws IOException {
+        socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    private static void expectAnswer(Socket socket) throws IOException {
+        StringBuilder head = new StringBuilder();
+        while (head.indexOf("\r\n\r\n") < 0) {
+            int next = socket.getInputStream().read();
+            assertThat(next).isNotNegative();
+            head.append((char) next);
+        }
+        assertThat(head).startsWith("HTTP/1.1 204");
+    }
+
+    private static void await(BooleanSupplier condition) {
+        while (!condition.getAsBoolean() && !Thread.currentThread().isInterrupted()) LockSupport.parkNanos(1_000_000);
+    }
+
+    private long heldBytes() {
+        return CompletableFuture.supplyAsync(loops.at(0).outflow()::heldBytes, loops.at(0)::execute)
+                .join();
+    }
+
+    @Test
+    void connectionsBeyondASharedLimitWaitWhileTheOthersWorkAndComeInWhenThereIsRoom() throws IOException {
+        AtomicLong most = new AtomicLong();
+        connections.onReached(() -> most.accumulateAndGet(connections.used(), Math::max));
+        int one = serve(false);
+        int other = serve(false);
+        Socket established = connect(one, GET);
+        expectAnswer(established);
+        List<Socket> silent = new ArrayList<>();
+        for (int count = 0; count < 40; count++) silent.add(connect(one, ""));
+        await(() -> !connections.hasRoom());
+        Socket late = connect(other, GET);
+
+        send(established, GET);
+        expectAnswer(established);
+        assertThat(late.getInputStream().available()).isZero();
+
+        for (Socket each : silent) each.close();
+        expectAnswer(late);
+        await(() -> connections.used() == 2);
+        assertThat(most).hasValueBetween(connections.max(), connections.max() + 1); // one for the second listener
+    }
+
+    @Test
+    void aFullPeerPortClosesIdleConnectionsAndKeepsThoseWithARequest() throws IOException {
+        int port = serve(true);
+        Socket busy = connect(port, "POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 1\r\n\r\n");
+        Socket done = connect(port, GET);
+        expectAnswer(done);
+        Socket silent = connect(port, "");
+        connect(port, "GET / HT");
+
+        expectAnswer(connect(port, GET));
+        assertThat(done.getInputStream().read()).isEqualTo(-1);
+        assertThat(silent.getInputStream().read()).isEqualTo(-1);
+        send(busy, "x");
+        expectAnswer(busy);
+    }
+
+    @Test
+    void streamsBeyondTheirMemoryAreRefusedWhileOtherClientsAndOpenCallsGoOn() throws IOException {
+        int port = serve(false);
+        byte[] head = RawClient.grpcHeaders("/test.Test/Echo");
+        try (RawClient greedy = RawClient.open(port);
+                RawClient other = RawClient.open(port)) {
+            for (int stream = 1; stream < 400; stream += 2) {
+                greedy.send(RawClient.HEADERS, RawClient.END_HEADERS, stream, head);
+            }
+            greedy.flush();
+            RawClient.Frame refusal = greedy.next(RawClient.RST_STREAM);
+            assertThat(refusal.payload()[3]).isEqualTo((byte) REFUSED_STREAM);
+            assertThat(refusal.stream() / 2).isBetween(20, (int) callBytes.max() / CallMemory.STREAM_BYTES);
+
+            long rest = callBytes.max() - callBytes.used();
+            assertThat(rest).as("left for others").isGreaterThan(callBytes.max() / 4);
+            callBytes.take(rest);
+            other.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, head);
+            for (RawClient client : List.of(other, greedy)) {
+                client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[3]));
+                client.flush();
+                assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "0");
+            }
+            callBytes.give(rest);
+        }
+        await(() -> callBytes.used() == 0);
+    }
+
+    @Test
+    void longHeadersCountTowardsTheMemoryOfAStream() throws IOException {
+        try (RawClient client = RawClient.open(serve(false))) {
+            byte[] head = RawClient.grpcHeaders("/test.Test/Echo", "token", "t".repeat(16_000));
+            for (int stream = 1; stream < 20; stream += 2) {
+                client.send(RawClient.HEADERS, RawClient.END_HEADERS, stream, head);
+            }
+            client.flush();
+            assertThat(client.next(RawClient.RST_STREAM).payload()[3]).isEqualTo((byte) REFUSED_STREAM);
+        }
+    }
+
+    static Stream<Arguments> unfinished() {
+        String text = "a".repeat(50_000);
+        String post = "POST / HTTP/1.1\r\nHost: a\r\n";
+        String settings = "\0\0\0\4\0\0\0\0\0";
+        return Stream.of(
+                Arguments.argumentSet("a first line", "GET /" + text, 50_000, " HTTP/1.1\r\nHost: a\r\n\r\n"),
+                Arguments.argumentSet("a head", post + "X: " + text + text, 100_000, "\r\n\r\n"),
+                Arguments.argumentSet("a body", post + "Content-Length: 50001\r\n\r\n" + text, 50_000, "a"),
+                Arguments.argumentSet(
+                        "trailers",
+                        post + "Transfer-Encoding: chunked\r\n\r\n0\r\n" + "a:\r\n".repeat(1000),
+                        100_000,
+                        "\r\n"),
+                Arguments.argumentSet(
+                        "a call with a long head", post + "Content-Length: 1\r\nX: " + text + "\r\n\r\n", 100_000, "a"),
+                Arguments.argumentSet("pipelined requests", NEVER + GET.repeat(50), 15_000, ""),
+                Arguments.argumentSet(
+                        "a frame",
+                        RawClient.PREFACE + settings + "\0\100\0\1\4\0\0\0\1" + "a".repeat(16_000),
+                        16_000,
+                        ""));
+    }
+
+    @ParameterizedTest
+    @MethodSource("unfinished")
+    void unfinishedInputCountsAgainstItsConnectionUntilThatCloses(String sent, int bytesMin, String rest)
+            throws IOException {
+        Socket socket = connect(serve(false), sent);
+        await(() -> heldBytes() >= bytesMin);
+        if (!rest.isEmpty()) {
+            send(socket, rest);
+            expectAnswer(socket);
+        }
+        socket.setSoLinger(true, 0);
+        socket.close();
+        await(() -> heldBytes() == 0);
+    }
+}

@@ -1,0 +1,100 @@
+package io.binnacle.etcd.metrics;
+
+import io.binnacle.base.Allowance;
+import io.binnacle.base.metrics.Series;
+import io.binnacle.etcd.net.HostShares;
+import io.binnacle.io.Clock;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToLongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Exports the limits on what clients may hold, and logs when one is reached, at most once a minute each. Thread-safe.
+ */
+public final class LimitSeries implements Series.Family {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LimitSeries.class);
+    private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final String MORE_HEAP = "the heap (-Xmx in BINNACLE_JAVA_OPTS)";
+    private static final String MORE_OF_BOTH = "the limit on open files (ulimit -n) or " + MORE_HEAP;
+
+    private final Clock clock;
+    private final List<Limit> limits = new CopyOnWriteArrayList<>();
+
+    private final class Limit {
+        final String name;
+        final Allowance allowance;
+        final AtomicLong reached = new AtomicLong();
+        private final AtomicLong nextLineNanos = new AtomicLong(clock.nanoTime());
+
+        Limit(String name, Allowance allowance) {
+            this.name = name;
+            this.allowance = allowance;
+        }
+
+        void reach(String message, String toRaise) {
+            long times = reached.incrementAndGet();
+            long now = clock.nanoTime();
+            long due = nextLineNanos.get();
+            if (now - due < 0 || !nextLineNanos.compareAndSet(due, now + QUIET_NANOS)) return;
+            LOG.atWarn()
+                    .addKeyValue("limit", name)
+                    .addKeyValue("max", allowance.max())
+                    .addKeyValue("times-reached", times)
+                    .addKeyValue("remedy", "find the client that holds too many, or raise " + toRaise)
+                    .log(message);
+        }
+    }
+
+    /** Follows the limits that a member and a proxy have in common. */
+    public LimitSeries(HostShares shares, Clock clock) {
+        this.clock = clock;
+        add(
+                "client_connections",
+                shares.clients().connections(),
+                "too many client connections; further ones wait",
+                MORE_OF_BOTH);
+        add(
+                "metrics_connections",
+                shares.metrics().connections(),
+                "too many metrics connections; closing idle ones",
+                MORE_OF_BOTH);
+        add("call_bytes", shares.clients().callBytes(), "too many open calls; refusing further ones", MORE_HEAP);
+    }
+
+    /** Also follows the limits that only a member has. */
+    public LimitSeries ofMember(Allowance peerConnections, Allowance watcherBytes) {
+        add("peer_connections", peerConnections, "too many peer connections; closing idle ones", MORE_OF_BOTH);
+        add("watcher_bytes", watcherBytes, "too many watchers; refusing further ones", MORE_HEAP);
+        return this;
+    }
+
+    private void add(String name, Allowance allowance, String message, String toRaise) {
+        Limit limit = new Limit(name, allowance);
+        limits.add(limit);
+        allowance.onReached(() -> limit.reach(message, toRaise));
+    }
+
+    @Override
+    public void write(StringBuilder out) {
+        write(out, "binnacle_limit_max", "gauge", "How much clients may hold.", limit -> limit.allowance.max());
+        write(out, "binnacle_limit_used", "gauge", "How much clients hold.", limit -> limit.allowance.used());
+        write(
+                out,
+                "binnacle_limit_reached_total",
+                "counter",
+                "Times the limit was reached.",
+                limit -> limit.reached.get());
+    }
+
+    private void write(StringBuilder out, String name, String type, String help, ToLongFunction<Limit> value) {
+        Series.head(out, name, type, help);
+        for (Limit limit : limits) {
+            Series.line(out, name, "limit=\"" + limit.name + "\"", (double) value.applyAsLong(limit));
+        }
+    }
+}

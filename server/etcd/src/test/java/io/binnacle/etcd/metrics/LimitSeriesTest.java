@@ -1,0 +1,67 @@
+package io.binnacle.etcd.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.binnacle.base.Allowance;
+import io.binnacle.etcd.net.HostShares;
+import io.binnacle.io.Clock;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+class LimitSeriesTest implements Clock {
+
+    private long nowNanos;
+
+    @Override
+    public long nanoTime() {
+        return nowNanos;
+    }
+
+    @Override
+    public long wallMillis() {
+        return 0;
+    }
+
+    @Test
+    void aLimitThatIsReachedIsCountedEachTimeAndLoggedOnceAMinute() {
+        Allowance peers = new Allowance(1);
+        Allowance watchers = new Allowance(10);
+        LimitSeries series = new LimitSeries(HostShares.ofProcess(1), this).ofMember(peers, watchers);
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        Logger log = (Logger) LoggerFactory.getLogger(LimitSeries.class);
+        lines.start();
+        log.setLevel(Level.INFO);
+        log.addAppender(lines);
+        try {
+            for (int second = 0; second <= 61; second++) {
+                assertThat(watchers.tryTake(7)).isEqualTo(second == 0);
+                nowNanos += TimeUnit.SECONDS.toNanos(1);
+            }
+            peers.take(1);
+        } finally {
+            log.detachAppender(lines);
+            log.setLevel(null);
+        }
+
+        assertThat(lines.list)
+                .extracting(
+                        line -> line.getKeyValuePairs().subList(0, 3).toString().replace("\"", ""))
+                .containsExactly(
+                        "[limit=watcher_bytes, max=10, times-reached=1]",
+                        "[limit=watcher_bytes, max=10, times-reached=61]",
+                        "[limit=peer_connections, max=1, times-reached=1]");
+        StringBuilder page = new StringBuilder();
+        series.write(page);
+        assertThat(page.toString().lines())
+                .contains(
+                        "binnacle_limit_max{limit=\"watcher_bytes\"} 10",
+                        "binnacle_limit_used{limit=\"watcher_bytes\"} 7",
+                        "binnacle_limit_reached_total{limit=\"watcher_bytes\"} 61",
+                        "binnacle_limit_reached_total{limit=\"client_connections\"} 0");
+    }
+}

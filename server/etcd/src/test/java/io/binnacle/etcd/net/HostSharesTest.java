@@ -1,0 +1,31 @@
+package io.binnacle.etcd.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class HostSharesTest {
+
+    /** The rows with realistic limits are the table in docs/operations/tuning.md. */
+    @ParameterizedTest
+    @CsvSource({
+        "0, 1024, 1, 12, 16, 4",
+        "960, 1024, 1, 757, 60, 8",
+        "65472, 128, 1, 2048, 512, 64",
+        "65472, 1024, 2, 16384, 4092, 256",
+        "65472, 4096, 4, 56524, 4092, 256",
+        "2147483647, 65536, 64, 1048576, 4096, 256"
+    })
+    void everyKindOfListenerHasAShareAndDescriptorsAreLeftOver(
+            long spare, long heapMiB, int loops, long clients, long peers, long metrics) {
+        HostShares shares = HostShares.of(spare, heapMiB << 20, loops);
+
+        assertThat(shares.clients().connections().max()).isEqualTo(clients);
+        assertThat(shares.peers().connections().max()).isEqualTo(peers);
+        assertThat(shares.metrics().connections().max()).isEqualTo(metrics);
+        if (spare == 0) return;
+        assertThat(spare - clients - peers - metrics - (long) shares.forwardsPerLoop() * loops)
+                .isGreaterThanOrEqualTo(128);
+    }
+}
