@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.binnacle.base.Bytes;
 import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -15,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ServerSocketFactory;
 import javax.net.ssl.SSLContext;
 
@@ -33,8 +36,34 @@ final class Gateway implements Closeable {
             try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
                 socket.getOutputStream().write((head + "Connection: close\r\n\r\n").getBytes(ISO_8859_1));
                 socket.getOutputStream().write(body.array());
-                return socket.getInputStream().readAllBytes();
+                return response(new BufferedInputStream(socket.getInputStream()));
             }
+        }
+
+        /** Goes by the response's framing, since SeaweedFS does not always close the connection as asked. */
+        private byte[] response(InputStream in) throws IOException {
+            var out = new ByteArrayOutputStream();
+            var head = new StringBuilder();
+            for (String line = copyLine(in, out); !line.isEmpty(); line = copyLine(in, out)) head.append(line + "\n");
+            Matcher length = Pattern.compile("(?im)^Content-Length: *(\\d+)").matcher(head);
+            if (method.equals("HEAD") || head.indexOf("HTTP/1.1 204") == 0) return out.toByteArray();
+            if (length.find()) {
+                out.write(in.readNBytes(Integer.parseInt(length.group(1))));
+            } else if (head.indexOf(": chunked") >= 0) {
+                for (int bytes = -1; bytes != 0; copyLine(in, out)) {
+                    bytes = Integer.parseInt(copyLine(in, out), 16);
+                    out.write(in.readNBytes(bytes));
+                }
+            } else {
+                in.transferTo(out);
+            }
+            return out.toByteArray();
+        }
+
+        private static String copyLine(InputStream in, ByteArrayOutputStream out) throws IOException {
+            String line = line(in);
+            out.write((line + "\r\n").getBytes(ISO_8859_1));
+            return line;
         }
     }
 
