@@ -2,6 +2,7 @@ package io.binnacle.objects;
 
 import io.binnacle.base.Check;
 import io.binnacle.base.FileFault;
+import io.binnacle.base.Volumes;
 import io.binnacle.io.Disk;
 import io.binnacle.io.GradualOutput;
 import io.binnacle.io.SystemDisk;
@@ -223,7 +224,7 @@ public final class FolderStore implements ObjectStore {
             String name = folder + entry.getFileName();
             String inside = name + "/";
             if (inside.compareTo(after) < 0 && !after.startsWith(inside)) continue;
-            if (!ObjectNames.isValid(name) || name.equals("lost+found")) continue;
+            if (!ObjectNames.isValid(name) || Volumes.isOwnEntry(name)) continue;
             BasicFileAttributes found = explained("list", entry, () -> attributes(entry));
             // A dangling link is listed, so that the loss of its object is noticed.
             if (found == null) found = attributes(entry, LinkOption.NOFOLLOW_LINKS);

@@ -376,6 +376,15 @@ class InitializeIT {
     }
 
     @Test
+    void theGuardStaysOnAVolumeWhoseRootIsTheDataDirectory() throws IOException {
+        Pod pod = stopped("3.5");
+        Files.createSymbolicLink(pod.dataDir, Files.move(pod.dataDir, pod.folder.resolve("volume")));
+        List<String> line = List.of("initialize", "--endpoints=" + pod.clientUrl(), "--data-dir=" + pod.dataDir);
+        assertThat(pod.run(line).await(Pod.PATIENCE)).isZero();
+        assertThat(pod.folder.resolve("volume/safe_guard")).hasContent("shoot--test");
+    }
+
+    @Test
     void compactRenewsTheFullLease() throws IOException {
         Pod pod = stopped("");
         Path bucket = pod.folder.resolve("recorded");

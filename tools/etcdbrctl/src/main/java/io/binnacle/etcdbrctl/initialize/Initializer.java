@@ -2,6 +2,7 @@ package io.binnacle.etcdbrctl.initialize;
 
 import io.binnacle.archive.Archive;
 import io.binnacle.base.TextFile;
+import io.binnacle.base.Volumes;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Flag;
 import io.binnacle.base.command.FlagValues;
@@ -146,14 +147,16 @@ public final class Initializer {
     private void checkVolume() throws IOException {
         String namespace = call.console().environment().getOrDefault("POD_NAMESPACE", "");
         if (namespace.isEmpty()) return;
-        Path guard = settings.dataDir().toAbsolutePath().normalize().resolveSibling("safe_guard");
+        Path data = settings.dataDir().toAbsolutePath().normalize();
+        Path beside = data.resolveSibling("safe_guard"); // off the volume if the data directory is its root
+        Path guard = Volumes.isFixed(data) && !Files.exists(beside) ? data.resolve("safe_guard") : beside;
         String owner = Files.exists(guard) ? TextFile.read(guard) : "";
         if (owner.isEmpty()) {
             Files.createDirectories(guard.resolveSibling(""));
             Files.writeString(guard, namespace);
         } else if (!owner.equals(namespace)) {
             throw new IOException("wrong volume is mounted: " + guard + " names the namespace " + owner
-                    + ", but this is " + namespace);
+                    + ", but this is " + namespace + "; if the cluster has moved, delete that file");
         }
     }
 
@@ -286,7 +289,7 @@ public final class Initializer {
         log.info("The member will start empty: " + why);
     }
 
-    /** What suggests a backup in a store that the archive leaves out, as it does one that cannot be opened. */
+    /** What suggests a backup outside the first store. Fails if the secondary store cannot be asked. */
     private @Nullable String signOfBackup() throws IOException {
         try (Archive second = ArchiveFlags.openSecondary(call)) {
             if (second != null && second.catalog().current() != null) return second.location() + " holds a backup";

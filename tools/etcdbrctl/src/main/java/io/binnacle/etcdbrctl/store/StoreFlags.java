@@ -120,7 +120,7 @@ public enum StoreFlags {
             refuseBucketFlags(values);
             opener = mustExist -> {
                 Path folder = url == null ? underHome(values, console, container) : console.file(container);
-                return open(folder, prefix, mustExist);
+                return open(folder, prefix, mustExist || (this == SOURCE && url != null));
             };
         } else {
             CloudSettings settings = cloud(values, console, container, prefix, url == null ? "" : url.endpoint());

@@ -58,6 +58,7 @@ final class StoreFlagsTest {
         environment.putAll(Map.of("HOME", folder + "/home", "SOURCE_STORAGE_CONTAINER", "old"));
         StoreSettings settings = read(role, line);
         assertThat(settings.isConfigured()).isEqualTo(configured);
+        Files.createDirectory(folder.resolve("here"));
         try (ObjectStore store = settings.open()) {
             assertThat(store.location()).isEqualTo(folder.resolve(path).toString());
         }
@@ -163,5 +164,6 @@ final class StoreFlagsTest {
         assertThatThrownBy(settings::openExisting).hasMessageContaining("b/p does not exist");
         Files.createDirectory(folder.resolve("b/p"));
         settings.openExisting().close();
+        assertThatThrownBy(read(StoreFlags.SOURCE, "--source-store=typo")::open).hasMessageContaining("does not exist");
     }
 }
