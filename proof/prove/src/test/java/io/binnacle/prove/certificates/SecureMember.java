@@ -13,7 +13,7 @@ import java.util.Map;
 
 /** A member that demands certificates of clients and peers, with the files {@code ca.crt} and {@code tls.*}. */
 record SecureMember(Path folder, int clientPort, int peerPort) {
-    static final Duration SOON = Duration.ofSeconds(120);
+    static final Duration SOON = Duration.ofMinutes(2);
     private static final int CURL_CANNOT_PRESENT = 58;
     /** Lets OpenSSL present weak certificates, so that it is the server that judges them. */
     private static final String ANY_STRENGTH = """

@@ -108,8 +108,8 @@ final class SpecimensIT {
                 Path files = each.writeTo(temp.resolve("client"));
                 for (int port : List.of(member.clientPort(), member.peerPort())) {
                     String version = port == member.clientPort() ? "1.3" : "1.2";
-                    softly.assertThat(admits(files, port, "--tls-max", version)
-                                    || admits(files, port, "--tls-max", version))
+                    admits(files, port, "--tls-max", version); // this attempt may fail
+                    softly.assertThat(admits(files, port, "--tls-max", version))
                             .as("%s, TLS %s", each.name(), version)
                             .isTrue();
                 }
