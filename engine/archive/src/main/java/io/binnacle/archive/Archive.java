@@ -170,7 +170,8 @@ public final class Archive implements Closeable {
 
     /** Records the size of a cluster that continues the newest timeline, and its id if the timeline has none yet. */
     public void recordMembers(long clusterId, int members) throws IOException {
-        if (tip() instanceof Tip tip && tip.clusterId() == 0) {
+        Tip tip = tip();
+        if (tip != null && tip.clusterId() == 0) {
             journal().append(ledger -> ledger.timeline() == tip.timeline() ? ledger.claim(clusterId) : List.of());
         }
         configure(profile -> profile.clusterId() == clusterId ? profile.withMembers(members) : profile);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** The settings that an archive owns, and what runs with other flags can do to them. */
 class ProfileTest extends ArchiveCase {
     private static final Retention THREE_DAYS =
-            new Retention(Retention.Policy.EXPONENTIAL, Duration.ZERO, Duration.ofHours(72), Duration.ofDays(7));
+            new Retention(Retention.Policy.EXPONENTIAL, Duration.ZERO, Duration.ofDays(3), Duration.ofDays(7));
 
     /** Two chains, of which the second makes the first unnecessary. */
     private void chainsAfter(long revision) throws IOException {

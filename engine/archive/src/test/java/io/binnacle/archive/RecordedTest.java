@@ -137,17 +137,22 @@ class RecordedTest {
             if (name.equals("chunks")) expected.add("v2/Full-00000000-00009000-1797830190.gz/0000000001");
             if (name.equals("revision-reset")) expected.addAll(texts(recorded, "deleted"));
             if (!retention.deltas().isZero()) {
-                // The longest silence, six hours in these buckets, does not count towards the period.
-                Instant start = history.now.minus(retention.deltas()).minus(Duration.ofHours(6));
-                expected.addAll(needed(texts(recorded, "deleted"), start));
+                Stream<String> stored = Stream.concat(expected.stream(), texts(recorded, "deleted").stream());
+                expected.addAll(needed(stored, history.now.minus(retention.deltas())));
             }
             assertThat(left).as(name).containsExactlyInAnyOrderElementsOf(expected);
         }
     }
 
     /** The real program keeps deltas but deletes their bases. Each recorded base follows a gap, so all are needed. */
-    private static List<String> needed(List<String> deleted, Instant start) {
-        List<ObjectName> names = deleted.stream().map(ObjectName::parse).toList();
+    private static List<String> needed(Stream<String> stored, Instant periodStart) {
+        List<ObjectName> names = stored.map(ObjectName::parse).toList();
+        long[] times = names.stream().mapToLong(ObjectName::seconds).sorted().toArray();
+        long silence = 0;
+        for (int i = 1; i < times.length; i++) {
+            if (times[i] > periodStart.getEpochSecond()) silence = Math.max(silence, times[i] - times[i - 1]);
+        }
+        Instant start = periodStart.minusSeconds(silence);
         long from = names.stream()
                 .filter(name -> name.base() && name.created().isBefore(start))
                 .mapToLong(ObjectName::last)

@@ -10,25 +10,33 @@ import java.lang.ref.WeakReference;
  */
 final class HeapGrowth {
     private static final long USUAL_BYTES = 88L << 20;
+    private static final long WAIT_MILLIS_MAX = 1000;
 
     private HeapGrowth() {}
 
     /** Looks at the heap after each collection, until the thread is interrupted. */
     static void restrain() {
-        ReferenceQueue<Object> collected = new ReferenceQueue<>();
         long limit = USUAL_BYTES;
         try {
             while (true) {
-                Reference<Object> garbage = new WeakReference<>(new Object(), collected);
-                // The timeout is for a collection that promotes the reference instead of clearing it.
-                collected.remove(1000);
-                Reference.reachabilityFence(garbage);
+                awaitCollection();
                 if (usedBytes() <= limit) continue;
                 System.gc();
                 limit = Math.max(USUAL_BYTES, usedBytes() * 5 / 4);
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void awaitCollection() throws InterruptedException {
+        ReferenceQueue<Object> collected = new ReferenceQueue<>();
+        Reference<Object> garbage = new WeakReference<>(new Object(), collected);
+        try {
+            // A collection may promote the reference instead of clearing it.
+            collected.remove(WAIT_MILLIS_MAX);
+        } finally {
+            Reference.reachabilityFence(garbage);
         }
     }
 
