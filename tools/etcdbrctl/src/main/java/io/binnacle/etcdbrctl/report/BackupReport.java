@@ -111,7 +111,8 @@ public final class BackupReport implements BackupListener {
         metrics.set(Metric.SNAPSTORE_SIZE_BYTES, survey.storedBytes());
         metrics.storedAtLeastUpTo(survey.base().created());
         // A new pass counts whoever made it, but an old one must not hide that later attempts have failed.
-        if (survey.verified() instanceof Instant passed && !passed.equals(verified)) {
+        Instant passed = survey.verified();
+        if (passed != null && !passed.equals(verified)) {
             verified = passed;
             metrics.set(Metric.VERIFICATION_FAILED, 0);
             metrics.set(Metric.VERIFICATION_LATEST_TIMESTAMP, passed.getEpochSecond());

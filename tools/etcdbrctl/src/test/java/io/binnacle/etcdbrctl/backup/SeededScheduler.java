@@ -116,9 +116,10 @@ final class SeededScheduler implements Scheduler {
         }
         Strand next = ready.get(random.nextInt(ready.size()));
         running = next;
-        synchronized (next.monitor) {
+        Object monitor = next.monitor;
+        synchronized (monitor) {
             next.hasTurn = true;
-            next.monitor.notifyAll();
+            monitor.notifyAll();
         }
     }
 
