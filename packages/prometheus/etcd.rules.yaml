@@ -111,6 +111,13 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has few file descriptors left"
+      - alert: EtcdClientLimitReached
+        # Leaked connections stop at their share of the descriptors, below the threshold of the alert above.
+        expr: increase(binnacle_limit_reached_total{job="etcd"}[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Clients of {{ $labels.instance }} keep reaching the limit of {{ $labels.limit }}"
       - alert: EtcdCertificateExpiresSoon
         # Less than 30 days and less than a fifth of its lifetime are left, so automatic renewal has had its turn.
         expr: >-
