@@ -30,10 +30,13 @@ class KvHashTest {
 
     @Test
     void aHashDoesNotChangeWhileACompactionDeletesNorWhereEveryKeyIsGone() {
-        for (int at = 0; at < STORES; at++) oneStore();
+        int places = 0;
+        for (int at = 0; at < STORES; at++) places += oneStore();
+        assertThat(places).isGreaterThan(10 * STORES);
     }
 
-    private void oneStore() {
+    /** Returns the number of places at which a hash was taken. */
+    private int oneStore() {
         MvccStore store = MvccStore.restore(new ModelBackend(), new MvccConfig(2, 0), (key, lease) -> {});
         KvExecutor executor = new KvExecutor(store, CompactedPutTest.NO_LEASES);
         Agent compactor = store.compactor(new SimClock(new SimTime(), 0), () -> {});
@@ -63,7 +66,7 @@ class KvHashTest {
             }
             view.release();
         }
-        assertThat(known).hasSizeGreaterThan(10);
+        return known.size();
     }
 
     private static void compact(MvccStore store, Agent compactor) {

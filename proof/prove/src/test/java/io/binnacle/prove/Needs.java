@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.opentest4j.TestAbortedException;
 
 /**
@@ -42,6 +43,16 @@ public final class Needs {
                         Optional.of(tool).filter(Files::isExecutable),
                         "h2spec (run proof/interop/build, or set BINNACLE_H2SPEC)")
                 .toString();
+    }
+
+    /** The path of a program on the {@code PATH}. */
+    public static String program(String name) {
+        Optional<Path> found = Pattern.compile(":")
+                .splitAsStream(System.getenv("PATH"))
+                .map(folder -> Path.of(folder, name))
+                .filter(Files::isExecutable)
+                .findFirst();
+        return present(found, "the program " + name).toString();
     }
 
     /** The program of etcd-backup-restore. Skips the test, even in CI, unless it is named. */

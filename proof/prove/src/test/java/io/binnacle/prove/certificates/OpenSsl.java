@@ -1,5 +1,6 @@
 package io.binnacle.prove.certificates;
 
+import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,6 +20,7 @@ final class OpenSsl {
     /** A certificate and its key, as PEM. */
     record Issued(String certificate, String key) {}
 
+    private final String program = Needs.program("openssl");
     private final Path folder;
     private final Map<String, String> rsaKeys = new HashMap<>();
     private int serial = 0x1000;
@@ -81,7 +83,7 @@ final class OpenSsl {
 
     /** Runs {@code openssl} with words that are separated by spaces. */
     String run(String line, String input) {
-        List<String> command = new ArrayList<>(List.of("openssl"));
+        List<String> command = new ArrayList<>(List.of(program));
         command.addAll(List.of(line.strip().split(" +", -1)));
         return ToolRun.of(command, input, Map.of()).output();
     }

@@ -1,5 +1,6 @@
 package io.binnacle.prove.certificates;
 
+import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -67,7 +68,7 @@ record SecureMember(Path folder, int clientPort, int peerPort) {
 
     /** Makes one request on a new connection with the certificate in a folder. It trusts any server. */
     static ToolRun curl(Path client, int port, String path, String... more) {
-        List<String> line = new ArrayList<>(List.of("curl", "-fsSk", "--http1.1", "--noproxy", "*"));
+        List<String> line = new ArrayList<>(List.of(Needs.program("curl"), "-fsSk", "--http1.1", "--noproxy", "*"));
         line.addAll(List.of("--cert", client.resolve("tls.crt").toString()));
         line.addAll(List.of("--key", client.resolve("tls.key").toString(), url(port) + path));
         line.addAll(List.of(more));
