@@ -200,6 +200,8 @@ class AmnesiaTest {
         script.hosts.forEach(host -> host.kill(false));
 
         script.force(learner);
+        script.run(SECOND);
+        assertThat(script.deaths).isEmpty();
         script.put(learner, "k", "new");
         learner.kill(true);
         script.start(learner);
