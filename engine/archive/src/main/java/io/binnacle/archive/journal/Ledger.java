@@ -100,8 +100,11 @@ public final class Ledger {
         timeline = next;
         clusterId = cluster;
         digests.clear();
-        if (cluster != 0) restores.clear();
         generation++;
+        if (cluster == 0) return;
+        restores.clear();
+        // After a loss of records, these can be left of an earlier timeline with the same id.
+        seen.removeIf(one -> one.timeline() == next);
     }
 
     private void add(Item item) {

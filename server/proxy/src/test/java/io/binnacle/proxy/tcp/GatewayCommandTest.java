@@ -206,7 +206,8 @@ class GatewayCommandTest {
 
     @Test
     void aMemberThatAnswersAgainIsUsedAgain() throws Exception {
-        ServerSocket first = echo("a");
+        // No thread may accept on it: the port would stay open until that thread had woken.
+        ServerSocket first = new ServerSocket(0, 10, LOCAL);
         Endpoints endpoints = new Endpoints(List.of(at(first)), new SplittableRandom(1));
         first.close();
         try (ServerSocket socket = new ServerSocket(0, 10, LOCAL);

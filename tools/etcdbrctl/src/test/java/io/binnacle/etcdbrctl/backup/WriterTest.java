@@ -188,6 +188,19 @@ class WriterTest {
         });
     }
 
+    @Test
+    void recordsThatOutliveTheirTimelineDoNotSpoilTheNext() throws InterruptedException {
+        play((world, site) -> {
+            serve(world, site).close();
+            List<StoredObject> objects = world.store.list("", "");
+            String newest = world.store.list("binnacle/journal/", "").getLast().name();
+            for (StoredObject object : objects) {
+                if (!object.name().equals(newest)) world.store.delete(object.name());
+            }
+            backUp(world, world.sites.getLast());
+        });
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "v2/"})
     void aRunWhoseObjectsCannotBeFoundAgainFails(String folder) throws InterruptedException {
