@@ -320,7 +320,16 @@ public final class Archive implements Closeable {
 
     private @Nullable Item putBase(long timeline, BaseFile base, Observation observed, Journal.Decision condition)
             throws IOException {
-        ObjectName name = ObjectName.ofBase(base.revision(), now(), settings.codec(), base.isFinal());
+        // Names order the bases of one revision, so a clock that was set back must not make this one seem older.
+        Tip tip = journal().known(Ledger::tip);
+        Item newest = tip == null || tip.timeline() != timeline ? null : tip.base();
+        Instant created = now();
+        if (newest != null
+                && newest.last() == base.revision()
+                && newest.name().created().isAfter(created)) {
+            created = newest.name().created().plusSeconds(1);
+        }
+        ObjectName name = ObjectName.ofBase(base.revision(), created, settings.codec(), base.isFinal());
         long rawBytes = Files.size(base.file()) + (base.hasTrailer() ? 0 : Sha256.BYTES);
         long nanos = ChronoUnit.NANOS.between(Instant.EPOCH, base.taken());
         Item item = put(
@@ -337,8 +346,13 @@ public final class Archive implements Closeable {
         return new DeltaWriter(tempDirectory, settings.codec());
     }
 
-    /** Stores a delta, provided that it follows the newest timeline's last delta or a base beyond that. */
-    public @Nullable Item putDelta(long timeline, DeltaWriter delta, Observation observed) throws IOException {
+    /**
+     * Stores a delta, provided that it follows the newest timeline's last delta or a base beyond that.
+     *
+     * @param clusterId whose changes these are, or 0 if unknown
+     */
+    public @Nullable Item putDelta(long timeline, long clusterId, DeltaWriter delta, Observation observed)
+            throws IOException {
         delta.finish();
         ObjectName name = ObjectName.ofDelta(delta.first(), delta.last(), now(), settings.codec());
         Item draft = new Item(
@@ -356,13 +370,13 @@ public final class Archive implements Closeable {
                 draft,
                 delta::writeTo,
                 facts(timeline, delta.last(), now(), observed, false),
-                ledger -> ledger.endsAt(timeline, delta.first() - 1) ? List.of() : null);
+                ledger -> ledger.endsAt(timeline, clusterId, delta.first() - 1) ? List.of() : null);
     }
 
     /** Records that nothing has changed since a revision, provided that a delta could follow it. */
-    public boolean idle(long timeline, long revision, Observation observed) throws IOException {
+    public boolean idle(long timeline, long clusterId, long revision, Observation observed) throws IOException {
         List<Fact> facts = facts(timeline, revision, now(), observed, false);
-        return journal().append(ledger -> ledger.endsAt(timeline, revision) ? facts : null);
+        return journal().append(ledger -> ledger.endsAt(timeline, clusterId, revision) ? facts : null);
     }
 
     private List<Fact> facts(long timeline, long revision, Instant time, Observation observed, boolean ofBase)

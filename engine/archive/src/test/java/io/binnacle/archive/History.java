@@ -123,7 +123,7 @@ public final class History implements InstantSource {
                         Bytes.utf8("/secret/" + revision), revision, revision, 1, Bytes.utf8("secret " + timeline), 0);
                 delta.add(new Change(false, pair, ChronoUnit.NANOS.between(Instant.EPOCH, pass(1))));
             }
-            return archive.putDelta(timeline, delta, observed);
+            return archive.putDelta(timeline, 0, delta, observed);
         }
     }
 

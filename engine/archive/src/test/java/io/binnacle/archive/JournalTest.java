@@ -40,7 +40,7 @@ class JournalTest extends ArchiveCase {
         Archive slow = history.open(HookedStore.once(store, "create binnacle", _ -> history.delta(archive, 2, 3)));
         assertThat(history.delta(slow, 1, 2, 5, Observation.NONE)).isNull();
         assertThat(names("v2/Incr")).hasSize(1);
-        assertThat(slow.idle(1, 1, Observation.NONE)).isFalse();
+        assertThat(slow.idle(1, 0, 1, Observation.NONE)).isFalse();
         assertThat(history.delta(slow, 1, 5, 5, Observation.NONE)).isNull();
         assertThat(history.delta(slow, Check.present(slow.tip()).revision() + 1, 5))
                 .isNotNull();
@@ -68,7 +68,7 @@ class JournalTest extends ArchiveCase {
         };
         archive = history.open(repeating);
         assertThat(history.begin(archive, 1)).isNotNull();
-        assertThat(archive.idle(1, 1, Observation.NONE)).isTrue();
+        assertThat(archive.idle(1, 0, 1, Observation.NONE)).isTrue();
         assertThat(store.names()).hasSize(3);
     }
 
@@ -98,7 +98,7 @@ class JournalTest extends ArchiveCase {
     @Test
     void openingReadsOneCheckpointAndIdleRecordsTakeNoMemory() throws IOException {
         write(10, 2);
-        for (int i = 0; i < 200; i++) archive.idle(1, 2, Observation.NONE);
+        for (int i = 0; i < 200; i++) archive.idle(1, 0, 2, Observation.NONE);
         AtomicInteger reads = new AtomicInteger();
         Archive fresh =
                 history.open(new HookedStore(store, event -> reads.addAndGet(event.startsWith("read") ? 1 : 0)));
@@ -134,7 +134,7 @@ class JournalTest extends ArchiveCase {
             Archive other = history.open(store);
             if (records > 0) history.begin(other, 50);
             for (int i = 1; i < records; i++) history.delta(other, 50 + i, 50 + i);
-            assertThat(archive.idle(1, 3, Observation.NONE)).isFalse();
+            assertThat(archive.idle(1, 0, 3, Observation.NONE)).isFalse();
             assertThat(archive.tip()).isEqualTo(other.tip());
         }
     }

@@ -61,7 +61,7 @@ class PlanTest extends ArchiveCase {
         LiveHash hash = new LiveHash(8, 7, 0xffffffffL);
         Instant before = history.now;
         history.pass(1);
-        archive.idle(1, 8, new Observation(Map.of(9L, 90L), Set.of(), true, 7, 0, hash, Bytes.EMPTY));
+        archive.idle(1, 0, 8, new Observation(Map.of(9L, 90L), Set.of(), true, 7, 0, hash, Bytes.EMPTY));
         archive = history.open(store);
         assertThat(plan(6).leases().granted()).isEqualTo(Map.of(7L, 70L));
         assertThat(plan(6).leases().ttls()).containsEntry(8L, 80L);
@@ -98,7 +98,7 @@ class PlanTest extends ArchiveCase {
         Instant idle = history.begin(archive, 1).time().plusSeconds(100);
         for (int period = 0; period < 10; period++) {
             history.pass(20);
-            archive.idle(1, 1, Observation.NONE);
+            archive.idle(1, 0, 1, Observation.NONE);
         }
         Instant stopped = history.delta(archive, 2, 3).time();
         history.pass(600);

@@ -76,7 +76,7 @@ class ScaleTest extends ArchiveCase {
                     KeyValue pair = new KeyValue(Bytes.utf8("/key/" + i % 100_000), 2, i + 2, 1, Bytes.of(value), 0);
                     delta.add(new Change(false, pair, i * 400_001));
                 }
-                item = Check.present(archive.putDelta(1, delta, Observation.NONE));
+                item = Check.present(archive.putDelta(1, 0, delta, Observation.NONE));
             }
             long written = cpuMillis();
             archive.reader().check(item);

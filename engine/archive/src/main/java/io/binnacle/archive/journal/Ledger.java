@@ -247,9 +247,12 @@ public final class Ledger {
                 || revision < Math.max(tip.revision(), base == null ? 0 : base.last());
     }
 
-    /** Whether a timeline is the newest and can go on after a revision: its last delta's, or a later base's. */
-    public boolean endsAt(long id, long revision) {
-        if (id != timeline) return false;
+    /**
+     * Whether a timeline is the newest and can go on after a revision: its last delta's, or a later base's. The cluster
+     * counts too, where known, because an emptied store gives a timeline's id to whoever comes first.
+     */
+    public boolean endsAt(long id, long cluster, long revision) {
+        if (id != timeline || (cluster != 0 && clusterId != 0 && cluster != clusterId)) return false;
         Item delta = lastDeltas.get(id);
         if (delta != null && delta.last() >= revision) return delta.last() == revision;
         return bases.values().stream().anyMatch(base -> base.timeline() == id && base.last() == revision);

@@ -89,14 +89,14 @@ final class Story {
     void idle(double seconds) throws IOException {
         if (saved < changes.size()) delta();
         pass(seconds);
-        archive.idle(1, revision(), Observation.NONE);
+        archive.idle(1, 0, revision(), Observation.NONE);
     }
 
     Item delta() throws IOException {
         try (DeltaWriter delta = archive.newDelta(temp)) {
             for (Change change : changes.subList(saved, changes.size())) delta.add(change);
             saved = changes.size();
-            return Check.present(archive.putDelta(1, delta, Observation.NONE));
+            return Check.present(archive.putDelta(1, 0, delta, Observation.NONE));
         }
     }
 

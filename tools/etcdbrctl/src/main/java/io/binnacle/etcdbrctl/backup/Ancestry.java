@@ -2,7 +2,6 @@ package io.binnacle.etcdbrctl.backup;
 
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.catalog.Catalog;
-import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.format.Change;
 import io.binnacle.archive.format.DamagedObject;
 import io.binnacle.archive.format.DeltaReader;
@@ -15,6 +14,8 @@ import io.binnacle.restore.OrderedPairs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -24,36 +25,58 @@ import org.jspecify.annotations.Nullable;
  * A key that has not changed since then is a witness: the store must have the same change at the same revision.
  */
 record Ancestry(Context context, Database snapshot) {
+    /** Each takes a pass over the snapshot. */
+    private static final int WITNESSES_MAX = 8;
+
     @FunctionalInterface
     interface Query<T> {
         T ask(Database base) throws IOException;
     }
 
     /**
-     * Whether the snapshot's last surviving change up to a revision is in none of the timelines. False if there is no
-     * such change, or no readable object that would hold it.
+     * Whether the snapshot's last surviving change up to a revision is in none of the timelines. If no readable object
+     * would hold that change, an earlier one is asked. False if none can be compared.
      */
     boolean contradicts(long revision, LongPredicate timelines) throws IOException {
-        KeyValue witness = witness(revision);
-        if (witness == null) return false;
         Catalog catalog = context.archive().catalog();
         Keyring keys = context.archive().keys();
-        boolean contradicted = false;
-        for (Timeline timeline : catalog.timelines().reversed()) {
-            if (!timelines.test(timeline.id())) continue;
-            for (Item item : timeline.items()) {
-                if (item.first() > witness.modRevision() || item.last() < witness.modRevision()) continue;
-                if (catalog.missing(item) || !(item.keyId().isEmpty() || keys.has(item.keyId()))) continue;
-                try {
-                    if (holds(item, witness)) return false;
-                    contradicted = true;
-                    break;
-                } catch (DamagedObject _) {
-                    // A later base holds the change too.
-                }
+        List<List<Item>> histories = catalog.timelines().reversed().stream()
+                .filter(timeline -> timelines.test(timeline.id()))
+                .map(timeline -> timeline.items().stream()
+                        .filter(item -> !catalog.missing(item) && (item.keyId().isEmpty() || keys.has(item.keyId())))
+                        .toList())
+                .toList();
+        long limit = revision;
+        for (int asked = 0; asked < WITNESSES_MAX; asked++) {
+            KeyValue witness = witness(limit);
+            if (witness == null) break;
+            boolean compared = false;
+            for (List<Item> history : histories) {
+                Optional<Boolean> held = lookUp(history, witness);
+                if (held.orElse(false)) return false;
+                compared |= held.isPresent();
+            }
+            if (compared) return true;
+            limit = histories.stream()
+                    .flatMap(List::stream)
+                    .mapToLong(Item::last)
+                    .filter(last -> last < witness.modRevision())
+                    .reduce(0, Math::max);
+        }
+        return false;
+    }
+
+    /** Whether a timeline's objects have the change; empty if none that is readable would hold it. */
+    private Optional<Boolean> lookUp(List<Item> history, KeyValue witness) throws IOException {
+        for (Item item : history) {
+            if (item.first() > witness.modRevision() || item.last() < witness.modRevision()) continue;
+            try {
+                return Optional.of(holds(item, witness));
+            } catch (DamagedObject _) {
+                // A later base holds the change too.
             }
         }
-        return contradicted;
+        return Optional.empty();
     }
 
     private @Nullable KeyValue witness(long revision) throws IOException {

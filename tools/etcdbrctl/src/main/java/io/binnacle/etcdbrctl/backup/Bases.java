@@ -145,6 +145,7 @@ final class Bases implements Routine.Step {
     private Instant scheduled(@Nullable Item newest, Instant now) {
         if (newest == null || (newest.name().isFinal() && !tookAny)) return now;
         Instant created = newest.name().created();
+        if (created.isAfter(newest.time().plus(SKEW_MAX))) created = newest.time(); // named to follow such a base
         return created.isAfter(now.plus(SKEW_MAX))
                 ? now
                 : context.settings().bases().next(created);

@@ -103,7 +103,9 @@ final class Follower {
     private void follow(Member member, Relation relation, long revision, @Nullable Base base)
             throws IOException, InterruptedException {
         duty = BackupEvent.Duty.WATCH;
-        Session next = new Session(context, signals, member, new Uploader(context, signals, relation), revision);
+        Uploader uploader =
+                new Uploader(context, signals, relation, member.head().clusterId());
+        Session next = new Session(context, signals, member, uploader, revision);
         session = next;
         try {
             next.run(base);

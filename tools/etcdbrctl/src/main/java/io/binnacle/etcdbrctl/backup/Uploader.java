@@ -22,6 +22,7 @@ final class Uploader {
 
     private final Context context;
     private final Signals signals;
+    private final long clusterId;
     private long timeline;
     private long recordedNanos;
     private long compactRevision;
@@ -29,10 +30,11 @@ final class Uploader {
     private volatile long revision;
     private volatile boolean caughtUp;
 
-    Uploader(Context context, Signals signals, Relation relation) {
+    Uploader(Context context, Signals signals, Relation relation, long clusterId) {
         this.recordedNanos = context.nanoTime() - IDLE_RECORD_NANOS_MIN;
         this.context = context;
         this.signals = signals;
+        this.clusterId = clusterId;
         this.timeline = relation.timeline();
         this.revision = relation instanceof Relation.Continues from ? from.revision() : 0;
     }
@@ -88,11 +90,11 @@ final class Uploader {
         DeltaWriter delta = batch.delta();
         if (delta == null && !repeated && !worthRecording(batch)) return true;
         recordedNanos = began;
-        if (delta == null) return context.archive().idle(timeline, batch.revision(), batch.seen());
+        if (delta == null) return context.archive().idle(timeline, clusterId, batch.revision(), batch.seen());
         Item item = repeated ? arrived(delta) : null;
         if (item == null) {
-            item = context.archive().putDelta(timeline, delta, batch.seen());
-        } else if (!context.archive().idle(timeline, batch.revision(), batch.seen())) {
+            item = context.archive().putDelta(timeline, clusterId, delta, batch.seen());
+        } else if (!context.archive().idle(timeline, clusterId, batch.revision(), batch.seen())) {
             return false;
         }
         if (item != null) signals.flushes().stored(context.saved(item, began));

@@ -27,7 +27,7 @@ final class Promises {
      *
      * @param written the true time of its last write
      */
-    record Moment(Plan plan, Map<String, String> keys, Instant written) {}
+    record Moment(Plan plan, long clusterId, Map<String, String> keys, Instant written) {}
 
     private final World world;
     private final List<Moment> moments = new ArrayList<>();
@@ -37,6 +37,7 @@ final class Promises {
     private final Set<ModelCluster> restored = new HashSet<>();
 
     private boolean anyMayBegin;
+    private boolean damaged;
 
     /** The least that the archive has been told to keep. */
     Duration window = Retention.DEFAULT.deltas();
@@ -60,6 +61,7 @@ final class Promises {
     /** Objects were damaged or deleted from outside. If records were too, the archive may have lost its settings. */
     void lost(boolean records) {
         moments.clear();
+        damaged = true;
         if (!records) return;
         newest = null;
         if (window.compareTo(Retention.DEFAULT.deltas()) > 0) window = Retention.DEFAULT.deltas();
@@ -87,7 +89,7 @@ final class Promises {
                 .map(key -> world.written.getOrDefault(key, Instant.EPOCH))
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.EPOCH);
-        Moment moment = new Moment(plan, keys, written);
+        Moment moment = new Moment(plan, catalog.profile().clusterId(), keys, written);
         if (newest != null) checkDescent(newest, moment, origins);
         if (moments.isEmpty() || !moments.getLast().keys.equals(keys)) moments.add(moment);
         newest = moment;
@@ -99,6 +101,12 @@ final class Promises {
                 after.plan.items().getLast().name().encrypted()
                         || !before.plan.items().getLast().name().encrypted(),
                 "an encrypted archive was continued in the clear");
+        // What is readable of a damaged store may be too little to tell a compacted cluster from another with its id.
+        if (damaged
+                && origins.stream()
+                        .anyMatch(one -> one.id == before.clusterId && one.compactRevision > before.plan.revision())) {
+            return;
+        }
         boolean descends = after.keys.keySet().containsAll(before.keys.keySet());
         if (after.plan.timeline() == before.plan.timeline()) {
             require(descends, "one timeline holds two histories");

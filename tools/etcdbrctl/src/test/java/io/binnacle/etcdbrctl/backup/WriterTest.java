@@ -189,6 +189,52 @@ class WriterTest {
     }
 
     @Test
+    void anIdleClustersBaseFromAClockThatWasAheadIsReplacedOnce() throws InterruptedException {
+        play((world, site) -> {
+            world.clockError = Duration.ofDays(60);
+            backUp(world, site);
+            world.clockError = Duration.ZERO;
+            world.store.put(world.store.list("v2/", "").getFirst().name(), new byte[0]);
+
+            assertThat(serve(world, site).readiness.isGreen()).isTrue();
+            assertThat(world.trace)
+                    .filteredOn(line -> line.contains("saved v2/Full"))
+                    .hasSize(2);
+        });
+    }
+
+    @Test
+    void aStrangerIsRefusedAlthoughTheNewestObjectIsLost() throws InterruptedException {
+        play((world, site) -> {
+            backUp(world, site);
+            write(world, site, 1);
+            backUp(world, site);
+            world.store.delete(world.store.list("v2/", "").getLast().name());
+            world.replace(site, new ModelCluster(site.cluster.id, site.cluster.size));
+            write(world, site, 8);
+            site.cluster.compactRevision = site.cluster.revision();
+
+            assertThat(fail(world, site, world.keys)).anyMatch(line -> line.contains("accept --timeline 2"));
+        });
+    }
+
+    @Test
+    void aServiceDoesNotContinueTheTimelineThatAnotherClusterBeganInItsEmptiedStore() throws InterruptedException {
+        play((world, site) -> {
+            ModelSite other = world.sites.getLast();
+            write(world, other, 3);
+            World.Run service = serve(world, site);
+            for (StoredObject object : world.store.list("", "")) world.store.delete(object.name());
+            backUp(world, other);
+            write(world, site, 1);
+            world.scheduler.pass(World.SETTLING);
+
+            assertThat(service.readiness.isGreen()).isFalse();
+            new Promises(world).checkGreen(other);
+        });
+    }
+
+    @Test
     void recordsThatOutliveTheirTimelineDoNotSpoilTheNext() throws InterruptedException {
         play((world, site) -> {
             serve(world, site).close();

@@ -117,7 +117,7 @@ class InspectTest {
         assertThat(unmet("--store-folder none")).containsExactly("BackupFresh");
         assertThat(unmet("--store-folder a")).containsExactly("BackupFresh", "LastVerified");
         history.now = Instant.now();
-        archive.idle(1, 5, Observation.NONE);
+        archive.idle(1, 0, 5, Observation.NONE);
         archive.verified(History.latest(archive), "");
         run(0, "status --store-folder a --max-age 24h");
         Files.delete(home.resolve("a/" + last.path()));
@@ -129,10 +129,10 @@ class InspectTest {
         history.now = Instant.now();
         archive.verified(History.latest(archive), "");
         history.now = history.now.plus(Duration.ofHours(2));
-        archive.idle(1, 5, Observation.NONE);
+        archive.idle(1, 0, 5, Observation.NONE);
         assertThat(run(1, "status --store-folder a").out).contains("in the future; set the clock");
         history.now = Instant.now();
-        archive.idle(1, 5, Observation.NONE);
+        archive.idle(1, 0, 5, Observation.NONE);
         run(0, "status --store-folder a");
     }
 

@@ -36,7 +36,7 @@ final class ScratchCommandsTest {
         Archive archive = site.archive();
         archive.adopt();
         Observation seen = new Observation(Map.of(), Set.of(), false, 74, 0, new LiveHash(136, 74, hash), Bytes.EMPTY);
-        assertThat(archive.idle(1, 136, seen)).isTrue();
+        assertThat(archive.idle(1, 0, 136, seen)).isTrue();
     }
 
     @Test
