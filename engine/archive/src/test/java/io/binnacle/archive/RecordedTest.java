@@ -125,7 +125,7 @@ class RecordedTest {
             expected.addAll(texts(recorded, "taken"));
             if (name.equals("revision-reset")) expected.add("v2/Full-00000000-00000002-1797830337.gz");
             Stream.concat(expected.stream(), texts(recorded, "deleted").stream())
-                    .forEach(one -> store.put(one, new byte[0]));
+                    .forEach(one -> store.put(one, new byte[1]));
             History history = new History(temp);
             history.now = Instant.parse(recorded.get("now").asText());
             Archive archive = history.open(store);

@@ -35,7 +35,7 @@ final class Listing {
             .thenComparing(ObjectName::suffix)
             .thenComparing(ObjectName::folder);
 
-    /** The recorded objects that are absent or have another size, each with that size. */
+    /** The objects that are absent, empty or not of their recorded size, each with that size. */
     final Map<Item, Long> flawed = new TreeMap<>(Comparator.comparing(Item::name, ORDER));
 
     final List<Item> unrecorded = new ArrayList<>();
@@ -76,6 +76,7 @@ final class Listing {
                 compare(recorded[index], object);
             } else if (!leaving.contains(name)) {
                 unrecorded.add(Item.listed(name, Math.max(0, object.bytes())));
+                compare(unrecorded.getLast(), object);
             }
             if (object.created().isAfter(newest)) {
                 newest = object.created();
@@ -112,15 +113,14 @@ final class Listing {
 
     /** No base or delta is empty. Otherwise a size counts only if it was recorded with the object's hash. */
     private void compare(Item item, StoredObject object) {
-        if (object.bytes() < 0 || object.bytes() == item.storedBytes()) return;
-        if (item.sha256() != null || object.bytes() == 0) flawed.put(item, object.bytes());
+        boolean resized = item.sha256() != null && object.bytes() > 0 && object.bytes() != item.storedBytes();
+        if (resized || object.bytes() == 0) flawed.put(item, object.bytes());
     }
 
     String describe(Item item) {
         long bytes = Check.present(flawed.get(item));
-        return item.path()
-                + (bytes == ABSENT
-                        ? " is missing"
-                        : " is damaged: it has " + bytes + " bytes instead of " + item.storedBytes());
+        if (bytes == ABSENT) return item.path() + " is missing";
+        String recorded = item.storedBytes() == 0 ? "" : " instead of " + item.storedBytes();
+        return item.path() + " is damaged: it has " + bytes + " bytes" + recorded;
     }
 }

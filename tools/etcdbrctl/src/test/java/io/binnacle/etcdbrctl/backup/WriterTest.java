@@ -235,6 +235,18 @@ class WriterTest {
     }
 
     @Test
+    void anEmptyObjectIsDamagedEvenWithoutItsRecord() throws InterruptedException {
+        play((world, site) -> {
+            backUp(world, site);
+            world.store.put(world.store.list("v2/", "").getFirst().name(), new byte[0]);
+            for (StoredObject record : world.store.list("binnacle/", "")) world.store.delete(record.name());
+
+            assertThat(world.archive().health().restorable()).isFalse();
+            backUp(world, site);
+        });
+    }
+
+    @Test
     void recordsThatOutliveTheirTimelineDoNotSpoilTheNext() throws InterruptedException {
         play((world, site) -> {
             serve(world, site).close();
