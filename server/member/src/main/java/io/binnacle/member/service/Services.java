@@ -153,9 +153,14 @@ public final class Services {
         return false;
     }
 
+    /** Whether no other member has the data. Such a member answers despite a CORRUPT alarm, as with etcd. */
+    boolean isAlone() {
+        return member.membership().members().size() == 1;
+    }
+
     /** Rejects the call if this member's keys may be wrong. */
     boolean isSound(Call call) {
-        if (!member.alarms().active().suspects(member.id())) return true;
+        if (!member.alarms().active().suspects(member.id()) || isAlone()) return true;
         refuse(call, Refusal.CORRUPT);
         return false;
     }

@@ -70,7 +70,7 @@ final class SnapshotCall implements CallReceiver {
 
     private void hold() {
         if (!services.administers(call)) return;
-        if (services.member().alarms().active().blames(services.member().id())) {
+        if (services.member().alarms().active().blames(services.member().id()) && !services.isAlone()) {
             Services.refuse(call, Refusal.CORRUPT);
             return;
         }
