@@ -31,7 +31,12 @@ record HashVote(@Nullable LiveHash hash, List<String> dissenters) {
     static HashVote take(Context context, Member member, long revision) throws IOException, InterruptedException {
         LiveHash own = member.hash(revision);
         List<Member.Voter> voters = member.voters();
-        if (own == null || voters.size() < 2) return new HashVote(own, List.of());
+        if (voters.size() < 2) return new HashVote(own, List.of());
+        if (own == null) {
+            context.report(new BackupEvent.Warning("revision " + revision + " is compacted and has no hash to compare,"
+                    + " so damage in the file of " + member.url() + " would go unnoticed"));
+            return new HashVote(null, List.of());
+        }
         Member.Head head = member.head();
         Set<String> urls = new LinkedHashSet<>(context.source().endpoints());
         for (Member.Voter voter : voters) {

@@ -113,6 +113,7 @@ final class Operators {
             case EXPIRE_OBJECTS -> survive(() -> deleteObjects(anyObjectsTime()));
             case DAMAGE_OBJECT -> survive(this::damageObject);
             case DAMAGE_FOLLOWER -> {
+                world.write(site); // a compacted revision has no hash that could show the damage
                 if (site.cluster.size == 3) site.cluster.damaged = random.nextInt(2);
             }
             case REMOVE_SCRATCH -> survive(world::removeScratch);
