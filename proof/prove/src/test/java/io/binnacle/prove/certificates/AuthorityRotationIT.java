@@ -28,8 +28,11 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The commands of docs/operations/tls.md replace the CA of three members under load, and no request fails. */
+@Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class AuthorityRotationIT {
     private static final List<String> HOLDERS = List.of("m0", "m1", "m2", "app");
     private static final int MEMBERS = 3;

@@ -23,10 +23,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Operators' mishaps on real processes. Member 0 has the mishap; the others are ours, or real etcd. */
+@Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 class AmnesiaIT {
 
     private static final Duration WAIT_MAX = Duration.ofSeconds(60);
