@@ -12,6 +12,7 @@ import io.binnacle.base.Check;
 import io.binnacle.objects.MemoryStore;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -84,6 +85,7 @@ class WindowTest extends ArchiveCase {
 
     @Test
     void aClockThatStepsForwardDeletesNothingThatWasDue() throws IOException {
+        archive = history.open(new MemoryStore(() -> history.now));
         run(50);
         Item oldest = archive.catalog().items().getFirst();
         history.pass(Duration.ofDays(60).toSeconds());
@@ -105,6 +107,21 @@ class WindowTest extends ArchiveCase {
         history.pass(Duration.ofDays(60).toSeconds());
         run(1);
         assertThat(hoursKept()).isEqualTo(12);
+    }
+
+    @Test
+    void aClockThatIsStillBehindDoesNotTakeEarlierBackupsForTheFutures() throws IOException {
+        Duration[] lag = {Duration.ZERO};
+        archive = history.open(new MemoryStore(() -> history.now.plus(lag[0])));
+        run(40);
+        history.begin(archive, revision);
+        run(2);
+        for (Duration next : List.of(Duration.ofDays(60), Duration.ofHours(8))) {
+            history.pass(lag[0].minus(next).toSeconds());
+            lag[0] = next;
+            run(1);
+        }
+        assertThat(hoursKept()).isEqualTo(4);
     }
 
     @Test

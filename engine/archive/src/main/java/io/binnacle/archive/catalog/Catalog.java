@@ -8,6 +8,7 @@ import io.binnacle.archive.journal.Ledger;
 import io.binnacle.objects.StoredObject;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -105,6 +106,11 @@ public final class Catalog {
     /** How far the clock that named the last object was ahead of the store's; zero if they roughly agree. */
     public Duration clockLead() {
         return listing.clockLead;
+    }
+
+    /** When the base that was recorded last arrived, by the store's clock. */
+    Instant lastBaseArrival() {
+        return listing.lastBaseArrival;
     }
 
     /** The timelines that have objects, oldest first. */

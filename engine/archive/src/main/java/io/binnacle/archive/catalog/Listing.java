@@ -42,6 +42,7 @@ final class Listing {
     final List<String> leftChunks = new ArrayList<>();
     final int size;
     Duration clockLead = Duration.ZERO;
+    Instant lastBaseArrival = Instant.EPOCH;
 
     /** Empties the queue, so that its entries can be freed on the way. */
     Listing(Journal.State before, Queue<StoredObject> objects, Journal.State after, Catalog.Probe probe)
@@ -65,11 +66,16 @@ final class Listing {
             }
         }
         Map<ObjectName, List<String>> chunks = chunks(objects);
+        ObjectName lastBase = null;
+        for (Fact fact : after.facts()) {
+            if (fact instanceof Item item && item.name().base()) lastBase = item.name();
+        }
         Instant newest = Instant.EPOCH;
         for (StoredObject object; (object = objects.poll()) != null; ) {
             ObjectName name = ObjectName.parse(object.name());
             if (name == null) continue;
             chunks.remove(name);
+            if (name.equals(lastBase)) lastBaseArrival = object.created();
             int index = Arrays.binarySearch(names, name, ORDER);
             if (index >= 0) {
                 unlisted.clear(index);

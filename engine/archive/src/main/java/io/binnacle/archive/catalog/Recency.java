@@ -15,11 +15,15 @@ import org.jspecify.annotations.Nullable;
 final class Recency {
     private final Instant now;
 
+    /** Later times come from a clock that was ahead. This clock may be behind, so the store's has a say. */
+    private final Instant present;
+
     /** When anything was stored or seen until now, in ascending Unix seconds. */
     private final long[] signs;
 
     Recency(Catalog catalog, Instant now) {
         this.now = now;
+        present = catalog.lastBaseArrival().isAfter(now) ? catalog.lastBaseArrival() : now;
         signs = catalog.timelines().stream()
                 .flatMap(timeline -> Stream.concat(
                         Stream.concat(timeline.bases().stream(), timeline.deltas().stream())
@@ -61,7 +65,7 @@ final class Recency {
         Instant latestBase = Instant.MIN;
         for (Item item : timeline.items()) {
             Instant time = item.time();
-            if (time.isAfter(now)) continue;
+            if (time.isAfter(present)) continue;
             if (time.isAfter(start)) break;
             if (!item.name().base() || time.isBefore(latestBase)) continue;
             latestBase = time;
