@@ -92,6 +92,9 @@ public final class MemberStart {
             throw new StartError("failed to find database snapshot file (snap: snapshot file doesn't exist)");
         }
         LOG.atInfo().addKeyValue("snapshot-index", at.index()).log("Recovering from snapshot backend");
+        // Opening syncs the log. The snapshot's record may be only in the page cache, and must outlast the old
+        // database.
+        Wal.open(disk, directory.wal(), at, at.index(), world.log()).close();
         backend.replace(received);
         if (backend.consistentIndex() != 0 && backend.consistentIndex() < at.index()) {
             throw new StartError("database file (" + directory.db() + " index " + backend.consistentIndex()
