@@ -33,6 +33,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -321,8 +322,11 @@ public final class Archive implements Closeable {
     private @Nullable Item putBase(long timeline, BaseFile base, Observation observed, Journal.Decision condition)
             throws IOException {
         // Names order the bases of one revision, so a clock that was set back must not make this one seem older.
-        Tip tip = journal().known(Ledger::tip);
-        Item newest = tip == null || tip.timeline() != timeline ? null : tip.base();
+        Item newest = journal()
+                .known(ledger -> Optional.ofNullable(ledger.tip()))
+                .filter(tip -> tip.timeline() == timeline)
+                .map(Tip::base)
+                .orElse(null);
         Instant created = now();
         if (newest != null
                 && newest.last() == base.revision()
