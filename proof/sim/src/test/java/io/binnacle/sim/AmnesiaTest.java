@@ -8,7 +8,7 @@ import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
 import io.binnacle.base.Seed;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.apply.Member;
-import io.binnacle.member.consensus.StartError;
+import io.binnacle.member.start.StartError;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -12,7 +12,7 @@ import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
-import io.binnacle.member.consensus.StartError;
+import io.binnacle.member.start.StartError;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;

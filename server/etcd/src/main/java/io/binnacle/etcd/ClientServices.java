@@ -2,6 +2,8 @@ package io.binnacle.etcd;
 
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.io.Offload;
+import io.binnacle.member.auth.Passwords;
+import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.cluster.LeaderCalls;
 import io.binnacle.member.cluster.LeaderLeases;
 import io.binnacle.member.cluster.OtherMembers;
@@ -17,9 +19,7 @@ import io.binnacle.member.service.LeaseService;
 import io.binnacle.member.service.LockService;
 import io.binnacle.member.service.Logins;
 import io.binnacle.member.service.MaintenanceService;
-import io.binnacle.member.service.Passwords;
 import io.binnacle.member.service.Services;
-import io.binnacle.member.service.TokenScheme;
 import io.binnacle.member.service.WatchService;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.RpcMethod;

@@ -21,7 +21,7 @@ import io.binnacle.etcd.log.Markers;
 import io.binnacle.etcd.proxy.ProxyCommand;
 import io.binnacle.io.Signal;
 import io.binnacle.member.apply.SemVer;
-import io.binnacle.member.consensus.StartError;
+import io.binnacle.member.start.StartError;
 import io.binnacle.proxy.tcp.GatewayCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,7 +54,7 @@ public final class Etcd {
     }
 
     /** Takes over the process. Returns once the member serves, and exits if there is none to run. */
-    static void launch(List<String> arguments, Map<String, String> environment) throws LogError {
+    public static void launch(List<String> arguments, Map<String, String> environment) throws LogError {
         Ending ending = Ending.prepared();
         NameCache.disable();
         setUp(LogSettings.BUILT_IN);
@@ -116,7 +116,7 @@ public final class Etcd {
 
     /** Callback that configures logging as soon as the settings are known. */
     @FunctionalInterface
-    interface LogSetUp {
+    public interface LogSetUp {
         /** Applies the log settings. */
         void accept(LogSettings settings) throws LogError;
     }
@@ -155,7 +155,8 @@ public final class Etcd {
      *
      * @throws ConfigError for the first error, in etcd's validation order
      */
-    static ServerConfig configure(Flags given, Map<String, String> environment, LogSetUp logs) throws ConfigError {
+    public static ServerConfig configure(Flags given, Map<String, String> environment, LogSetUp logs)
+            throws ConfigError {
         if (!given.strays().isEmpty()) throw ConfigError.stray(given.strays());
         // A config file replaces all other flags and variables, so check for one before logging anything about them.
         String named = given.text("config-file", "");

@@ -26,17 +26,17 @@ import io.binnacle.io.SystemClock;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.cluster.CompactionPolicy;
 import io.binnacle.member.cluster.InitialHashCheck;
 import io.binnacle.member.cluster.InitialPeerCheck;
 import io.binnacle.member.cluster.LeadershipHandover;
 import io.binnacle.member.cluster.OtherMembers;
-import io.binnacle.member.consensus.DataDirectory;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.consensus.StartError;
 import io.binnacle.member.guard.GuardFile;
 import io.binnacle.member.service.RefusalStatus;
-import io.binnacle.member.service.TokenScheme;
+import io.binnacle.member.start.DataDirectory;
+import io.binnacle.member.start.StartError;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.netty.RpcLoops;
 import io.binnacle.rpc.netty.RpcServer;
@@ -149,7 +149,7 @@ public final class Server implements AutoCloseable {
      * @throws StartError if the configuration, the directory or a port is unusable
      * @throws IOException on a disk error
      */
-    static Server start(
+    public static Server start(
             ServerConfig config,
             Machine machine,
             List<String> commandLine,
@@ -164,7 +164,7 @@ public final class Server implements AutoCloseable {
      *
      * @throws StartError if the TLS files are unusable
      */
-    void serveWhenReady() throws StartError, InterruptedException {
+    public void serveWhenReady() throws StartError, InterruptedException {
         member.awaitReady();
         LOG.info("ready to serve client requests");
         clients.encrypt();
@@ -173,7 +173,7 @@ public final class Server implements AutoCloseable {
     }
 
     /** The first client listener's address, with the OS-assigned port if port 0 was requested. */
-    InetSocketAddress clientAddress() {
+    public InetSocketAddress clientAddress() {
         return clients.firstAddress();
     }
 

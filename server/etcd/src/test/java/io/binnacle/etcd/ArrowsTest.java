@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Enforces the allowed dependencies between modules, and the APIs that deterministic modules must not use. */
@@ -40,7 +41,7 @@ class ArrowsTest {
                     "io.binnacle.mvcc");
 
     private static final String[] DETERMINISTIC = {
-        "io.binnacle.raft..", "io.binnacle.mvcc..", "io.binnacle.member.apply.."
+        "io.binnacle.raft..", "io.binnacle.mvcc..", "io.binnacle.member.apply..", "io.binnacle.member.logging.."
     };
 
     /** Sources of time, randomness and ordering that a seed cannot reproduce. */
@@ -76,7 +77,11 @@ class ArrowsTest {
             "raft.core",
             "mvcc",
             "member.apply",
+            "member.auth",
+            "member.logging",
+            "member.transport",
             "member.consensus",
+            "member.start",
             "member.peer",
             "member.cluster",
             "member.service",
@@ -130,17 +135,37 @@ class ArrowsTest {
     }
 
     @Test
+    void thePackagesOfAMemberDependOnlyOnThoseBelowThem() {
+        List<String> packages = Stream.of(
+                        "apply",
+                        "auth",
+                        "logging",
+                        "transport",
+                        "peer",
+                        "consensus",
+                        "start",
+                        "[cluster|guard]",
+                        "service")
+                .map(name -> "io.binnacle.member." + name + "..")
+                .toList();
+        for (int floor = 0; floor < packages.size() - 1; floor++) {
+            String[] above = packages.subList(floor + 1, packages.size()).toArray(String[]::new);
+            hold(noClasses()
+                    .that()
+                    .resideInAPackage(packages.get(floor))
+                    .should()
+                    .dependOnClassesThat(resideInAnyPackage(above)));
+        }
+    }
+
+    @Test
     void applyKnowsNothingAboveTheStore() {
         hold(noClasses()
                 .that()
                 .resideInAPackage("io.binnacle.member.apply..")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(
-                        "io.binnacle.member.consensus..",
-                        "io.binnacle.member.service..",
                         "io.binnacle.etcd..",
-                        "io.binnacle.member.peer..",
-                        "io.binnacle.member.cluster..",
                         "io.binnacle.wal..",
                         "io.binnacle.rpc..",
                         "io.binnacle.bolt..",
@@ -148,17 +173,18 @@ class ArrowsTest {
     }
 
     @Test
-    void consensusKnowsNoServiceNoTransportAndNoProcess() {
+    void consensusAndItsNeighboursKnowNoNetworkAndNoProcess() {
         hold(noClasses()
                 .that()
-                .resideInAPackage("io.binnacle.member.consensus..")
+                .resideInAnyPackage(
+                        "io.binnacle.member.auth..",
+                        "io.binnacle.member.logging..",
+                        "io.binnacle.member.transport..",
+                        "io.binnacle.member.consensus..",
+                        "io.binnacle.member.start..")
                 .should()
-                .dependOnClassesThat(resideInAnyPackage(
-                        "io.binnacle.member.service..",
-                        "io.binnacle.etcd..",
-                        "io.binnacle.member.peer..",
-                        "io.binnacle.member.cluster..",
-                        "io.binnacle.rpc..")));
+                .dependOnClassesThat(
+                        resideInAnyPackage("io.binnacle.etcd..", "io.binnacle.member.peer..", "io.binnacle.rpc..")));
     }
 
     @Test
@@ -168,16 +194,7 @@ class ArrowsTest {
                 .resideInAPackage("io.binnacle.member.cluster..")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(
-                        "io.binnacle.member.service..",
-                        "io.binnacle.etcd..",
-                        "io.binnacle.wal..",
-                        "io.binnacle.raft.core..",
-                        "io.binnacle.bolt..")));
-        hold(noClasses()
-                .that()
-                .resideInAPackage("io.binnacle.member.peer..")
-                .should()
-                .dependOnClassesThat(resideInAnyPackage("io.binnacle.member.cluster..")));
+                        "io.binnacle.etcd..", "io.binnacle.wal..", "io.binnacle.raft.core..", "io.binnacle.bolt..")));
     }
 
     @Test
@@ -187,7 +204,6 @@ class ArrowsTest {
                 .resideInAPackage("io.binnacle.member.peer..")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(
-                        "io.binnacle.member.service..",
                         "io.binnacle.etcd..",
                         "io.binnacle.wal..",
                         "io.binnacle.raft.core..",

@@ -20,7 +20,7 @@ import io.binnacle.etcd.log.JournalSocket;
 import io.binnacle.etcd.log.JsonLines;
 import io.binnacle.etcd.log.LogSettings;
 import io.binnacle.etcd.log.Logs;
-import io.binnacle.member.consensus.StartError;
+import io.binnacle.member.start.StartError;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

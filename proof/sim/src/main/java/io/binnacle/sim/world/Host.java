@@ -6,7 +6,7 @@ import io.binnacle.io.sim.PowerLost;
 import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.consensus.MemberSetup;
-import io.binnacle.member.consensus.StartError;
+import io.binnacle.member.start.StartError;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;

@@ -1,9 +1,9 @@
 package io.binnacle.sim.world;
 
 import io.binnacle.io.Offload;
+import io.binnacle.member.auth.Passwords;
 import io.binnacle.member.service.AuthService;
 import io.binnacle.member.service.Logins;
-import io.binnacle.member.service.Passwords;
 import io.binnacle.member.service.Services;
 import io.binnacle.rpc.RpcMethod;
 import java.security.SecureRandom;

@@ -1,7 +1,7 @@
 package io.binnacle.etcd.config;
 
 import io.binnacle.etcd.flags.FlagValue;
-import io.binnacle.member.consensus.StartError;
+import io.binnacle.member.start.StartError;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.binnacle.base.command.GoNumbers.Malformed;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.member.cluster.CompactionPolicy;
-import io.binnacle.member.consensus.StartError;
+import io.binnacle.member.start.StartError;
 import java.util.concurrent.TimeUnit;
 
 /**

@@ -6,7 +6,7 @@ import io.binnacle.etcd.config.DiscoveryFlags;
 import io.binnacle.etcd.config.InitialCluster;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.member.apply.Member;
-import io.binnacle.member.consensus.StartError;
+import io.binnacle.member.start.StartError;
 import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;

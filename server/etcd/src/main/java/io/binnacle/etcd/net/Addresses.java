@@ -2,7 +2,7 @@ package io.binnacle.etcd.net;
 
 import io.binnacle.base.pem.HostNames;
 import io.binnacle.base.url.MemberUrl;
-import io.binnacle.member.consensus.StartError;
+import io.binnacle.member.start.StartError;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;

@@ -3,8 +3,8 @@ package io.binnacle.etcd.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.member.consensus.StartError;
-import io.binnacle.member.service.TokenScheme;
+import io.binnacle.member.auth.TokenScheme;
+import io.binnacle.member.start.StartError;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;

@@ -7,6 +7,7 @@ import io.binnacle.api.membershippb.ClusterMemberAttrSetRequest;
 import io.binnacle.api.membershippb.ClusterVersionSetRequest;
 import io.binnacle.api.membershippb.DowngradeInfoSetRequest;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.LineText;
 import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.Json;
 import io.binnacle.member.apply.Membership.Downgrade;
@@ -70,7 +71,7 @@ final class ClusterCommands {
         if (!toldOfOldStore) {
             LOG.atWarn()
                     .addKeyValue("method", request.getMethod())
-                    .addKeyValue("path", MessageText.of(request.getPath()))
+                    .addKeyValue("path", new LineText().add(request.getPath()).toString())
                     .log("a member serves the v2 API; v2 keys are not stored on this member");
         }
         toldOfOldStore = true; // log once: these can arrive twice a second

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * member names; these are preserved byte for byte as {@link RawText}. The second has unknown groups nested more than
  * 100 deep, which Go's library keeps; these are dropped.
  */
-final class OddText {
+public final class OddText {
 
     private static final Logger LOG = LoggerFactory.getLogger(OddText.class);
 
@@ -35,7 +35,7 @@ final class OddText {
      *
      * @throws InvalidProtocolBufferException if it is malformed regardless of its string contents
      */
-    static <T extends Message> T parse(Bytes message, Parser<T> parser) throws InvalidProtocolBufferException {
+    public static <T extends Message> T parse(Bytes message, Parser<T> parser) throws InvalidProtocolBufferException {
         try {
             return parser.parseFrom(message.array(), message.offset(), message.length());
         } catch (InvalidProtocolBufferException malformed) {

@@ -3,7 +3,7 @@ package io.binnacle.member.cluster;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.consensus.StartError;
+import io.binnacle.member.start.StartError;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;

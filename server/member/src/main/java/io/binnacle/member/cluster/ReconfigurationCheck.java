@@ -3,7 +3,7 @@ package io.binnacle.member.cluster;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.Refusal;
-import io.binnacle.member.consensus.Transport;
+import io.binnacle.member.transport.Transport;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 

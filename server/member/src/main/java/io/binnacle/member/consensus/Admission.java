@@ -1,6 +1,7 @@
 package io.binnacle.member.consensus;
 
 import io.binnacle.io.Waker;
+import io.binnacle.member.transport.Caller;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.Role;

@@ -5,6 +5,7 @@ import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Waker;
 import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.MemoryStorage;
 import io.binnacle.raft.Message;

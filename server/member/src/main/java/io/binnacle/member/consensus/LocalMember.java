@@ -10,6 +10,7 @@ import io.binnacle.backend.Backend;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.command.GoDuration;
 import io.binnacle.io.Clock;
+import io.binnacle.io.DataLayout;
 import io.binnacle.io.Waker;
 import io.binnacle.member.apply.Alarms;
 import io.binnacle.member.apply.AuthView;
@@ -21,7 +22,7 @@ import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.apply.SemVer;
-import io.binnacle.member.apply.SlowRequests;
+import io.binnacle.member.logging.SlowRequests;
 import io.binnacle.mvcc.MvccStore;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.confchange.ConfChange;
@@ -32,7 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A member as seen by services, health checks and metrics. Assembled by {@link MemberStart} and driven by its agents.
+ * A member as seen by services, health checks and metrics. Built by {@link MemberAssembly} and driven by its agents.
  * Thread-safe unless noted otherwise.
  */
 public final class LocalMember {
@@ -75,7 +76,7 @@ public final class LocalMember {
                 waker,
                 setup.timing().requestTimeoutNanos());
         this.database =
-                new MemberDatabase(parts, DataDirectory.db(setup.storage().dataDir()), applying, this::hold);
+                new MemberDatabase(parts, setup.storage().dataDir().resolve(DataLayout.DATABASE), applying, this::hold);
         parts.logWriter().connect(parts.consensus());
         LeaseKeeper keeper = new LeaseKeeper(
                 this::leases,

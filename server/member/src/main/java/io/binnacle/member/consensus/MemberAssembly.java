@@ -5,13 +5,14 @@ import io.binnacle.api.raftpb.HardState;
 import io.binnacle.backend.Backend;
 import io.binnacle.base.Check;
 import io.binnacle.io.Clock;
+import io.binnacle.io.DataLayout;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.Quota;
 import io.binnacle.member.apply.SemVer;
-import io.binnacle.member.apply.SlowRequests;
-import io.binnacle.mvcc.StoredKeys;
+import io.binnacle.member.logging.SlowRequests;
+import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.MemoryStorage;
 import io.binnacle.raft.Peer;
 import io.binnacle.raft.RaftConfig;
@@ -21,27 +22,21 @@ import io.binnacle.raft.Snapshot;
 import io.binnacle.raft.SnapshotMeta;
 import io.binnacle.raft.core.RaftNode;
 import io.binnacle.wal.SnapFiles;
-import io.binnacle.wal.WalContents;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Builds a member's state and agents from its open database and log. Each instance is used once. */
-final class MemberAssembly {
-
-    private static final Logger LOG = LoggerFactory.getLogger(MemberAssembly.class);
+public final class MemberAssembly {
 
     private final MemberSetup setup;
     private final MemberWorld world;
-    private final DataDirectory directory;
     private final Backend backend;
     private final OpenLog log;
     private final Clock clock;
-    private final MemberCounts counts = new MemberCounts();
-    private final SlowRequests slow = new SlowRequests(counts);
+    private final MemberCounts counts;
+    private final SlowRequests slow;
     private final PendingCalls pending = new PendingCalls();
     private final RequestEnds ends;
     private final Quota quota;
@@ -50,16 +45,18 @@ final class MemberAssembly {
     private final SnapshotInstall install;
     private final SelfRemoval selfRemoval;
 
-    MemberAssembly(MemberSetup setup, MemberWorld world, DataDirectory directory, Backend backend, OpenLog log) {
+    /** Takes the open files, which the member will own. */
+    public MemberAssembly(MemberSetup setup, MemberWorld world, Backend backend, OpenLog log, MemberCounts counts) {
         this.setup = setup;
         this.world = world;
-        this.directory = directory;
+        this.counts = counts;
+        this.slow = new SlowRequests(counts);
         this.backend = backend;
         this.log = log;
         this.clock = world.clock();
         this.ends = new RequestEnds(counts, slow, setup.timing().requestTimeoutNanos());
         this.quota = new Quota(backend, setup.storage().quotaBytes());
-        this.snapFiles = new SnapFiles(world.disk(), directory.snap());
+        this.snapFiles = new SnapFiles(world.disk(), setup.storage().dataDir().resolve(DataLayout.SNAP));
         this.logWriter = new LogWriter(
                 log.wal(),
                 snapFiles,
@@ -67,15 +64,21 @@ final class MemberAssembly {
                 counts,
                 clock,
                 world.limits().logBatches());
-        this.install = new SnapshotInstall(backend, directory, setup, world, counts);
+        this.install = new SnapshotInstall(backend, setup, world, counts);
         this.selfRemoval = new SelfRemoval(log.memberId(), clock);
     }
 
-    LocalMember assemble() throws StartError, IOException {
-        Replica replica = restoreReplica();
+    /**
+     * Creates the member without starting its agents.
+     *
+     * @param replica the state in the database
+     * @param entries the log's entries after its snapshot
+     * @param commit the log's commit index
+     */
+    public LocalMember assemble(Replica replica, List<Entry> entries, long commit) throws IOException {
         Membership.State members = replica.membership().state();
         Fetching fetching = new Fetching(logWriter);
-        MemoryStorage memory = storage(members, fetching);
+        MemoryStorage memory = storage(members, entries, commit, fetching);
         ApplyLoop.Position from = startPosition(memory, members);
         StateMachine.Rules rules = new StateMachine.Rules(quota, setup.cluster().learnersMax());
         ApplyLoop apply = new ApplyLoop(
@@ -97,17 +100,6 @@ final class MemberAssembly {
         // a bootstrapping member must first apply its own addition
         if (!log.founded()) consensus.execute(consensus.admission()::campaignIfAlone);
         return member;
-    }
-
-    private Replica restoreReplica() throws IOException {
-        StoredKeys keys =
-                StoredKeys.read(backend, world.readAhead(), world.limits().store());
-        Replica replica = Replica.restore(backend, setup, keys, counts);
-        LostPromotions.makeGood(
-                replica.membership(), backend, log.at(), log.wal().contents().entries());
-        if (backend.appliedIndex() == 0) backend.entryApplied(0, 0);
-        LOG.atInfo().addKeyValue("current-rev", replica.store().revision()).log("kvstore restored");
-        return replica;
     }
 
     /** Skips the entries that are already in the database, up to the log's commit index. */
@@ -173,7 +165,7 @@ final class MemberAssembly {
     private MemberParts parts(ApplyLoop apply, Consensus consensus, Snapshots snapshots, Transport transport) {
         LogPurge purge = new LogPurge(
                 clock,
-                directory.wal(),
+                setup.log().walDir(),
                 world.disk(),
                 snapFiles,
                 setup.log().snapshotsMax(),
@@ -207,20 +199,11 @@ final class MemberAssembly {
                 && members.clusterVersion().isBelow(stored);
     }
 
-    private MemoryStorage storage(Membership.State members, Fetching fetching) throws StartError, IOException {
-        WalContents contents = log.wal().contents();
+    private MemoryStorage storage(Membership.State members, List<Entry> entries, long logCommit, Fetching fetching)
+            throws IOException {
         MemoryStorage storage = new MemoryStorage(Integer.MAX_VALUE, setup.log().logBytesMax(), fetching);
-        HardState saved = contents.state();
-        List<Entry> entries = contents.entries();
-        long commit = saved == null ? 0 : saved.commit();
-        if (setup.cluster().forceNewCluster() && !log.founded()) {
-            ForcedCluster forced = ForcedCluster.of(
-                    log, members, backend.consistentIndex(), setup.cluster().advertisePeerUrls());
-            log.wal().append(null, forced.added());
-            log.wal().flush();
-            entries = forced.entries();
-            commit = forced.commit();
-        }
+        HardState saved = log.wal().contents().state();
+        long commit = logCommit;
         SnapshotMeta meta = new SnapshotMeta(
                 StartState.confStateOf(members), log.at().index(), log.at().term());
         storage.applySnapshot(new Snapshot(meta, null));

@@ -5,7 +5,8 @@ import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.apply.Quota;
-import io.binnacle.member.apply.SlowRequests;
+import io.binnacle.member.logging.SlowRequests;
+import io.binnacle.member.transport.Transport;
 import io.binnacle.wal.SegmentPipeline;
 
 /** The components that {@link MemberAssembly} builds for {@link LocalMember}. */

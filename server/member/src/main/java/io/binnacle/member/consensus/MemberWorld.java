@@ -6,6 +6,8 @@ import io.binnacle.io.Disk;
 import io.binnacle.io.Offload;
 import io.binnacle.io.ReadAhead;
 import io.binnacle.io.Waker;
+import io.binnacle.member.transport.RemoteCluster;
+import io.binnacle.member.transport.TransportFactory;
 import io.binnacle.raft.RaftLogger;
 import io.binnacle.wal.WalConfig;
 import java.util.random.RandomGenerator;

@@ -12,9 +12,11 @@ import java.util.List;
  *     other members
  * @param known the members of the cluster being joined
  */
-record OpenLog(Wal wal, WalSnapshot at, long memberId, long clusterId, List<Member> founders, List<Member> known) {
+public record OpenLog(
+        Wal wal, WalSnapshot at, long memberId, long clusterId, List<Member> founders, List<Member> known) {
 
-    boolean founded() {
+    /** Whether this member is founding its cluster. */
+    public boolean founded() {
         return !founders.isEmpty();
     }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.member.consensus;
 
+import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
 import io.binnacle.raft.NodeId;

@@ -1,6 +1,8 @@
 package io.binnacle.member.consensus;
 
 import io.binnacle.io.Waker;
+import io.binnacle.member.transport.Caller;
+import io.binnacle.member.transport.TransportInbox;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package io.binnacle.member.consensus;
 
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
+import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.NodeId;
 import java.util.Collections;
 import java.util.HashSet;

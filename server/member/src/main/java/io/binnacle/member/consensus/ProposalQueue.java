@@ -4,6 +4,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.io.Clock;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.ConfState;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.NodeId;

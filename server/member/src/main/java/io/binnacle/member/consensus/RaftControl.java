@@ -5,6 +5,7 @@ import io.binnacle.io.Waker;
 import io.binnacle.member.apply.Completion;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.Role;
 import io.binnacle.raft.confchange.ConfChange;

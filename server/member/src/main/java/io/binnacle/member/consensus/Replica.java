@@ -32,7 +32,7 @@ public record Replica(MvccStore store, Leases leases, AuthStore auth, Alarms ala
      * @param keys this database's keys, already loaded
      * @throws IOException if a record cannot be read
      */
-    static Replica restore(Backend backend, MemberSetup setup, StoredKeys keys, MemberCounts counts)
+    public static Replica restore(Backend backend, MemberSetup setup, StoredKeys keys, MemberCounts counts)
             throws IOException {
         // first, because restoring keys attaches them to leases
         Leases leases = Leases.restore(backend, leaseTtlSecondsMin(setup), counts);

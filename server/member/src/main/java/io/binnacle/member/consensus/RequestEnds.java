@@ -3,7 +3,7 @@ package io.binnacle.member.consensus;
 import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.apply.Outcome;
-import io.binnacle.member.apply.SlowRequests;
+import io.binnacle.member.logging.SlowRequests;
 
 /** Records the outcomes and latencies of this member's requests. Shared by the consensus and apply agents. */
 final class RequestEnds {

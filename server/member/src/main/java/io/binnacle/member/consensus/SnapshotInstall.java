@@ -3,6 +3,7 @@ package io.binnacle.member.consensus;
 import io.binnacle.backend.Backend;
 import io.binnacle.base.Check;
 import io.binnacle.io.Clock;
+import io.binnacle.io.DataLayout;
 import io.binnacle.io.Offload;
 import io.binnacle.io.ReadAhead;
 import io.binnacle.io.Waker;
@@ -40,7 +41,6 @@ final class SnapshotInstall {
             @Nullable Exception failure) {}
 
     private final Backend backend;
-    private final DataDirectory directory;
     private final MemberSetup setup;
     private final MemberCounts counts;
     private final Offload offload;
@@ -52,11 +52,9 @@ final class SnapshotInstall {
     private volatile boolean underWay;
     private volatile @Nullable Result result;
 
-    SnapshotInstall(
-            Backend backend, DataDirectory directory, MemberSetup setup, MemberWorld world, MemberCounts counts) {
+    SnapshotInstall(Backend backend, MemberSetup setup, MemberWorld world, MemberCounts counts) {
         this.counts = counts;
         this.backend = backend;
-        this.directory = directory;
         this.setup = setup;
         this.offload = world.offload();
         this.readAhead = world.readAhead();
@@ -85,7 +83,7 @@ final class SnapshotInstall {
     void begin(Message batch) {
         underWay = true;
         Snapshot snapshot = Check.present(batch.snapshot());
-        Path file = directory.receivedDb(snapshot.index());
+        Path file = DataLayout.received(setup.storage().dataDir(), snapshot.index());
         LOG.atInfo()
                 .addKeyValue("incoming-leader-snapshot-index", snapshot.index())
                 .addKeyValue("path", file.toString())

@@ -7,6 +7,8 @@ import io.binnacle.io.Clock;
 import io.binnacle.io.Waker;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.MemberCounts;
+import io.binnacle.member.transport.SnapshotSource;
+import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.Snapshot;
 import io.binnacle.raft.SnapshotMeta;

@@ -1,5 +1,6 @@
 package io.binnacle.member.consensus;
 
+import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.Role;
 import io.binnacle.raft.confchange.ConfChangeSingle;

@@ -4,9 +4,9 @@
  *
  * <p>{@code Consensus} drives {@code raft}, {@code LogWriter} the log and {@code ApplyLoop} the state. They exchange
  * work through bounded queues, so they can run on separate threads, on a shared thread or in a simulator.
- * {@code MemberStart} assembles a member from its directory. This is the only place where Raft and storage meet. Other
- * members are reached through the {@code Transport} and {@code RemoteCluster} interfaces, which hide the networking.
- * The rest of the process uses {@code LocalMember}.
+ * {@code MemberAssembly} builds them from an open database and log. This is the only place where Raft and storage meet.
+ * Other members are reached through {@code member.transport}, which hides the networking. The rest of the process uses
+ * {@code LocalMember}.
  */
 @NullMarked
 package io.binnacle.member.consensus;

@@ -5,9 +5,9 @@ import io.binnacle.io.Offload;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.consensus.Admission;
-import io.binnacle.member.consensus.Caller;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.consensus.StartError;
+import io.binnacle.member.start.StartError;
+import io.binnacle.member.transport.Caller;
 import java.util.function.BooleanSupplier;
 
 /**

@@ -2,8 +2,8 @@ package io.binnacle.member.guard;
 
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
-import io.binnacle.member.consensus.Caller;
 import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.transport.Caller;
 import java.util.List;
 
 /**

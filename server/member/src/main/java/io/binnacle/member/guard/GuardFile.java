@@ -4,10 +4,10 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.GoJson;
 import io.binnacle.base.json.Json;
+import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.member.apply.Member;
-import io.binnacle.member.consensus.DataDirectory;
 import io.binnacle.member.consensus.LocalMember;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -44,7 +44,8 @@ public final class GuardFile {
      */
     public GuardFile(Disk disk, LocalMember member) throws IOException {
         this.disk = disk;
-        this.path = DataDirectory.member(member.setup().storage().dataDir()).resolve("guard.json");
+        this.path =
+                member.setup().storage().dataDir().resolve(DataLayout.MEMBER).resolve("guard.json");
         this.owner = Member.hex(member.clusterId()) + "/" + Member.hex(member.id());
         this.stored = fields();
         if (!disk.exists(path)) return;

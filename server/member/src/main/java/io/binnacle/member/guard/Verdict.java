@@ -2,7 +2,7 @@ package io.binnacle.member.guard;
 
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.consensus.Remedy;
+import io.binnacle.member.start.Remedy;
 
 /** Words and stores the finding that a member has lost its memory. */
 record Verdict(LocalMember member, GuardFile file) {

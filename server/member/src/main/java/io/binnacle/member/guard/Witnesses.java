@@ -2,9 +2,9 @@ package io.binnacle.member.guard;
 
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.consensus.Admission;
-import io.binnacle.member.consensus.Caller;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.guard.Questions.Testimony;
+import io.binnacle.member.transport.Caller;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.binnacle.member.peer;
 
 import io.binnacle.base.Check;
 import io.binnacle.member.apply.Member;
-import io.binnacle.member.consensus.TransportInbox;
+import io.binnacle.member.transport.TransportInbox;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.Message;

@@ -2,7 +2,7 @@ package io.binnacle.member.peer;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.member.apply.Member;
-import io.binnacle.member.consensus.Caller;
+import io.binnacle.member.transport.Caller;
 import io.binnacle.raft.Message;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpRoutes;

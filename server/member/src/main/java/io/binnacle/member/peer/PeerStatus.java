@@ -2,7 +2,7 @@ package io.binnacle.member.peer;
 
 import io.binnacle.io.Clock;
 import io.binnacle.member.apply.Member;
-import io.binnacle.member.consensus.Transport;
+import io.binnacle.member.transport.Transport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

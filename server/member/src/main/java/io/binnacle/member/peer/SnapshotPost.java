@@ -3,7 +3,7 @@ package io.binnacle.member.peer;
 import io.binnacle.base.Check;
 import io.binnacle.base.command.HumanBytes;
 import io.binnacle.member.apply.Member;
-import io.binnacle.member.consensus.SnapshotSource;
+import io.binnacle.member.transport.SnapshotSource;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.Snapshot;
 import io.binnacle.rpc.HttpClientCall;

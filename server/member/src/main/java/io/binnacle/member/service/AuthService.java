@@ -26,6 +26,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.member.apply.AuthStore;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.auth.Passwords;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.RpcMethod;
@@ -181,7 +182,7 @@ public final class AuthService {
                 who,
                 () -> // do not spend a hash on an unauthenticated caller
                 passwords.hash(
-                                PasswordAsker.of(call),
+                                Logins.asker(call),
                                 password,
                                 hash -> call.loop().execute(() -> {
                                     if (!call.ended()) then.accept(hash);

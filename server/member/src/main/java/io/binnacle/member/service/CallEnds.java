@@ -9,7 +9,7 @@ import io.binnacle.api.wire.ProtoFormatException;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.command.GoDuration;
 import io.binnacle.io.Clock;
-import io.binnacle.member.apply.MessageText;
+import io.binnacle.member.logging.MessageText;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
 import java.time.Instant;

@@ -3,6 +3,7 @@ package io.binnacle.member.service;
 import io.binnacle.base.pem.HostNames;
 import io.binnacle.member.apply.AuthView;
 import io.binnacle.member.apply.Identity;
+import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.Published;
 import io.binnacle.rpc.Call;

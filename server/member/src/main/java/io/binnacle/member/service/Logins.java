@@ -9,9 +9,13 @@ import io.binnacle.base.Bytes;
 import io.binnacle.io.Offload;
 import io.binnacle.member.apply.AuthView;
 import io.binnacle.member.apply.Identity;
-import io.binnacle.member.apply.MessageText;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.auth.JwtTokens;
+import io.binnacle.member.auth.PasswordAsker;
+import io.binnacle.member.auth.Passwords;
+import io.binnacle.member.auth.TokenScheme;
+import io.binnacle.member.logging.MessageText;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.Status;
 import org.slf4j.Logger;
@@ -46,7 +50,7 @@ public final class Logins {
         if (call.ended()) return;
         AuthView auth = services.member().published().auth();
         User user = auth.users().get(request.getName());
-        PasswordAsker asker = PasswordAsker.of(call);
+        PasswordAsker asker = asker(call);
         if (!auth.enabled()) {
             Services.refuse(call, Refusal.AUTH_NOT_ENABLED);
         } else if (user == null || user.getOptions().getNoPassword()) {
@@ -127,5 +131,15 @@ public final class Logins {
                 services.replyOutcome(call, new Outcome.Done(0, answer));
             }));
         }
+    }
+
+    /** Wraps a call's client. Rejecting the job fails the call. */
+    static PasswordAsker asker(UnaryCall call) {
+        long deadline = call.deadlineNanos();
+        return new PasswordAsker(
+                PasswordAsker.hostOf(call.remoteAddress()),
+                () -> call.wanted()
+                        && (deadline == Long.MAX_VALUE || deadline - call.loop().nanoTime() > 0),
+                () -> call.loop().execute(() -> Services.refuse(call, Refusal.TOO_MANY_REQUESTS)));
     }
 }

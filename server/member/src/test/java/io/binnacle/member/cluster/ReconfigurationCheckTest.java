@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.Refusal;
-import io.binnacle.member.consensus.Transport;
+import io.binnacle.member.transport.Transport;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

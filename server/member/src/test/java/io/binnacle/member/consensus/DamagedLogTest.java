@@ -13,6 +13,7 @@ import io.binnacle.io.DiskFile;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
 import io.binnacle.member.apply.Identity;
+import io.binnacle.member.start.StartError;
 import io.binnacle.wal.WalContents;
 import io.binnacle.wal.WalException;
 import io.binnacle.wal.WalReading;

@@ -11,6 +11,8 @@ import io.binnacle.io.DiskFile;
 import io.binnacle.io.ReadAhead;
 import io.binnacle.io.SystemClock;
 import io.binnacle.io.SystemDisk;
+import io.binnacle.member.transport.RemoteCluster;
+import io.binnacle.member.transport.TransportFactory;
 import io.binnacle.raft.RaftLogger;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;

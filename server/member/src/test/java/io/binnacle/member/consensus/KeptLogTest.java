@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.Check;
 import io.binnacle.base.Seed;
+import io.binnacle.member.transport.SnapshotSource;
 import io.binnacle.mvcc.StoreLimits;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;

@@ -1,6 +1,9 @@
 package io.binnacle.member.consensus;
 
 import io.binnacle.io.sim.SimScheduler;
+import io.binnacle.member.transport.SnapshotSource;
+import io.binnacle.member.transport.Transport;
+import io.binnacle.member.transport.TransportInbox;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
 import java.util.HashMap;

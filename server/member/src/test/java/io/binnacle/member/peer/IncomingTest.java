@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.member.apply.SemVer;
-import io.binnacle.member.consensus.Caller;
-import io.binnacle.member.consensus.TransportInbox;
+import io.binnacle.member.transport.Caller;
+import io.binnacle.member.transport.TransportInbox;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.EntryType;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
 import io.binnacle.member.apply.SemVer;
-import io.binnacle.member.consensus.Transport;
+import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.Message;

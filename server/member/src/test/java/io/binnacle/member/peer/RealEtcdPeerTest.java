@@ -7,7 +7,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.MemberIds;
 import io.binnacle.member.apply.SemVer;
-import io.binnacle.member.consensus.Transport;
+import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.Message;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.Bytes;
 import io.binnacle.io.VirtualThreadOffload;
 import io.binnacle.member.apply.SemVer;
-import io.binnacle.member.consensus.SnapshotSource;
+import io.binnacle.member.transport.SnapshotSource;
 import io.binnacle.raft.ConfState;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.Snapshot;

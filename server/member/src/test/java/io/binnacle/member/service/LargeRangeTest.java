@@ -7,6 +7,7 @@ import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
 import io.binnacle.jsonapi.JsonApi;
 import io.binnacle.jsonapi.JsonMethods;
+import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.SimMember;
 import io.binnacle.rpc.FakeExchange;

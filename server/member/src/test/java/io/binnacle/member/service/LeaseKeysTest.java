@@ -21,6 +21,7 @@ import io.binnacle.jsonapi.JsonApi;
 import io.binnacle.jsonapi.JsonMethods;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Outcome;
+import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.cluster.HttpMembers;
 import io.binnacle.member.cluster.LeaderCalls;
 import io.binnacle.member.cluster.LeaderLeases;

@@ -12,6 +12,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
+import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.SimMember;
 import io.binnacle.rpc.Metadata;

@@ -1,0 +1,35 @@
+package io.binnacle.io;
+
+import java.nio.file.Path;
+import java.util.HexFormat;
+
+/** Where etcd keeps its files in a data directory. The constants are relative to that directory. */
+public final class DataLayout {
+
+    /** Holds all of a member's state. Its presence marks a data directory as initialised. */
+    public static final String MEMBER = "member";
+
+    /** Holds the database, the snapshot files and the databases received from a leader. */
+    public static final String SNAP = MEMBER + "/snap";
+
+    /** The database file. */
+    public static final String DATABASE = SNAP + "/db";
+
+    /** Holds the write-ahead log, unless {@code --wal-dir} names another place. */
+    public static final String WAL = MEMBER + "/wal";
+
+    /** Ends the name of a received database. */
+    public static final String RECEIVED_SUFFIX = ".snap.db";
+
+    private DataLayout() {}
+
+    /** The name, within {@link #SNAP}, of the database received with the snapshot at an index. */
+    public static String receivedName(long index) {
+        return HexFormat.of().toHexDigits(index) + RECEIVED_SUFFIX;
+    }
+
+    /** The database received with the snapshot at an index. */
+    public static Path received(Path dataDir, long index) {
+        return dataDir.resolve(SNAP).resolve(receivedName(index));
+    }
+}

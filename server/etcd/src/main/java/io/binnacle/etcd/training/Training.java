@@ -1,0 +1,125 @@
+package io.binnacle.etcd.training;
+
+import io.binnacle.client.TrainingTls;
+import io.binnacle.etcd.Etcd;
+import io.binnacle.etcd.Machine;
+import io.binnacle.etcd.Server;
+import io.binnacle.etcd.config.ServerConfig;
+import io.binnacle.etcd.flags.EtcdFlags;
+import io.binnacle.etcd.flags.Flags;
+import io.binnacle.etcd.log.JournalSocket;
+import io.binnacle.etcd.log.Logs;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import javax.net.SocketFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Run by the launcher to train the ahead-of-time cache (ADR 0005). Starts a single member and two TLS clusters in their
+ * own directories on free loopback ports, sends {@link TrainingCalls}, then closes them. Last, it starts as the program
+ * does. Runs on the main thread; exits with 0 if every call got a response and throws otherwise.
+ */
+final class Training {
+    /** Enough for the quick compiler to take every method that runs once in a request. */
+    private static final int ROUNDS = 400;
+
+    private static final int MEMBERS = 2; // enough for an election, streams and appends between members
+
+    private Training() {}
+
+    /** Takes one argument: the directory to create. */
+    public static void main(String[] arguments) throws Exception {
+        Path directory = Path.of(arguments[0]);
+        train(directory.resolve("alone"), 1, "http", List.of("--snapshot-count=1000"), SocketFactory.getDefault());
+        train(directory.resolve("auto"), MEMBERS, "https", List.of("--auto-tls", "--peer-auto-tls"), null);
+        trainCertificates(directory);
+        // This member ends only with the process. The environment is that of a real member, and must not reach it.
+        Etcd.launch(line(directory.resolve("program"), 0, "http", freePeers(1, "http")), Map.of());
+        System.exit(0);
+    }
+
+    private static void trainCertificates(Path directory) throws Exception {
+        TrainingTls tls = TrainingTls.make(directory.resolve("tls"));
+        if (tls == null) return;
+        List<String> flags = new ArrayList<>();
+        for (String side : List.of("", "peer-")) {
+            flags.add("--" + side + "cert-file=" + tls.certificate());
+            flags.add("--" + side + "key-file=" + tls.key());
+            flags.add("--" + side + "trusted-ca-file=" + tls.authority());
+            flags.add("--" + side + "client-cert-auth");
+        }
+        train(
+                directory.resolve("cluster"),
+                MEMBERS,
+                "https",
+                flags,
+                tls.context().getSocketFactory());
+    }
+
+    /** Starts a cluster and calls each member; without sockets, it only starts and stops. */
+    private static void train(
+            Path directory, int size, String scheme, List<String> flags, @Nullable SocketFactory sockets)
+            throws Exception {
+        List<String> peers = freePeers(size, scheme);
+        List<Server> members = new ArrayList<>();
+        try {
+            for (int number = 0; number < size; number++) {
+                List<String> line = new ArrayList<>(flags);
+                line.addAll(line(directory, number, scheme, peers));
+                ServerConfig config = Etcd.configure(
+                        Flags.parse(EtcdFlags.all(), line), Map.of(), log -> Logs.setUp(log, JournalSocket.SYSTEM));
+                members.add(Server.start(
+                        config, Machine.REAL, line, why -> Runtime.getRuntime().halt(1), () -> {}));
+            }
+            for (Server member : members) member.serveWhenReady();
+            if (sockets == null) return;
+            for (Server member : members) {
+                InetSocketAddress address = member.clientAddress();
+                try (TrainingConnection connection = TrainingConnection.open(address, sockets)) {
+                    TrainingCalls calls = new TrainingCalls(connection);
+                    calls.frequent(ROUNDS);
+                    calls.occasional();
+                }
+                for (String path : List.of("/health", "/version", "/metrics")) {
+                    TrainingConnection.get(address, sockets, path);
+                }
+            }
+        } finally {
+            for (Server member : members) member.close();
+        }
+    }
+
+    private static List<String> line(Path directory, int number, String scheme, List<String> peers) {
+        String cluster = IntStream.range(0, peers.size())
+                .mapToObj(each -> "m" + each + "=" + peers.get(each))
+                .collect(Collectors.joining(","));
+        return List.of(
+                "--name=m" + number,
+                "--data-dir=" + directory.resolve("m" + number),
+                "--listen-client-urls=" + scheme + "://127.0.0.1:0",
+                "--advertise-client-urls=" + scheme + "://127.0.0.1:0",
+                "--listen-peer-urls=" + peers.get(number),
+                "--initial-advertise-peer-urls=" + peers.get(number),
+                "--initial-cluster=" + cluster);
+    }
+
+    private static List<String> freePeers(int size, String scheme) throws IOException {
+        List<String> peers = new ArrayList<>();
+        for (int number = 0; number < size; number++) peers.add(scheme + "://127.0.0.1:" + freePort());
+        return peers;
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package io.binnacle.member.start;
+
+import io.binnacle.api.raftpb.ConfState;
+import io.binnacle.api.raftpb.Entry;
+import io.binnacle.api.raftpb.HardState;
+import io.binnacle.api.raftpb.WalSnapshot;
+import io.binnacle.base.Bytes;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Membership;
+import io.binnacle.member.consensus.OpenLog;
+import io.binnacle.raft.EntryType;
+import io.binnacle.raft.confchange.ConfChange;
+import io.binnacle.raft.confchange.ConfChangeType;
+import io.binnacle.raft.confchange.MembershipChange;
+import io.binnacle.wal.WalContents;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The log as rewritten by {@code --force-new-cluster}: uncommitted entries are dropped, and committed entries that
+ * make this member a voter and remove all others are appended.
+ *
+ * @param entries the complete new log
+ * @param added the appended entries, which are not on disk yet
+ * @param commit the new commit index
+ */
+record ForcedCluster(List<Entry> entries, List<Entry> added, long commit) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ForcedCluster.class);
+    private static final int CONF_CHANGE = EntryType.CONF_CHANGE.number();
+
+    /**
+     * Rewrites the log so that this member is the only one.
+     *
+     * @param stored the membership in its database
+     * @param peerUrls its own, for a log that does not list it yet
+     * @throws StartError if this member cannot become a voter
+     */
+    static ForcedCluster of(OpenLog log, Membership.State stored, long consistentIndex, List<String> peerUrls)
+            throws StartError {
+        long self = log.memberId();
+        WalSnapshot at = log.at();
+        WalContents contents = log.wal().contents();
+        HardState state = contents.state() == null ? new HardState(0, 0, 0) : contents.state();
+        long commit = Math.max(state.commit(), consistentIndex);
+        List<Entry> kept = new ArrayList<>();
+        for (Entry entry : contents.entries()) {
+            if (entry.index() <= commit) kept.add(entry);
+        }
+        checkNotRemoved(self, stored, kept);
+        int dropped = contents.entries().size() - kept.size();
+        if (dropped > 0) {
+            LOG.atInfo()
+                    .addKeyValue("entry-index", commit)
+                    .addKeyValue("number-of-discarded-wal-entries", dropped)
+                    .log("discarding uncommitted WAL entries");
+        }
+        long last = kept.isEmpty() ? at.index() : kept.getLast().index();
+        List<Entry> added = new ArrayList<>();
+        for (Bytes change : changes(self, peerUrls, members(at.confState(), kept))) {
+            last++;
+            added.add(new Entry(CONF_CHANGE, true, state.term(), last, change));
+        }
+        kept.addAll(added);
+        LOG.atInfo()
+                .addKeyValue("cluster-id", Member.hex(log.clusterId()))
+                .addKeyValue("local-member-id", Member.hex(self))
+                .addKeyValue("commit-index", commit)
+                .log("forcing restart member");
+        return new ForcedCluster(kept, added, Math.max(commit, last));
+    }
+
+    /** Whether each member is a learner after all these entries are applied, by id. */
+    private static TreeMap<Long, Boolean> members(@Nullable ConfState at, List<Entry> entries) {
+        TreeMap<Long, Boolean> members = new TreeMap<>(Long::compareUnsigned);
+        if (at != null) {
+            at.voters().forEach(id -> members.put(id, false));
+            at.learners().forEach(id -> members.put(id, true));
+        }
+        for (ConfChange change : changesIn(entries)) {
+            switch (change.type()) {
+                case ADD_NODE -> members.put(change.nodeId(), false);
+                case ADD_LEARNER_NODE -> members.put(change.nodeId(), true);
+                case REMOVE_NODE -> members.remove(change.nodeId());
+                case UPDATE_NODE -> {} // the id is unchanged
+            }
+        }
+        return members;
+    }
+
+    private static List<ConfChange> changesIn(List<Entry> entries) {
+        List<ConfChange> changes = new ArrayList<>();
+        for (Entry entry : entries) {
+            if (entry.type() == CONF_CHANGE
+                    && MembershipChange.of(EntryType.CONF_CHANGE, entry.data()) instanceof ConfChange change) {
+                changes.add(change);
+            }
+        }
+        return changes;
+    }
+
+    /** A removed id cannot be added again, so removing the others would leave no voter. */
+    private static void checkNotRemoved(long self, Membership.State stored, List<Entry> entries) throws StartError {
+        boolean removed = stored.removed().contains(self)
+                || changesIn(entries).stream()
+                        .anyMatch(change -> change.type() == ConfChangeType.REMOVE_NODE && change.nodeId() == self);
+        if (!removed) return;
+        throw new StartError("--force-new-cluster: member " + Member.hex(self) + " was removed from its cluster and"
+                + " cannot found another; nothing was changed. To make a cluster of its data, run 'etcdutl snapshot"
+                + " restore --skip-hash-check --data-dir NEW_DIRECTORY' on its member/snap/db");
+    }
+
+    /** The survivor becomes a voter first: a cluster cannot lose its last one. */
+    private static List<Bytes> changes(long self, List<String> peerUrls, TreeMap<Long, Boolean> members) {
+        List<Bytes> changes = new ArrayList<>();
+        Boolean learner = members.get(self);
+        if (learner == null || learner) {
+            Bytes context = learner == null
+                    ? new Member(self, peerUrls, false, "", List.of()).toJson()
+                    : Member.promotion(self);
+            changes.add(new ConfChange(0, false, ConfChangeType.ADD_NODE, self, context).encode());
+        }
+        for (long id : members.keySet()) {
+            if (id != self) changes.add(new ConfChange(0, false, ConfChangeType.REMOVE_NODE, id, null).encode());
+        }
+        return changes;
+    }
+}

@@ -1,0 +1,299 @@
+package io.binnacle.member.start;
+
+import io.binnacle.api.etcdserverpb.Metadata;
+import io.binnacle.api.raftpb.HardState;
+import io.binnacle.api.raftpb.WalSnapshot;
+import io.binnacle.backend.Backend;
+import io.binnacle.backend.BoltBackend;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.base.command.HumanBytes;
+import io.binnacle.bolt.BoltException;
+import io.binnacle.io.Clock;
+import io.binnacle.io.Disk;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.MemberCounts;
+import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.MemberAssembly;
+import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.consensus.MemberWorld;
+import io.binnacle.member.consensus.OpenLog;
+import io.binnacle.member.consensus.Replica;
+import io.binnacle.member.consensus.StorageVersion;
+import io.binnacle.mvcc.StoredKeys;
+import io.binnacle.wal.Wal;
+import io.binnacle.wal.WalContents;
+import io.binnacle.wal.WalException;
+import io.binnacle.wal.WalReading;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Restores a member from its directory, or creates one in an empty directory. Opens the database, then the log, then
+ * loads the state from the database, and finally creates the core.
+ */
+public final class MemberStart {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MemberStart.class);
+
+    private static final WalSnapshot NO_SNAPSHOT = new WalSnapshot(0, 0, null);
+
+    private final MemberSetup setup;
+    private final MemberWorld world;
+    private final Disk disk;
+    private final Clock clock;
+    private final DataDirectory directory;
+    private final ClusterBootstrap bootstrap;
+    private @Nullable Wal wal;
+
+    /** Takes the member's configuration and environment. */
+    public MemberStart(MemberSetup setup, MemberWorld world) {
+        this.setup = setup;
+        this.world = world;
+        this.disk = world.disk();
+        this.clock = world.clock();
+        this.directory =
+                new DataDirectory(disk, setup.storage().dataDir(), setup.log().walDir());
+        this.bootstrap = new ClusterBootstrap(setup, world.remote());
+    }
+
+    /**
+     * Creates the member without starting its agents.
+     *
+     * @throws StartError if the configuration or the directory prevents startup
+     * @throws IOException on a disk error
+     */
+    public LocalMember start() throws StartError, IOException {
+        boolean hasLog = directory.hasLog();
+        ClusterBootstrap.Decision decision = hasLog ? null : bootstrap.decide(); // before anything is written
+        directory.prepare();
+        boolean hadDatabase = disk.exists(directory.db());
+        // its lock guards the directory; take it before touching any other file
+        Backend backend = openDatabase();
+        boolean done = false;
+        try {
+            directory.clean();
+            WalSnapshot at = hasLog ? WalReading.newestSnapshot(disk, directory.wal()) : NO_SNAPSHOT;
+            bringUpTo(at, backend);
+            checkStorageVersion(backend, hadDatabase);
+            OpenLog log = decision == null ? openLog(at, backend) : newLog(decision, backend);
+            LocalMember member = assemble(backend, log);
+            done = true;
+            return member;
+        } finally {
+            if (!done) {
+                closeQuietly("log", wal);
+                closeQuietly("database", backend);
+            }
+        }
+    }
+
+    private LocalMember assemble(Backend backend, OpenLog log) throws StartError, IOException {
+        MemberCounts counts = new MemberCounts();
+        MemberAssembly assembly = new MemberAssembly(setup, world, backend, log, counts);
+        Replica replica = restoreReplica(backend, log, counts);
+        if (!setup.cluster().forceNewCluster() || log.founded()) {
+            WalContents contents = log.wal().contents();
+            HardState saved = contents.state();
+            return assembly.assemble(replica, contents.entries(), saved == null ? 0 : saved.commit());
+        }
+        ForcedCluster forced = ForcedCluster.of(
+                log,
+                replica.membership().state(),
+                backend.consistentIndex(),
+                setup.cluster().advertisePeerUrls());
+        log.wal().append(null, forced.added());
+        log.wal().flush();
+        return assembly.assemble(replica, forced.entries(), forced.commit());
+    }
+
+    private Replica restoreReplica(Backend backend, OpenLog log, MemberCounts counts) throws IOException {
+        StoredKeys keys =
+                StoredKeys.read(backend, world.readAhead(), world.limits().store());
+        Replica replica = Replica.restore(backend, setup, keys, counts);
+        LostPromotions.makeGood(
+                replica.membership(), backend, log.at(), log.wal().contents().entries());
+        if (backend.appliedIndex() == 0) backend.entryApplied(0, 0);
+        LOG.atInfo().addKeyValue("current-rev", replica.store().revision()).log("kvstore restored");
+        return replica;
+    }
+
+    /** Replaces a database that is older than the snapshot with the one received with that snapshot. */
+    private void bringUpTo(WalSnapshot at, Backend backend) throws StartError, IOException {
+        if (backend.consistentIndex() >= at.index()) return;
+        var received = directory.receivedDb(at.index());
+        if (!disk.exists(received)) {
+            throw new StartError("failed to find database snapshot file (snap: snapshot file doesn't exist)");
+        }
+        LOG.atInfo().addKeyValue("snapshot-index", at.index()).log("Recovering from snapshot backend");
+        // Opening syncs the log. The snapshot's record may be only in the page cache, and must outlast the old
+        // database.
+        Wal.open(disk, directory.wal(), at, at.index(), world.log()).close();
+        backend.replace(received);
+        if (backend.consistentIndex() != 0 && backend.consistentIndex() < at.index()) {
+            throw new StartError("database file (" + directory.db() + " index " + backend.consistentIndex()
+                    + ") does not match with snapshot (index " + at.index() + ")");
+        }
+    }
+
+    private Backend openDatabase() throws StartError, IOException {
+        long began = clock.nanoTime();
+        try {
+            Backend backend = BoltBackend.open(
+                    disk,
+                    directory.db(),
+                    world.backend(),
+                    clock,
+                    () -> LOG.atInfo()
+                            .addKeyValue("path", directory.db().toString())
+                            .addKeyValue("took", TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - began) / 1000.0 + "s")
+                            .log("db file is flocked by another process, or taking too long"));
+            LOG.atInfo()
+                    .addKeyValue("path", directory.db().toString())
+                    .addKeyValue("took", TimeUnit.NANOSECONDS.toMicros(clock.nanoTime() - began) / 1000.0 + "ms")
+                    .log("opened backend db");
+            LOG.atInfo().addKeyValue("index", backend.consistentIndex()).log("restore consistentIndex");
+            return backend;
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new StartError(
+                    "interrupted while waiting for another process to release " + directory.db(), interrupted);
+        } catch (BoltException unusable) {
+            throw StartError.database(directory.db(), unusable);
+        }
+    }
+
+    private static void checkStorageVersion(Backend backend, boolean hadDatabase) throws StartError {
+        SemVer stored = StorageVersion.of(backend);
+        if (hadDatabase && stored != null && SemVer.SERVER.isBelow(stored)) {
+            throw new StartError("Failed to validate schema: version \"" + stored
+                    + "\" is not supported, this member is " + SemVer.SERVER);
+        }
+    }
+
+    private OpenLog openLog(WalSnapshot at, Backend backend) throws StartError, IOException {
+        Wal wal = openLog(at, backend.consistentIndex());
+        Metadata metadata = metadataOf(wal.contents());
+        boolean empty = at.index() == 0
+                && wal.contents().entries().isEmpty()
+                && wal.contents().state() == null
+                && backend.consistentIndex() == 0;
+        if (!empty) {
+            long size = backend.sizeBytes();
+            long used = backend.sizeInUseBytes();
+            LOG.atInfo()
+                    .addKeyValue("backend-size-bytes", size)
+                    .addKeyValue("backend-size", HumanBytes.format(size))
+                    .addKeyValue("backend-size-in-use-bytes", used)
+                    .addKeyValue("backend-size-in-use", HumanBytes.format(used))
+                    .log("recovered v3 backend");
+            HardState state = wal.contents().state();
+            LOG.atInfo()
+                    .addKeyValue("cluster-id", Member.hex(metadata.getClusterID()))
+                    .addKeyValue("local-member-id", Member.hex(metadata.getNodeID()))
+                    .addKeyValue("commit-index", state == null ? 0 : state.commit())
+                    .log("restarting local member");
+            return new OpenLog(wal, at, metadata.getNodeID(), metadata.getClusterID(), List.of(), List.of());
+        }
+        ClusterBootstrap.Decision again = setup.cluster().joinsExisting() ? bootstrap.decide() : bootstrap.founders();
+        checkSame(metadata, again);
+        logStarting(again);
+        return new OpenLog(wal, at, metadata.getNodeID(), metadata.getClusterID(), again.founders(), again.known());
+    }
+
+    private static void logStarting(ClusterBootstrap.Decision ids) {
+        LOG.atInfo()
+                .addKeyValue("local-member-id", Member.hex(ids.memberId()))
+                .addKeyValue("cluster-id", Member.hex(ids.clusterId()))
+                .log("starting local member");
+    }
+
+    private Wal opened(Wal log) {
+        wal = log;
+        return log;
+    }
+
+    /**
+     * Fails if the database is ahead of the log, since the missing entries could never be rewritten at their indexes.
+     */
+    private Wal openLog(WalSnapshot at, long consistentIndex) throws StartError, IOException {
+        try {
+            return opened(Wal.open(disk, directory.wal(), at, consistentIndex, world.log()));
+        } catch (WalException refused) {
+            if (refused.kind() != WalException.Kind.ENTRIES_MISSING) throw refused;
+            if (setup.cluster().forceNewCluster()) { // etcd's message, which its tools and users' alerts match on
+                LOG.atError()
+                        .addKeyValue("adjusted-commit-index", consistentIndex)
+                        .log("adjusted commit index is ahead of the last WAL entry");
+            }
+            throw new StartError(
+                    refused.getMessage() + "; the database " + directory.db() + " holds entries up to "
+                            + consistentIndex
+                            + ": part of the log is missing, as in a copy of a running member. Replace this member;"
+                            + " or, if etcd ran here last and the other members are healthy, start etcd here once "
+                            + "to repair it; or " + wayOut(),
+                    refused);
+        }
+    }
+
+    /** Recovery advice for a database that has no usable log. */
+    private String wayOut() {
+        return "create a new cluster from the database: etcdutl snapshot restore --skip-hash-check "
+                + "--data-dir NEW_DIRECTORY " + directory.db()
+                + ", adding the --name, --initial-cluster and --initial-advertise-peer-urls that it "
+                + "will be started with";
+    }
+
+    /**
+     * A log with no entries means the member stopped before its first entry was durable. It cannot have acknowledged
+     * anything, so it bootstraps or joins its cluster again with the ids stored in the log.
+     */
+    private void checkSame(Metadata metadata, ClusterBootstrap.Decision configured) throws StartError {
+        if (configured.memberId() == metadata.getNodeID() && configured.clusterId() == metadata.getClusterID()) return;
+        throw new StartError("the log in " + directory.wal() + " was created by member "
+                + Member.hex(metadata.getNodeID()) + " of cluster " + Member.hex(metadata.getClusterID())
+                + " and has no entries, but the configuration " + (configured.founds() ? "bootstraps" : "joins as")
+                + " member " + Member.hex(configured.memberId()) + " of cluster " + Member.hex(configured.clusterId())
+                + ": start with the original configuration, or with an empty directory");
+    }
+
+    private static Metadata metadataOf(WalContents contents) throws StartError {
+        try {
+            return Metadata.parseFrom(Check.present(contents.metadata()).asByteBuffer());
+        } catch (com.google.protobuf.InvalidProtocolBufferException malformed) {
+            throw new StartError("the log's metadata record does not parse: " + malformed.getMessage(), malformed);
+        }
+    }
+
+    /** Creates the log for a new member. */
+    private OpenLog newLog(ClusterBootstrap.Decision decision, Backend backend) throws StartError, IOException {
+        if (backend.consistentIndex() > 0) {
+            throw new StartError("the database " + directory.db() + " holds entries up to "
+                    + backend.consistentIndex() + " but there is no log in " + directory.wal()
+                    + ": restore the log, or " + wayOut());
+        }
+        Metadata ids = Metadata.newBuilder()
+                .setNodeID(decision.memberId())
+                .setClusterID(decision.clusterId())
+                .build();
+        Wal wal = opened(Wal.create(disk, directory.wal(), Bytes.of(ids.toByteArray()), world.log()));
+        logStarting(decision);
+        return new OpenLog(
+                wal, NO_SNAPSHOT, decision.memberId(), decision.clusterId(), decision.founders(), decision.known());
+    }
+
+    private static void closeQuietly(String what, @Nullable AutoCloseable opened) {
+        try {
+            if (opened != null) opened.close();
+        } catch (Exception failed) {
+            LOG.atWarn()
+                    .addKeyValue("error", String.valueOf(failed.getMessage()))
+                    .log("closing the " + what + " failed");
+        }
+    }
+}
