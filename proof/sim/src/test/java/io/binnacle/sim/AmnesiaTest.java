@@ -195,24 +195,6 @@ class AmnesiaTest {
     }
 
     @Test
-    void aLearnerThatIsForcedBecomesTheOnlyVoterAndStartsAgainWithoutTheFlag() throws IOException {
-        Host learner = script.grow(true);
-        script.hosts.forEach(host -> host.kill(false));
-
-        script.force(learner);
-        script.run(SECOND);
-        assertThat(script.deaths).isEmpty();
-        script.put(learner, "k", "new");
-        learner.kill(true);
-        script.start(learner);
-
-        assertThat(value(learner)).isEqualTo("new");
-        assertThat(script.member(learner).membership().members())
-                .singleElement()
-                .matches(only -> !only.learner());
-    }
-
-    @Test
     void aForcedSurvivorIsNotStoppedByThePeersThatItLeftBehind() {
         script.damaged.add(c);
         c.kill(false);

@@ -8,8 +8,6 @@ import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.base.Seed;
 import io.binnacle.bolt.BoltException;
-import io.binnacle.io.Disk;
-import io.binnacle.io.DiskFile;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.member.start.StartError;
@@ -17,8 +15,6 @@ import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -108,38 +104,6 @@ class RottenDatabaseTest {
         script.until("the leader ends", () -> script.deaths.containsKey(leader));
         assertThat(script.deaths.get(leader)).hasMessageContaining("Input/output error");
         assertThat(script.get(behind, "k0").getKvs(0).getValue().toStringUtf8()).isEqualTo(VALUE);
-    }
-
-    @Test
-    void aDamagedLeaderIsNamedByTheMajorityAndHandsOver() throws Exception {
-        Script script = new Script(Seed.value(), 3, 10_000);
-        fill(script);
-        Host victim = script.leader();
-        long id = script.member(victim).id();
-        script.run(Script.SECOND);
-        script.damaged.add(victim);
-        for (Host host : script.hosts) host.stop(); // so that no check is due before the victim leads again
-        flipEveryValue(victim);
-        script.hosts.forEach(script::start);
-        script.awaitReady();
-        script.lead(victim);
-
-        script.until("an alarm is raised", () -> !alarms(script, victim).isEmpty());
-
-        assertThat(alarms(script, victim)).extracting(AlarmMember::getMemberID).containsExactly(id);
-        Host next = script.leaderOtherThan(victim);
-        assertThat(script.get(next, "k0").getKvs(0).getValue().toStringUtf8()).isEqualTo(VALUE);
-    }
-
-    private static void flipEveryValue(Host host) throws IOException {
-        ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(host.disk().size(DATABASE)));
-        try (DiskFile file = host.disk().open(DATABASE, Disk.Open.READ)) {
-            file.read(0, content);
-        }
-        String text = new String(content.array(), StandardCharsets.ISO_8859_1);
-        for (int at = text.indexOf(VALUE); at >= 0; at = text.indexOf(VALUE, at + VALUE.length())) {
-            host.disk().flipBit(DATABASE, at + VALUE.length() / 2, 0);
-        }
     }
 
     private static long rotOwn(Script script, Host victim) {

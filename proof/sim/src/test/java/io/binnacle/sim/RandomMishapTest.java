@@ -1,0 +1,186 @@
+package io.binnacle.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.api.etcdserverpb.AlarmMember;
+import io.binnacle.api.etcdserverpb.MemberPromoteRequest;
+import io.binnacle.api.etcdserverpb.MemberPromoteResponse;
+import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.base.Seed;
+import io.binnacle.io.Disk;
+import io.binnacle.io.DiskFile;
+import io.binnacle.io.sim.DiskFault;
+import io.binnacle.sim.world.Host;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Mishaps after which a cluster is no longer the one that its clients knew, so that they cannot be faults of a whole
+ * simulation. A seed draws the cluster, its history, the member that is hit and the moment.
+ */
+class RandomMishapTest {
+
+    private static final Path DATABASE = Path.of("/d/data/member/snap/db");
+    private static final String VALUE = "x".repeat(200);
+    private static final int SEEDS = 24;
+
+    @BeforeAll
+    static void quiet() {
+        Sim.quietLogs();
+    }
+
+    @Test
+    void theAlarmNamesTheDamagedMemberWhoeverLeads() throws Exception {
+        long first = Seed.value();
+        for (long seed = first; seed - first < Seed.count(SEEDS); seed++) {
+            Draw draw = new Draw(seed);
+            Script script = draw.script;
+            Host victim = draw.anyOf(script.hosts);
+            long id = script.member(victim).id();
+            Host leader = draw.voters.contains(victim) && draw.random.nextBoolean() ? victim : draw.anyOf(draw.voters);
+            for (Host host : script.hosts) draw.assertKeys(host, draw.keys);
+            script.damaged.add(victim);
+            for (Host host : script.hosts) host.stop(); // so that no check is due before the leader is chosen
+            flipEveryValue(victim);
+            script.hosts.forEach(script::start);
+            script.awaitReady();
+            script.lead(leader);
+
+            script.until(
+                    draw + ": all know of an alarm",
+                    () -> script.hosts.stream()
+                            .noneMatch(host -> named(script, host).isEmpty()));
+            script.leaderOtherThan(victim);
+
+            for (Host host : script.hosts) {
+                assertThat(named(script, host)).as("%s: the alarm names", draw).containsExactly(id);
+                if (host != victim) draw.assertKeys(host, draw.keys);
+            }
+            // The simulated transport reports a status that no sound member may send as a violation.
+            assertThatThrownBy(() -> draw.assertKeys(victim, draw.keys), "%s: the damaged member refuses", draw)
+                    .hasMessageContaining("etcdserver: corrupt cluster");
+        }
+    }
+
+    @Test
+    void anyForcedSurvivorKeepsWhatItHasServedAndStartsAgainWithoutTheFlag() throws IOException {
+        long first = Seed.value();
+        for (long seed = first; seed - first < Seed.count(SEEDS); seed++) {
+            Draw draw = new Draw(seed);
+            Script script = draw.script;
+            Host survivor = draw.anyOf(draw.random.nextBoolean() ? script.hosts : List.of(script.hosts.getLast()));
+            draw.assertKeys(survivor, draw.keys);
+            script.run(Script.SECOND); // the database has them, whatever commit index the log was left with
+            if (draw.voters.size() < script.hosts.size() && draw.random.nextBoolean()) beginPromotion(draw);
+            for (Host host : script.hosts) host.kill(draw.random.nextBoolean());
+            script.damaged.add(survivor); // its log parts from the others'
+
+            if (draw.random.nextBoolean()) forceUntilThePowerFails(draw, survivor);
+            script.force(survivor);
+            script.run(Script.SECOND);
+            assertThat(script.deaths).as("%s: the forced start", draw).isEmpty();
+            script.put(survivor, "k" + draw.keys, VALUE);
+            survivor.kill(true);
+            script.start(survivor);
+
+            draw.assertKeys(survivor, draw.keys + 1);
+            assertThat(script.member(survivor).membership().members())
+                    .as("%s: the members", draw)
+                    .singleElement()
+                    .matches(only -> !only.learner());
+        }
+    }
+
+    /** Stops at a moment when the learner's promotion may be in some logs, and committed or not. */
+    private static void beginPromotion(Draw draw) {
+        Script script = draw.script;
+        MemberPromoteRequest request = MemberPromoteRequest.newBuilder()
+                .setID(script.member(script.hosts.getLast()).id())
+                .build();
+        script.send(script.leader(), "Cluster/MemberPromote", request, MemberPromoteResponse.parser(), Script.SECOND);
+        script.run(draw.random.nextLong(Script.SECOND / 50));
+    }
+
+    private static void forceUntilThePowerFails(Draw draw, Host survivor) {
+        int[] left = {draw.random.nextInt(20)};
+        survivor.disk()
+                .faults(operation -> operation.kind().mutates() && left[0]-- == 0 ? new DiskFault.PowerLoss() : null);
+        draw.script.force(survivor);
+        draw.script.run(Script.SECOND);
+        survivor.disk().faults(_ -> null);
+        survivor.kill(true);
+    }
+
+    private static void flipEveryValue(Host host) throws IOException {
+        ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(host.disk().size(DATABASE)));
+        try (DiskFile file = host.disk().open(DATABASE, Disk.Open.READ)) {
+            file.read(0, content);
+        }
+        String text = new String(content.array(), StandardCharsets.ISO_8859_1);
+        for (int at = text.indexOf(VALUE); at >= 0; at = text.indexOf(VALUE, at + VALUE.length())) {
+            host.disk().flipBit(DATABASE, at + VALUE.length() / 2, 0);
+        }
+    }
+
+    private static List<Long> named(Script script, Host host) {
+        return script.member(host).alarms().active().raised().stream()
+                .map(AlarmMember::getMemberID)
+                .toList();
+    }
+
+    /** Three to five voters, perhaps a learner, and some keys, with or without snapshots and a compaction. */
+    private static final class Draw {
+        final SplittableRandom random;
+        final Script script;
+        final List<Host> voters;
+        final int keys;
+
+        Draw(long seed) throws IOException {
+            random = new SplittableRandom(seed);
+            script = new Script(seed, random.nextInt(3, 6), random.nextBoolean() ? 10_000 : random.nextInt(5, 20));
+            voters = List.copyOf(script.hosts);
+            keys = random.nextInt(1, 30);
+            int learnerAt = random.nextInt(2 * keys);
+            int compactAt = random.nextInt(2 * keys);
+            for (int key = 0; key < keys; key++) {
+                if (key == learnerAt) script.grow(true);
+                long revision = script.put(anyOf(voters), "k" + key, VALUE);
+                if (key == compactAt) script.compact(script.leader(), revision);
+            }
+        }
+
+        Host anyOf(List<Host> hosts) {
+            return hosts.get(random.nextInt(hosts.size()));
+        }
+
+        /** Waits until the member has that many keys, and asserts their values. Learners serve such a read too. */
+        void assertKeys(Host host, int count) {
+            script.until(
+                    this + ": host " + host.number() + " has all keys",
+                    () -> script.member(host).published().kv().revision() > count);
+            RangeRequest all = RangeRequest.newBuilder()
+                    .setKey(Script.utf8("k"))
+                    .setRangeEnd(Script.utf8("l"))
+                    .setSerializable(true)
+                    .build();
+            assertThat(script.must(host, "KV/Range", all, RangeResponse.parser())
+                            .getKvsList())
+                    .as("%s: the keys of host %d", this, host.number())
+                    .hasSize(count)
+                    .allMatch(pair -> pair.getValue().toStringUtf8().equals(VALUE));
+        }
+
+        @Override
+        public String toString() {
+            return "seed " + script.world.seed();
+        }
+    }
+}
