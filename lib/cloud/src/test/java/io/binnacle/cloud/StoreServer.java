@@ -1,15 +1,13 @@
 package io.binnacle.cloud;
 
+import io.binnacle.base.Ports;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -24,12 +22,11 @@ final class StoreServer implements AutoCloseable {
 
     /** Starts a program in a folder. In an argument, {@code PORT} stands for the port and {@code FREE} for another. */
     StoreServer(Path folder, String program, String... arguments) throws IOException, InterruptedException {
-        Deque<Integer> ports = freePorts(1 + arguments.length);
-        port = ports.remove();
+        port = Ports.reserve();
         List<String> line = new ArrayList<>(List.of(System.getProperty(INSTALLED) + "/" + program));
         for (String argument : arguments) {
-            line.add(argument.replace("PORT", Integer.toString(port))
-                    .replace("FREE", ports.remove().toString()));
+            String filled = argument.replace("PORT", Integer.toString(port));
+            line.add(filled.contains("FREE") ? filled.replace("FREE", Integer.toString(Ports.reserve())) : filled);
         }
         Path log = folder.resolve("log");
         this.folder = folder;
@@ -43,15 +40,6 @@ final class StoreServer implements AutoCloseable {
                 close();
                 throw new AssertionError(program + " did not start: " + Files.readString(log));
             }
-        }
-    }
-
-    private static Deque<Integer> freePorts(int count) throws IOException {
-        if (count == 0) return new ArrayDeque<>();
-        try (var held = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Deque<Integer> ports = freePorts(count - 1);
-            ports.add(held.getLocalPort());
-            return ports;
         }
     }
 

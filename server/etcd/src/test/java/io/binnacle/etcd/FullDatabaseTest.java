@@ -3,6 +3,7 @@ package io.binnacle.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.binnacle.base.Ports;
 import io.binnacle.server.boot.EmbeddedMember;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -34,7 +35,7 @@ class FullDatabaseTest {
 
     @Test
     void aCompactionMakesRoom(@TempDir Path directory) throws Exception {
-        int port = MemberUnderTest.freePort();
+        int port = Ports.reserve();
         try (EmbeddedMember _ = MemberUnderTest.start(directory, 0, port, "--quota-backend-bytes=" + QUOTA)) {
             for (int round = 0; round < 5; round++) {
                 assertThat(fill(port, 30_000)).as("puts in round %d", round).isGreaterThan(90);
@@ -60,7 +61,7 @@ class FullDatabaseTest {
     /** etcd takes 57 to 59. Each put is committed separately, as with a slow client, which rewrites the most pages. */
     @Test
     void valuesOfOneMebibyteFillMostOfTheQuota(@TempDir Path directory) throws Exception {
-        int port = MemberUnderTest.freePort();
+        int port = Ports.reserve();
         try (EmbeddedMember _ = MemberUnderTest.start(
                 directory, 0, port, "--quota-backend-bytes=" + (64 << 20), "--backend-batch-limit=1")) {
             assertThat(fill(port, 1 << 20)).isBetween(55, 64);

@@ -3,6 +3,7 @@ package io.binnacle.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.binnacle.base.Ports;
 import io.binnacle.server.boot.EmbeddedMember;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -31,7 +32,7 @@ class HugeLimitsTest {
                         "compaction-batch-limit")
                 .map(name -> "--" + name + "=" + limit)
                 .toArray(String[]::new);
-        int port = MemberUnderTest.freePort();
+        int port = Ports.reserve();
         try (EmbeddedMember _ = MemberUnderTest.start(directory, 0, port, flags)) {
             JsonNode put = MemberUnderTest.ask(port, "kv/put", "{\"key\":\"YQ==\"}");
             assertThat(put.at("/header/revision").asText()).as("%s", put).isEqualTo("2");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.binnacle.base.Ports;
 import io.binnacle.server.boot.EmbeddedMember;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -25,8 +26,8 @@ class JoinByNameTest {
         String name = "http://" + self.getHostName() + ":";
         String stored = storedByName ? name : address;
         String told = storedByName ? address : name;
-        int first = MemberUnderTest.freePort();
-        int firstClient = MemberUnderTest.freePort();
+        int first = Ports.reserve();
+        int firstClient = Ports.reserve();
         try (EmbeddedMember _ = MemberUnderTest.start(
                 directory.resolve("first"),
                 first,
@@ -34,8 +35,8 @@ class JoinByNameTest {
                 "--listen-peer-urls=" + address + first,
                 "--initial-advertise-peer-urls=" + stored + first,
                 "--initial-cluster=default=" + stored + first)) {
-            int second = MemberUnderTest.freePort();
-            int secondClient = MemberUnderTest.freePort();
+            int second = Ports.reserve();
+            int secondClient = Ports.reserve();
             JsonNode added = MemberUnderTest.ask(
                     firstClient,
                     "cluster/member/add",

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.binnacle.server.boot.EmbeddedMember;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -22,13 +20,6 @@ public final class MemberUnderTest {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private MemberUnderTest() {}
-
-    /** Returns an unused port. */
-    public static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
 
     /** Starts a single-member cluster without waiting for it to be ready. Port 0 means any port. */
     static EmbeddedMember begin(Path directory, int peerPort, int clientPort, String... more)

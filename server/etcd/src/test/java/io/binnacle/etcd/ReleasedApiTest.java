@@ -2,6 +2,7 @@ package io.binnacle.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Ports;
 import io.binnacle.server.boot.EmbeddedMember;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -34,12 +35,12 @@ class ReleasedApiTest {
 
     @Test
     void aMemberStartedThroughItKeepsItsDataOverARestart(@TempDir Path directory) throws Exception {
-        int port = MemberUnderTest.freePort();
+        int port = Ports.reserve();
         try (EmbeddedMember _ = MemberUnderTest.start(directory, 0, port)) {
             MemberUnderTest.ask(port, "kv/put", "{\"key\":\"YQ==\",\"value\":\"Yg==\"}");
         }
 
-        int next = MemberUnderTest.freePort();
+        int next = Ports.reserve();
         try (EmbeddedMember _ = MemberUnderTest.start(directory, 0, next)) {
             assertThat(MemberUnderTest.ask(next, "kv/range", "{\"key\":\"YQ==\"}")
                             .at("/kvs/0/value")

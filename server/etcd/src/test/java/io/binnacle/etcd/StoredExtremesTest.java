@@ -7,6 +7,7 @@ import io.binnacle.backend.BackendConfig;
 import io.binnacle.backend.BoltBackend;
 import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Ports;
 import io.binnacle.io.SystemClock;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.server.boot.EmbeddedMember;
@@ -31,8 +32,8 @@ class StoredExtremesTest {
 
     StoredExtremesTest(@TempDir Path directory) throws Exception {
         this.directory = directory;
-        this.clientPort = MemberUnderTest.freePort();
-        this.peerPort = MemberUnderTest.freePort();
+        this.clientPort = Ports.reserve();
+        this.peerPort = Ports.reserve();
     }
 
     private EmbeddedMember start() throws Exception {

@@ -10,6 +10,7 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.binnacle.base.Ports;
 import io.binnacle.proxy.tcp.GatewayCommand;
 import io.binnacle.server.boot.EmbeddedMember;
 import java.net.InetAddress;
@@ -90,12 +91,12 @@ class ThreadRuleTest {
     @ParameterizedTest
     @ValueSource(strings = {"client", "probe"})
     void theGatewayReportsADeadThreadAndLeavesNoClientWaiting(String thread) throws Exception {
-        int port = MemberUnderTest.freePort();
+        int port = Ports.reserve();
         List<String> line = List.of(
                 "gateway",
                 "start",
                 "--listen-addr=127.0.0.1:" + port,
-                "--endpoints=127.0.0.1:" + MemberUnderTest.freePort(),
+                "--endpoints=127.0.0.1:" + Ports.reserve(),
                 "--retry-delay=20ms");
         CountDownLatch ready = new CountDownLatch(1);
         Thread gateway =

@@ -3,8 +3,9 @@ package io.binnacle.prove.process;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,7 +105,10 @@ public record ServerSetup(
     public static int freePort() {
         for (int tries = 0; tries < PORTS; tries++) {
             int port = PORT_FIRST + Math.floorMod(NEXT_PORT.getAndIncrement(), PORTS);
-            try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
+            // The probe must not listen: a process that is being started inherits it, and would keep the server out.
+            try (Socket probe = new Socket(Proxy.NO_PROXY)) {
+                probe.setReuseAddress(true);
+                probe.bind(new InetSocketAddress(LOOPBACK, port));
                 return port;
             } catch (BindException taken) {
                 // try the next port

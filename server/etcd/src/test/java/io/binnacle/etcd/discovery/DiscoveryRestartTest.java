@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.binnacle.base.Ports;
 import io.binnacle.etcd.MemberUnderTest;
 import io.binnacle.server.boot.EmbeddedMember;
 import java.nio.file.Path;
@@ -25,15 +26,14 @@ class DiscoveryRestartTest {
 
     /** Restarts a member with extra flags, waits until it serves, and returns its warnings about founding members. */
     private List<ILoggingEvent> warningsOfRestart(String... more) throws Exception {
-        MemberUnderTest.start(directory, MemberUnderTest.freePort(), MemberUnderTest.freePort())
-                .close();
+        MemberUnderTest.start(directory, Ports.reserve(), Ports.reserve()).close();
         Logger logger = (Logger) LoggerFactory.getLogger(Founders.class);
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
         logger.setLevel(Level.WARN);
         logger.addAppender(lines);
-        String peer = "http://127.0.0.1:" + MemberUnderTest.freePort();
-        String client = "http://127.0.0.1:" + MemberUnderTest.freePort();
+        String peer = "http://127.0.0.1:" + Ports.reserve();
+        String client = "http://127.0.0.1:" + Ports.reserve();
         List<String> flags = new ArrayList<>(List.of(
                 "--data-dir=" + directory,
                 "--listen-peer-urls=" + peer,
@@ -54,7 +54,7 @@ class DiscoveryRestartTest {
 
     @Test
     void theDiscoveryServiceIsNotAskedAgainAndThatIsSaid() throws Exception {
-        String nobody = "127.0.0.1:" + MemberUnderTest.freePort();
+        String nobody = "127.0.0.1:" + Ports.reserve();
 
         assertThat(warningsOfRestart("--discovery-token=t", "--discovery-endpoints=" + nobody))
                 .singleElement()

@@ -2,6 +2,7 @@ package io.binnacle.etcd.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Ports;
 import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.Endpoint;
 import io.binnacle.etcd.MemberUnderTest;
@@ -30,7 +31,7 @@ class ProxyProcessTest {
 
     /** The response to a new proxy's first health request. */
     private static HttpResponse<String> firstHealth(String endpoint) throws Exception {
-        int port = MemberUnderTest.freePort();
+        int port = Ports.reserve();
         CompletableFuture<Boolean> serving = new CompletableFuture<>();
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         Thread proxy = Thread.ofPlatform().daemon().name("proxy").start(() -> {
@@ -57,11 +58,11 @@ class ProxyProcessTest {
 
     @Test
     void theFirstQuestionAboutHealthFindsTheWayToASecuredMemberOpen(@TempDir Path directory) throws Exception {
-        int client = MemberUnderTest.freePort();
+        int client = Ports.reserve();
         try (EmbeddedMember member = MemberUnderTest.start(
                         directory,
-                        MemberUnderTest.freePort(),
-                        MemberUnderTest.freePort(),
+                        Ports.reserve(),
+                        Ports.reserve(),
                         "--listen-client-urls=https://127.0.0.1:" + client,
                         "--auto-tls",
                         "--advertise-client-urls=https://127.0.0.1:" + client);
@@ -77,8 +78,7 @@ class ProxyProcessTest {
 
     @Test
     void aProxyWithoutMembersStartsAsWell() throws Exception {
-        assertThat(firstHealth("127.0.0.1:" + MemberUnderTest.freePort()).statusCode())
-                .isEqualTo(503);
+        assertThat(firstHealth("127.0.0.1:" + Ports.reserve()).statusCode()).isEqualTo(503);
     }
 
     @Test
@@ -86,7 +86,7 @@ class ProxyProcessTest {
         ThreadFactory exhausted = _ -> {
             throw new OutOfMemoryError(ThreadDeaths.FAULT);
         };
-        List<Endpoint> nobody = List.of(Endpoint.of("127.0.0.1:" + MemberUnderTest.freePort()));
+        List<Endpoint> nobody = List.of(Endpoint.of("127.0.0.1:" + Ports.reserve()));
         FakeExchange exchange = new FakeExchange("GET", "/health", Metadata.EMPTY);
         try (ThreadDeaths deaths = new ThreadDeaths("health");
                 Upstream broken = new Upstream(

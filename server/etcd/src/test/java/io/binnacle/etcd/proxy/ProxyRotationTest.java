@@ -2,7 +2,7 @@ package io.binnacle.etcd.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.etcd.MemberUnderTest;
+import io.binnacle.base.Ports;
 import io.binnacle.etcd.net.ClientFiles;
 import io.binnacle.rpc.CertificateMaker;
 import io.binnacle.rpc.CertificateMaker.Made;
@@ -65,7 +65,7 @@ class ProxyRotationTest {
         try (ServerSocket member =
                 tls.getServerSocketFactory().createServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
             member.setSoTimeout(60_000);
-            int port = MemberUnderTest.freePort();
+            int port = Ports.reserve();
             List<String> line = List.of(
                     "grpc-proxy",
                     "start",

@@ -15,6 +15,7 @@ import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
+import io.binnacle.base.Ports;
 import io.binnacle.base.Seed;
 import io.binnacle.client.Call;
 import io.binnacle.etcd.MemberUnderTest;
@@ -52,8 +53,8 @@ class LeasingKvTest {
 
     @BeforeEach
     void start(@TempDir Path directory) throws Exception {
-        port = MemberUnderTest.freePort();
-        member = MemberUnderTest.start(directory, MemberUnderTest.freePort(), port);
+        port = Ports.reserve();
+        member = MemberUnderTest.start(directory, Ports.reserve(), port);
     }
 
     @AfterEach

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.MemberIds;
+import io.binnacle.base.Ports;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.Entry;
@@ -13,8 +14,6 @@ import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -67,12 +66,6 @@ class RealEtcdPeerTest {
         return programs;
     }
 
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
-
     /** A real member and our half of its cluster. */
     private final class Pair implements AutoCloseable {
         final TestMember ours;
@@ -83,9 +76,9 @@ class RealEtcdPeerTest {
 
         Pair(Path binaries, String... flags) throws IOException {
             directory = binaries;
-            clientPort = freePort();
-            String realUrl = "http://127.0.0.1:" + freePort();
-            int ourPort = freePort();
+            clientPort = Ports.reserve();
+            String realUrl = "http://127.0.0.1:" + Ports.reserve();
+            int ourPort = Ports.reserve();
             String ourUrl = "http://127.0.0.1:" + ourPort;
             real = MemberIds.member(List.of(realUrl), TOKEN);
             long id = MemberIds.member(List.of(ourUrl), TOKEN);
