@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Check;
+import io.binnacle.base.LongTest;
 import io.binnacle.objects.ForwardingStore;
 import io.binnacle.objects.MemoryStore;
 import io.binnacle.objects.ObjectStore;
@@ -111,6 +112,7 @@ class JournalTest extends ArchiveCase {
         assertThat(names("binnacle")).hasSize(2 + 14);
     }
 
+    @LongTest
     @Test
     void everyChangedByteOfTheJournalIsNamedAndCostsNoRevision() throws IOException {
         write(2, 4);

@@ -12,6 +12,7 @@ import io.binnacle.archive.format.DeltaWriter;
 import io.binnacle.archive.format.ObjectName;
 import io.binnacle.archive.format.Unpacker;
 import io.binnacle.archive.journal.Item;
+import io.binnacle.base.LongTest;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.objects.FolderStore;
 import io.binnacle.objects.MemoryStore;
@@ -51,6 +52,7 @@ class RecordedTest {
         return new Archive(store, Archive.Settings.plain());
     }
 
+    @LongTest
     @Test
     void everyBucketPlansToItsLiveRevisionAndItsDeltasAreWrittenAgainByteForByte() throws IOException {
         List<Path> buckets;

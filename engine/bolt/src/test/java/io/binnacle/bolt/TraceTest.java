@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.LongTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ final class TraceTest {
     private static final Path DB = Path.of("/trace/db");
     private static final Bytes KEY = Bytes.utf8("key");
 
+    @LongTest
     @ParameterizedTest
     @ValueSource(strings = {"append", "fill", "readers", "small-pages", "random"})
     void everyTransactionLeavesTheBytesThatBboltLeft(String name) throws IOException {

@@ -30,6 +30,11 @@ public final class Seed {
         return given == null ? usual : Integer.parseInt(given);
     }
 
+    /** The number of cases to try, which is larger where {@linkplain LongTest long tests} run. */
+    public static int count(int usual, int inLongRun) {
+        return count("1".equals(System.getenv(LongTest.SWITCH)) ? inLongRun : usual);
+    }
+
     private static String caller() {
         String name = StackWalker.getInstance()
                 .walk(frames -> frames.map(StackWalker.StackFrame::getClassName)

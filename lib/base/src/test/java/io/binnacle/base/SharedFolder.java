@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** The directory of conformance tables and recorded data next to the repository. */
 public final class SharedFolder {
 
+    /** How a skipped test names the directory. */
+    public static final String NAME = "the folder of recorded data (../shared, BINNACLE_SHARED or -Dshared.dir)";
+
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private SharedFolder() {}
@@ -27,13 +30,15 @@ public final class SharedFolder {
      * CI.
      */
     public static Path file(String name) {
+        if (!Files.isDirectory(folder())) absent(NAME);
         Path file = folder().resolve(name);
-        if (!Files.exists(file)) absent(file + " is absent");
+        if (!Files.exists(file)) absent(file.toString());
         return file;
     }
 
-    /** Skips the test with this message, or fails it in CI. */
-    public static void absent(String line) {
+    /** Skips the test for want of this file or program, or fails it in CI. */
+    public static void absent(String what) {
+        String line = "absent: " + what;
         if ("true".equals(System.getenv("CI"))) throw new AssertionError(line);
         System.out.println("skipped: " + line);
         abort(line);

@@ -3,6 +3,7 @@ package io.binnacle.io;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.binnacle.base.LongTest;
 import java.io.File;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,7 @@ class SignalTest {
         }
     }
 
+    @LongTest
     @Test
     void aProcessThatASignalEndsEndsByThatSignalAfterItsHooksAndByNoStrayOne() throws Exception {
         assumeTrue(new File("/usr/bin/python3").canExecute(), "no python3 to see how a process ended");

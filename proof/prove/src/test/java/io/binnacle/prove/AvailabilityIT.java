@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.prove.cluster.LeaderKillProof;
 import io.binnacle.prove.cluster.Namespaces;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster keeps serving through rolling replacements, dead leaders and network partitions. */
 final class AvailabilityIT {
+    @LongTest
     @Test
     void aClusterMovesFromEtcdToOursAndBackWhileItIsWrittenTo(@TempDir Path temp) throws Exception {
         Duration gapMax = Duration.ofSeconds(5); // three servers and all clients share one machine's cores
@@ -23,6 +25,7 @@ final class AvailabilityIT {
         System.out.println("rolling: " + proof.gaps());
     }
 
+    @LongTest
     @Test
     void writesResumeSoonAfterTheLeaderDies(@TempDir Path temp) throws Exception {
         LeaderKillProof proof = new LeaderKillProof(Needs.ourServer(), temp);
@@ -36,6 +39,7 @@ final class AvailabilityIT {
         partitions(temp, Needs.etcd37().server());
     }
 
+    @LongTest
     @Test
     void membersSurviveCutNetworksAndStoppedProcesses(@TempDir Path temp) throws Exception {
         partitions(temp, Needs.ourServer());

@@ -18,6 +18,7 @@ import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Facts;
 import io.binnacle.prove.fuzz.FuzzProof;
@@ -45,10 +46,9 @@ final class BadRequestIT {
     private static final String LEASE = "/etcdserverpb.Lease/";
     private static final String MAINTENANCE = "/etcdserverpb.Maintenance/";
 
+    @LongTest
     @Test
     void oversizedMalformedAndOutOfRangeRequestsAreRefusedAsByEtcd(@TempDir Path temp) throws Exception {
-        Needs.longRun();
-
         Map<String, String> expected = answers(Needs.etcd37().server(), temp.resolve("etcd"));
         Map<String, String> actual = answers(Needs.ourServer(), temp.resolve("ours"));
 

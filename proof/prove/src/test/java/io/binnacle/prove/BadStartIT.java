@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Invalid starts fail with the same exit code and message as real etcd, which is started in the same run. */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
+@LongTest
 final class BadStartIT {
     private static final Duration END_MAX = Duration.ofSeconds(60);
 
@@ -52,7 +54,6 @@ final class BadStartIT {
 
     @Test
     void wrongFlagsAreRefusedAsByEtcd(@TempDir Path temp) {
-        Needs.longRun();
         ServerCommand etcd = Needs.etcd37().server();
         ServerCommand ours = Needs.ourServer();
 
@@ -79,7 +80,6 @@ final class BadStartIT {
 
     @Test
     void directoriesThatCannotBeUsedEndTheStartAsInEtcd(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         Path file = Files.writeString(temp.resolve("file"), "");
         byte[] noise = new byte[40_000];
         new Random(1).nextBytes(noise);
@@ -122,7 +122,6 @@ final class BadStartIT {
 
     @Test
     void aTakenPortEndsTheStartAsInEtcd(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         ServerSetup first = ServerSetup.recorded(temp.resolve("first"), List.of());
         try (ServerProcess _ = ServerProcess.start(Needs.etcd37().server(), first)) {
             for (ServerCommand command : List.of(Needs.etcd37().server(), Needs.ourServer())) {
@@ -148,7 +147,6 @@ final class BadStartIT {
      */
     @Test
     void aLockedDatabaseIsWaitedFor(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         for (ServerCommand command : List.of(Needs.etcd37().server(), Needs.ourServer())) {
             ServerSetup setup = ServerSetup.recorded(temp.resolve(command.name()), List.of());
             try (ServerProcess server = ServerProcess.start(command, setup)) {
@@ -180,7 +178,6 @@ final class BadStartIT {
 
     @Test
     void directoriesOpenToOthersAreWarnedOfInTheSameWords(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         Path directory = temp.resolve("data");
         for (ServerCommand command : List.of(Needs.etcd37().server(), Needs.ourServer())) {
             try (ServerProcess server = ServerProcess.start(command, ServerSetup.recorded(directory, List.of()))) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -58,9 +59,9 @@ final class CertificateIT {
 
     private final Map<String, String> outcomes = new LinkedHashMap<>();
 
+    @LongTest
     @Test
     void everyBadCertificateIsRefusedAsByRealEtcd(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         ServerCommand etcd = Needs.etcd37().server();
         ServerCommand ours = Needs.ourServer();
         TestCertificates certificates = TestCertificates.in(temp);

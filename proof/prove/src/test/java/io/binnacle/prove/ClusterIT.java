@@ -7,6 +7,7 @@ import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.cluster.MembershipProof;
@@ -32,6 +33,7 @@ final class ClusterIT {
         prove(Needs.etcd37().server(), temp);
     }
 
+    @LongTest
     @Test
     void nothingAcknowledgedIsLostWhileMembersComeAndGo(@TempDir Path temp) throws Exception {
         prove(Needs.ourServer(), temp);
@@ -71,9 +73,9 @@ final class ClusterIT {
      * etcd applies entries outside its Raft loop. A member that did everything on one thread without yielding would
      * lose leadership here.
      */
+    @LongTest
     @Test
     void aDeletionOfManyKeysEndsNoLead(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         ServerCommand ours = Needs.ourServer();
         try (Cluster cluster = Cluster.found(temp, List.of(ours, ours, ours), List.of("--max-txn-ops=1000"))) {
             int leader = cluster.awaitLeader();

@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.ctl.CtlScenario;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
@@ -25,10 +26,9 @@ final class CtlIT {
         compare(etcd, etcd.server(), temp);
     }
 
+    @LongTest
     @Test
     void etcdctlPrintsTheSameForOurServerAsForRealEtcd(@TempDir Path temp) throws Exception {
-        Needs.longRun();
-
         compare(Needs.etcd37(), Needs.ourServer(), temp);
     }
 

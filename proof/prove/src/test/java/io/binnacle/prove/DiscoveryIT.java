@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
@@ -22,9 +23,9 @@ final class DiscoveryIT {
     private static final Duration END_MAX = Duration.ofMinutes(1);
     private static final String TOKEN = "token-1";
 
+    @LongTest
     @Test
     void oursAndRealEtcdFindEachOtherAndAThirdIsRefused(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         RealEtcd etcd = Needs.etcd37();
         ServerCommand ours = Needs.ourServer();
 

@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.prove.extremes.ExtremesProof;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * {@code bin/prove extremes}.
  */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
+@LongTest
 final class ExtremesIT {
     private static final int REQUESTS = Seed.count(2_000);
 

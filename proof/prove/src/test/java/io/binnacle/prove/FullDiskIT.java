@@ -14,6 +14,7 @@ import io.binnacle.api.etcdserverpb.MoveLeaderResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.client.Answer;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.cluster.Cluster;
@@ -36,6 +37,7 @@ import org.opentest4j.TestAbortedException;
  * Tests running out of quota and out of disk space. Acknowledged writes survive, nothing hangs, and errors have etcd's
  * messages and codes.
  */
+@LongTest
 final class FullDiskIT {
     private static final Duration END_MAX = Duration.ofSeconds(60);
     private static final Duration PUT_MAX = Duration.ofSeconds(15);
@@ -54,8 +56,6 @@ final class FullDiskIT {
 
     @Test
     void theQuotaEndsWritingAsInEtcdAndSpaceGivenBackLetsItGoOn(@TempDir Path temp) throws Exception {
-        Needs.longRun();
-
         String expected = overQuota(Needs.etcd37().server(), temp.resolve("etcd"));
         String actual = overQuota(Needs.ourServer(), temp.resolve("ours"));
 
@@ -118,7 +118,6 @@ final class FullDiskIT {
 
     @Test
     void aFullDiskEndsTheMemberAndLosesNothing(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         for (int megabytes : MEGABYTES) {
             int expected = fillOfEtcd(temp, megabytes);
             int actual = fill(Needs.ourServer(), Files.createDirectory(temp.resolve("ours" + megabytes)), megabytes);
@@ -128,7 +127,6 @@ final class FullDiskIT {
 
     @Test
     void aFullDiskOfOneMemberEndsItAloneAndItComesBack(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         ServerCommand ours = Needs.ourServer();
         Path small = Files.createDirectory(temp.resolve("m1"));
         mount(small, MEGABYTES.getFirst());

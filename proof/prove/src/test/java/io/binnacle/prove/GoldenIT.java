@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.process.ServerCommand;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -18,9 +19,9 @@ final class GoldenIT {
         both(Needs.etcd37().server(), temp);
     }
 
+    @LongTest
     @Test
     void ourServerServesRecordedDirectoriesAndRefusesDamageAsEtcdDoes(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         both(Needs.ourServer(), temp);
     }
 

@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.ctl.CtlScenario;
 import io.binnacle.prove.process.ProxyProcess;
 import io.binnacle.prove.process.RealEtcd;
@@ -22,13 +23,13 @@ import org.junit.jupiter.api.io.TempDir;
  * The real etcdctl prints the same output through our proxy as through etcd's, in front of either real etcd or our
  * server.
  */
+@LongTest
 final class GrpcProxyIT {
 
     private static final String LEASING = "--experimental-leasing-prefix=held/";
 
     @Test
     void etcdctlPrintsTheSameThroughOurProxyAsThroughThatOfEtcd(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         RealEtcd etcd = Needs.etcd37();
         ServerCommand ours = Needs.ourServer();
         List<String> script = CtlScenario.script("proxy.txt");

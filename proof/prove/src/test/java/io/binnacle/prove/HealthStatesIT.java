@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.api.etcdserverpb.MemberAddResponse;
 import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.base.LongTest;
 import io.binnacle.base.Release;
 import io.binnacle.prove.client.Answer;
 import io.binnacle.prove.cluster.Cluster;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Compares our server with real etcd's recorded responses to probes and JSON gateway requests: without a quorum, on a
  * learner, and before a member is ready.
  */
+@LongTest
 final class HealthStatesIT {
     private static final Pattern REQUEST = Pattern.compile("(GET|POST) (\\S+)( \\{.*?\\})?( with (\\S+): (\\S+))?");
     private static final Duration STATE_MAX = Duration.ofSeconds(30);
@@ -57,7 +59,6 @@ final class HealthStatesIT {
 
     @Test
     void aMemberThatLostTheOthersSaysWhatItCannotDo(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         List<JsonNode> rows = rows();
         try (Cluster cluster = Cluster.found(temp, Collections.nCopies(3, Needs.ourServer()), List.of())) {
             int leader = cluster.awaitLeader();
@@ -79,7 +80,6 @@ final class HealthStatesIT {
 
     @Test
     void aLearnerSaysThatItIsOne(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         ServerCommand ours = Needs.ourServer();
         try (Cluster cluster = Cluster.foundOne(temp, ours, 2, List.of())) {
             MemberAddRequest learner = MemberAddRequest.newBuilder()
@@ -98,7 +98,6 @@ final class HealthStatesIT {
 
     @Test
     void aMemberThatWaitsForTheOthersAnswersProbesAndPeersAlone(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         int client = ServerSetup.freePort();
         int peer = ServerSetup.freePort();
         int metrics = ServerSetup.freePort();

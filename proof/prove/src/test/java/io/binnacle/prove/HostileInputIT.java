@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.base.command.RawText;
 import io.binnacle.etcdctl.Etcdctl;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * both servers have the same history.
  */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
+@LongTest
 final class HostileInputIT {
     private static final Duration RUN_MAX = Duration.ofSeconds(60);
     private static final int ROUNDS = Seed.count(60);
@@ -127,7 +129,6 @@ final class HostileInputIT {
     }
 
     private void beside(Path temp, Talk talk) throws Exception {
-        Needs.longRun();
         RealEtcd etcd = Needs.etcd37();
         ServerSetup first = ServerSetup.recorded(temp.resolve("a"), List.of());
         ServerSetup second = ServerSetup.recorded(temp.resolve("b"), List.of());

@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.http.HttpCase;
 import io.binnacle.prove.http.HttpCases;
 import io.binnacle.prove.http.RawCases;
@@ -41,6 +42,7 @@ final class HttpCasesIT {
                 .isEmpty();
     }
 
+    @LongTest
     @Test
     void ourServerAnswersRecordedBytesEqually(@TempDir Path temp) throws Exception {
         assertThat(runRaw(temp, Needs.ourServer(), DIFFERENT_RAW)).isEmpty();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ToolRun;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import org.opentest4j.TestAbortedException;
  * directories. Uses this repository's programs.
  */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
+@LongTest
 final class ImageIT {
     /** Starts the given command, waits until it serves, writes a key, stops it, and prints the location of its data. */
     private static final String CONTAINER = """

@@ -12,6 +12,7 @@ import io.binnacle.api.etcdserverpb.AuthUserGrantRoleResponse;
 import io.binnacle.api.etcdserverpb.AuthenticateRequest;
 import io.binnacle.api.etcdserverpb.AuthenticateResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.prove.client.Answer;
 import io.binnacle.prove.client.EtcdClient;
@@ -40,9 +41,9 @@ final class JwtIT {
             "HS256");
     private static final int COUNT = Seed.count(4);
 
+    @LongTest
     @Test
     void membersTakeEachOthersTokens(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         List<ServerCommand> commands = List.of(Needs.ourServer(), Needs.etcd37().server());
         for (String algorithm : ALGORITHMS.subList(0, Math.min(COUNT, ALGORITHMS.size()))) {
             Path directory = Files.createDirectory(temp.resolve(algorithm));

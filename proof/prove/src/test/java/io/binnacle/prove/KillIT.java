@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.prove.kill.DefragKillProof;
 import io.binnacle.prove.kill.KillProof;
@@ -20,12 +21,12 @@ final class KillIT {
 
     @Test
     void ourServerLosesNothingAcknowledgedWhenKilled(@TempDir Path temp) throws Exception {
-        kills(Needs.ourServer(), temp, Seed.count(3));
+        kills(Needs.ourServer(), temp, Seed.count(1, 3));
     }
 
+    @LongTest
     @Test
     void ourServerLosesNothingWhenKilledInADefragmentation(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         long seed = Seed.value();
         int count = Seed.count(3);
         assertThat(new DefragKillProof(Needs.ourServer(), Needs.etcd37(), temp, seed).run(count))

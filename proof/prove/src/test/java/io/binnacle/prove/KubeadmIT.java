@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -32,9 +33,9 @@ final class KubeadmIT {
     private final int peer = ServerSetup.freePort();
     private final int metrics = ServerSetup.freePort();
 
+    @LongTest
     @Test
     void theCommandLineOfAStaticPodServesAndItsProbesSucceed(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         ServerCommand ours = Needs.ourServer();
         String etcdctl = Needs.etcd37().ctl();
         KubeadmPki pki = KubeadmPki.make(temp.resolve("pki"), NODE, ServerSetup.LOOPBACK);

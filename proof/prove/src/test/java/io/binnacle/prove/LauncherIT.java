@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.Repository;
@@ -40,9 +41,9 @@ final class LauncherIT {
     /** A run's output and exit code. */
     private record Said(int exit, String stdout, String stderr) {}
 
+    @LongTest
     @Test
     void coldStaleAndReadOnlyStartsSayTheSameBytes(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         Needs.ourServer();
         Path copy = temp.resolve("copy");
         Files.createDirectories(copy.resolve("server/etcd/target"));
@@ -92,9 +93,9 @@ final class LauncherIT {
         readOnly(copy, version, wrong, temp.resolve("ro"));
     }
 
+    @LongTest
     @Test
     void aToolSaysTheSameTheSlowWayAndTheQuickWay(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         Path dist = Repository.root().resolve("tools/etcdctl/target/dist");
         if (!Files.exists(dist.resolve("complete"))) {
             throw new TestAbortedException("skipped: etcdctl has not been built");

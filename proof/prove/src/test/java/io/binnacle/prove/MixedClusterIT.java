@@ -9,6 +9,7 @@ import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.cluster.Cluster;
@@ -60,9 +61,9 @@ final class MixedClusterIT {
         mixed(temp, Needs.ourServer(), Needs.ourServer(), etcdOfThisSeed());
     }
 
+    @LongTest
     @Test
     void membersOfBothKindsSpeakTlsToEachOther(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         mixedByTls(temp, Needs.ourServer(), etcdOfThisSeed(), etcdOfThisSeed());
     }
 
@@ -90,6 +91,7 @@ final class MixedClusterIT {
         return (SEED % 2 == 0 ? Needs.etcd37() : Needs.etcd36()).server();
     }
 
+    @LongTest
     @Test
     void liveClustersOfEachEtcdVersionMoveToOurs(@TempDir Path temp) throws Exception {
         migrate(temp, Needs.ourServer());

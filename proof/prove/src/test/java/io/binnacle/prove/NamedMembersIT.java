@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ToolRun;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Our tools and etcd's discover members through SRV records in the same way, in a network like a Kubernetes pod's. */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
+@LongTest
 final class NamedMembersIT {
     private static final String PLAIN = "first bytes [80]\n"; // the P that starts the HTTP/2 preface
     private static final String SECURED = "first bytes [22]\n"; // a TLS handshake

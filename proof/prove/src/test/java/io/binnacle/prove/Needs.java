@@ -1,5 +1,6 @@
 package io.binnacle.prove;
 
+import io.binnacle.base.SharedFolder;
 import io.binnacle.prove.cluster.Namespaces;
 import io.binnacle.prove.process.OurServer;
 import io.binnacle.prove.process.RealEtcd;
@@ -20,7 +21,7 @@ public final class Needs {
     private Needs() {}
 
     public static Path shared() {
-        return present(Repository.shared(), "the folder of recorded data (-Dshared.dir, BINNACLE_SHARED or ../shared)");
+        return present(Repository.shared(), SharedFolder.NAME);
     }
 
     public static RealEtcd etcd37() {
@@ -99,11 +100,6 @@ public final class Needs {
         if (!"1".equals(System.getenv("BINNACLE_FULL"))) throw skip("skipped: BINNACLE_FULL is not 1");
     }
 
-    /** Long tests run only if {@code BINNACLE_INTEROP=1}. */
-    public static void longRun() {
-        if (!"1".equals(System.getenv("BINNACLE_INTEROP"))) throw skip("skipped: BINNACLE_INTEROP is not 1");
-    }
-
     private static Path named(String variable) {
         String named = System.getenv().getOrDefault(variable, "");
         if (named.isEmpty()) throw skip("skipped: " + variable + " is not set");
@@ -114,7 +110,7 @@ public final class Needs {
 
     private static <T> T present(Optional<T> found, String what) {
         if (found.isEmpty() && Repository.mustNotSkip()) throw new AssertionError("CI=true and absent: " + what);
-        return found.orElseThrow(() -> skip("skipped: absent is " + what));
+        return found.orElseThrow(() -> skip("skipped: absent: " + what));
     }
 
     private static TestAbortedException skip(String why) {

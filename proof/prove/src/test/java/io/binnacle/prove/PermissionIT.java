@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.permission.PermissionMatrix;
 import io.binnacle.prove.process.ServerCommand;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Our server allows and denies every RPC for the same callers as real etcd, with the same messages. */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
+@LongTest
 final class PermissionIT {
     /** The error for membership changes, which a server might not implement. */
     private static final String NOT_SERVED = "12 unknown method Member";
@@ -24,14 +26,11 @@ final class PermissionIT {
 
     @Test
     void everyMethodAnswersEveryCallerAsRealEtcdDoes(@TempDir Path temp) throws Exception {
-        Needs.longRun();
-
         compare(temp, "simple tokens", List.of());
     }
 
     @Test
     void everyMethodAnswersEveryCallerWithASignedTokenAsRealEtcdDoes(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         Path key = Files.writeString(temp.resolve("secret"), SECRET);
 
         compare(temp, "signed tokens", List.of("--auth-token=jwt,sign-method=HS256,priv-key=" + key));

@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.base.LongTest;
 import io.binnacle.base.Release;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.Repository;
@@ -84,6 +85,7 @@ final class ProgramsIT {
         return lock.waitFor();
     }
 
+    @LongTest
     @Test
     void aLockIsHeldAfterSigtermUntilItsChildEnds() throws Exception {
         try (EmbeddedMember _ = member();
@@ -133,6 +135,7 @@ final class ProgramsIT {
         }
     }
 
+    @LongTest
     @Test
     void etcdctlReadsA150MegabyteResponse() throws Exception {
         int keys = 150;

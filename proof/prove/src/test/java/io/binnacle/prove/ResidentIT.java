@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.cases.ToolCases;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.Repository;
@@ -46,19 +47,18 @@ final class ResidentIT {
         printf 'wo\\\\0012\\nexit 7\\n' >&7
         """;
 
+    @LongTest
     @Test
     void recordedRunsAreAsWithoutIt() {
-        Needs.longRun();
-
         Map<String, String> differences = ToolCases.resident(Needs.ourServer(), Needs.shared())
                 .run(it -> Math.floorMod(it.name().hashCode(), SHARE) == 0, System.out::println);
 
         assertThat(differences).isEmpty();
     }
 
+    @LongTest
     @Test
     void eachOfManyCallsGetsItsOwnAnswerAndOneThatIsKilledIsReplaced(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         try (ServerProcess server =
                 ServerProcess.start(Needs.ourServer(), ServerSetup.recorded(temp.resolve("data"), List.of()))) {
             String endpoint = server.setup().clientAddress();

@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.prove.rotation.RotationProof;
 import java.nio.file.Path;
@@ -12,9 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class RotationIT {
     private static final int COUNT = Seed.count(8);
 
+    @LongTest
     @Test
     void certificatesAreReplacedUnderLoadWithoutAFailedPut(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         assertThat(new RotationProof(Needs.ourServer(), temp).run(COUNT)).isEmpty();
     }
 }

@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
@@ -27,9 +28,9 @@ final class RuntimeIT {
     // caches take longer than everything else
     private static final Map<String, String> WITHOUT_CACHES = Map.of("BINNACLE_AOT", "off");
 
+    @LongTest
     @Test
     void aMemberAndItsToolsRunWithoutAJdk(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         Needs.ourServer();
         Path made = temp.resolve("runtime");
         // A runtime from a release that left no file list is replaced.

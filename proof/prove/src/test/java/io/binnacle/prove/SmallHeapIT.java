@@ -12,6 +12,7 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
@@ -51,6 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
  * disconnect them, but must keep serving everybody else. The same holds for clients that open more than it has room
  * for.
  */
+@LongTest
 final class SmallHeapIT {
     private static final int KEYS = 6;
     private static final int VALUE_BYTES = 1_400_000;

@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.command.Output;
 import io.binnacle.etcdctl.Etcdctl;
@@ -119,9 +120,9 @@ final class SnapshotIT {
         good(ctl, directory, "role", "add", "r", at);
     }
 
+    @LongTest
     @Test
     void anySnapshotIsRestoredByAnyToolForAnyServer(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         RealEtcd etcd = Needs.etcd37();
         List<Origin> servers = List.of(new Origin("ours", Needs.ourServer()), new Origin("etcd", etcd.server()));
         int combinations = 0;
@@ -180,9 +181,9 @@ final class SnapshotIT {
         }
     }
 
+    @LongTest
     @Test
     void threeMembersWithNewNamesBeginWithOneSnapshot(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         RealEtcd etcd = Needs.etcd37();
         List<ServerSetup> setups = restoreThree(etcd, temp);
         try (ServerProcess one = ServerProcess.launch(Needs.ourServer(), setups.get(0));

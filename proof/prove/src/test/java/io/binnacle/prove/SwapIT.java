@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.ServerCommand;
@@ -22,9 +23,9 @@ final class SwapIT {
         histories(Needs.etcd37().server(), temp, Seed.count(2));
     }
 
+    @LongTest
     @Test
     void directoriesSurviveSwapsBetweenOurServerAndEtcd(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         histories(Needs.ourServer(), temp, Seed.count(4));
     }
 

@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
@@ -20,9 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class TlsIT {
 
+    @LongTest
     @Test
     void etcdctlWithCertificatesGetsTheSameFromOurServerAsFromRealEtcd(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         RealEtcd etcd = Needs.etcd37();
         ServerCommand ours = Needs.ourServer();
         TestAuthority authority = TestAuthority.in(temp);

@@ -15,6 +15,7 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -138,9 +139,9 @@ final class TracingIT {
         sendsWhatIsExpected(Needs.ourServer(), temp);
     }
 
+    @LongTest
     @Test
     void whatIsExpectedOfOursIsWhatRealEtcdSends(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         sendsWhatIsExpected(Needs.etcd37().server(), temp);
     }
 
@@ -201,6 +202,7 @@ final class TracingIT {
                 "--distributed-tracing-sampling-rate=" + rate);
     }
 
+    @LongTest
     @Test
     void aMemberWhoseCollectorIsAbsentServesAndEnds(@TempDir Path temp) throws Exception {
         String nobody = ServerSetup.LOOPBACK + ":" + ServerSetup.freePort();

@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.transcript.Replayer;
@@ -10,7 +11,9 @@ import io.binnacle.prove.transcript.Scenario;
 import io.binnacle.prove.transcript.Selection;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -20,6 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class TranscriptIT {
     private static final int DIFFERENCES_SHOWN_MAX = 10;
+    private static final Set<String> BASIC = Set.of("kv-put", "kv-range", "kv-txn", "auth-basic");
 
     @Test
     void realEtcdAnswersEveryRecordedScenarioEqually(@TempDir Path temp) throws Exception {
@@ -35,13 +39,24 @@ final class TranscriptIT {
     }
 
     @Test
-    void ourServerAnswersTheScenariosOfThisReleaseEqually(@TempDir Path temp) throws Exception {
+    void ourServerAnswersTheBasicScenariosEqually(@TempDir Path temp) throws Exception {
+        replayOnOurs(temp, BASIC::contains);
+    }
+
+    @LongTest
+    @Test
+    void ourServerAnswersTheOtherScenariosOfThisReleaseEqually(@TempDir Path temp) throws Exception {
+        replayOnOurs(temp, name -> !BASIC.contains(name));
+    }
+
+    private static void replayOnOurs(Path temp, Predicate<String> wanted) throws Exception {
         ServerCommand ours = Needs.ourServer();
         Path recordings = Needs.shared().resolve("golden/api");
         Selection promised = Selection.read(Path.of("src/test/resources/transcripts.txt"));
 
         StringBuilder differences = new StringBuilder();
         for (String name : promised.scenarios()) {
+            if (!wanted.test(name)) continue;
             differences.append(
                     replay(temp, Scenario.read(recordings.resolve(name + ".jsonl")), ours, promised.steps(name)));
         }

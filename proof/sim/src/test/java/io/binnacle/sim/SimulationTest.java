@@ -2,6 +2,7 @@ package io.binnacle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ final class SimulationTest {
         }
     }
 
+    @LongTest
     @Test
     void aSeedHasTheSameTraceInAnotherProcessBesideAnotherSeed() throws Exception {
         Report here = new Simulation(4715, SECONDS, Seeds.members(4715), false, null).run();

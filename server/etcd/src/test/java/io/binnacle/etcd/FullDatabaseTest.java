@@ -3,6 +3,7 @@ package io.binnacle.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.binnacle.base.LongTest;
 import io.binnacle.base.Ports;
 import io.binnacle.server.boot.EmbeddedMember;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A database that has reached its quota accepts writes again once old revisions are compacted, without defragmentation.
  */
 @Timeout(120)
+@LongTest
 class FullDatabaseTest {
 
     private static final long QUOTA = 4_000_000;

@@ -2,6 +2,7 @@ package io.binnacle.etcdctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.command.Output;
 import io.binnacle.base.pem.HostNames;
@@ -89,6 +90,7 @@ class CertificateRotationTest {
         }
     }
 
+    @LongTest
     @Test
     void eachConnectionPresentsTheLatestCompletePair() throws Exception {
         Made first = make("first");

@@ -3,6 +3,7 @@ package io.binnacle.etcdctl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.LongTest;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.command.Output;
 import io.binnacle.rpc.CallKind;
@@ -64,6 +65,7 @@ class FailingCommandsTest {
         }
     }
 
+    @LongTest
     @Test
     void snapshotSaveGivesUpOnADeadEndpointByDefault() throws Exception {
         try (Socket notListening = new Socket()) {

@@ -38,7 +38,7 @@ final class GoDecoder {
                     .redirectErrorStream(true)
                     .start();
         } catch (IOException noGo) {
-            SharedFolder.absent("no go command: the real decoders cannot be built");
+            SharedFolder.absent("the program go");
             throw noGo;
         }
         String output = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -3,6 +3,7 @@ package io.binnacle.rpc.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.LongTest;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
@@ -134,6 +135,7 @@ class FlowTest {
         }
     }
 
+    @LongTest
     @Test
     void aLongMessageIsPulledOnlyAsFastAsTheClientReads() throws Exception {
         long length = 200L << 20;

@@ -58,7 +58,7 @@ class FrameFuzzTest {
     @Test
     void damagedFramesHarmOnlyTheirConnection() throws IOException {
         long seed = Seed.value();
-        int count = Seed.count(20_000);
+        int count = Seed.count(4_000, 20_000);
         assertThat(ResourceLeakDetector.getLevel()).isEqualTo(ResourceLeakDetector.Level.PARANOID);
         Random random = new Random(seed);
         Logger http2 = Logger.getLogger("io.netty.handler.codec.http2");

@@ -3,6 +3,7 @@ package io.binnacle.rpc.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.binnacle.base.LongTest;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.RpcMethod;
 import io.grpc.ManagedChannel;
@@ -72,6 +73,7 @@ class UploadTest {
         void with(TestServiceBlockingStub stub) throws Exception;
     }
 
+    @LongTest
     @Test
     void aLongRequestTakesAFewRoundTrips() throws Exception {
         overADistance(stub ->

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.binnacle.base.LongTest;
 import io.binnacle.etcdbrctl.http.Response;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.Waiting;
@@ -61,9 +62,9 @@ class RecordedHttpIT {
     }
 
     /** These mostly wait for periods and timeouts, so they run side by side. */
+    @LongTest
     @TestFactory
     List<DynamicTest> aLongScenarioReplays(@TempDir Path home) {
-        Needs.longRun();
         Needs.shared();
         Needs.etcd37();
         List<DynamicTest> tests = new ArrayList<>();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.api.etcdserverpb.AuthUserListRequest;
 import io.binnacle.api.etcdserverpb.AuthUserListResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restored directories start under the source's version of etcd and under Binnacle. */
+@LongTest
 final class RestoredClusterIT {
     private static final List<String> FLAGS = List.of(
             "--unsafe-no-fsync",
@@ -40,7 +42,6 @@ final class RestoredClusterIT {
     private final BackupFolder folder;
 
     RestoredClusterIT(@TempDir Path temp) {
-        Needs.longRun();
         this.temp = temp;
         folder = new BackupFolder(temp);
     }

@@ -7,6 +7,7 @@ import io.binnacle.api.etcdserverpb.AuthEnableRequest;
 import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
 import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
+import io.binnacle.base.LongTest;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.ServerSetup;
@@ -31,9 +32,9 @@ class SecuredSidecarsIT {
         this.home = home;
     }
 
+    @LongTest
     @Test
     void aLearnerIsPromotedAndItsSidecarPassesRequestsOn() throws Exception {
-        Needs.longRun();
         try (Pod leader = new Pod(home, 0, Needs.etcd37().server());
                 Pod learner = new Pod(home, 1, Needs.etcd37().server())) {
             List<Pod> both = List.of(leader, learner);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.etcdserverpb.MemberListResponse;
+import io.binnacle.base.LongTest;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.etcdbrctl.http.Response;
 import io.binnacle.etcdbrctl.http.WebServer;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The sidecar's duties in a cluster of real etcd and Binnacle. */
+@LongTest
 class SidecarClusterIT {
     private final Path home;
 
@@ -57,7 +59,6 @@ class SidecarClusterIT {
 
     @Test
     void aClusterGrowsReplacesADamagedMemberAndIsDefragmented() throws IOException {
-        Needs.longRun();
         try (Pod first = new Pod(home, 0, Needs.etcd37().server());
                 Pod second = new Pod(home, 1, Needs.ourServer());
                 Pod third = new Pod(home, 2, Needs.etcd37().server())) {
@@ -131,7 +132,6 @@ class SidecarClusterIT {
 
     @Test
     void aChangedPeerUrlReachesTheClusterAndTheWrapperRestartsTheMember() throws Exception {
-        Needs.longRun();
         BlockingQueue<String> stops = new LinkedBlockingQueue<>();
         WebServer.Handler stop = request -> {
             stops.add(request.method());

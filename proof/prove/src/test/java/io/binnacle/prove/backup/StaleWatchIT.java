@@ -8,6 +8,7 @@ import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
@@ -27,9 +28,9 @@ final class StaleWatchIT {
     private static final String PODS_END = "/registry/pods0";
     private static final String POD = PODS + "shop/web";
 
+    @LongTest
     @Test
     void revisionsFromBeforeARestoreAreRefusedAndARelistWorks(@TempDir Path temp) throws Exception {
-        Needs.longRun();
         BackupFolder folder = new BackupFolder(temp);
         ServerSetup setup = ServerSetup.recorded(temp.resolve("member"), List.of("--unsafe-no-fsync"));
         long past;

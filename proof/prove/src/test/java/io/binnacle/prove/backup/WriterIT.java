@@ -3,6 +3,7 @@ package io.binnacle.prove.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.etcdbrctl.backup.Stored;
@@ -268,10 +269,10 @@ final class WriterIT {
         }
     }
 
+    @LongTest
     @ParameterizedTest
     @ValueSource(strings = {"3.5", "3.6"})
     void olderServersAreBackedUpAcrossACompactionAtTheLastStoredRevision(String version) throws Exception {
-        Needs.longRun();
         wipe();
         start(version.equals("3.5") ? Needs.etcd35() : Needs.etcd36());
         long stored = history.steps(20).revision();
@@ -282,9 +283,9 @@ final class WriterIT {
         for (RandomHistory.Moment moment : moments) folder.requireRestores(moment);
     }
 
+    @LongTest
     @Test
     void sigtermStoresTheLastChangesAndAKilledRunsFilesAreSweptAway() throws Exception {
-        Needs.longRun();
         for (boolean kill : new boolean[] {true, false}) {
             Process process = folder.start(
                     "snapshot", folder.writerFlags(address, "--delta-snapshot-period=1h", "--log-level=5"));

@@ -4,6 +4,7 @@ import static io.binnacle.prove.certificates.SecureMember.SOON;
 import static io.binnacle.prove.certificates.SecureMember.admits;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.etcd.net.ClientFiles;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.Repository;
@@ -56,9 +57,9 @@ final class AuthorityRotationIT {
         processes.forEach(ServerProcess::close);
     }
 
+    @LongTest
     @Test
     void noRequestFailsAndOnlyTheNewAuthorityCountsAfterwards() throws Exception {
-        Needs.longRun();
         issue();
         for (int at = 0; at < MEMBERS; at++) members.add(SecureMember.in(temp.resolve(HOLDERS.get(at))));
         for (SecureMember member : members) processes.add(launch(member));

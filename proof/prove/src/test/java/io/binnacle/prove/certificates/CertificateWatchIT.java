@@ -5,6 +5,7 @@ import static io.binnacle.prove.certificates.SecureMember.SOON;
 import static io.binnacle.prove.certificates.Specimen.Verdict.GOOD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.certificates.OpenSsl.Issued;
 import io.binnacle.prove.process.Repository;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member and a proxy follow their certificate files, and say what is wrong with them. */
+@LongTest
 final class CertificateWatchIT {
     private static final String CA = "basicConstraints=CA:true";
     private static final String HOST = "subjectAltName=IP:127.0.0.1";
@@ -108,7 +110,6 @@ final class CertificateWatchIT {
 
     @Test
     void theProxyTakesANewAuthorityForItsClientsAndForTheMembers() throws Exception {
-        Needs.longRun();
         Issued old = root("old", "");
         Issued next = root("next", "");
         Path newcomer = holder(next, "").writeTo(temp.resolve("newcomer"));

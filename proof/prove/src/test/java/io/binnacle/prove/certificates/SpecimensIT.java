@@ -7,6 +7,7 @@ import static io.binnacle.prove.certificates.Specimen.Verdict.GOOD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.LongTest;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.command.Output;
 import io.binnacle.etcdctl.Etcdctl;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real etcd gives each specimen its verdict, as a client's, a peer's and a server's certificate, and so do we. */
+@LongTest
 final class SpecimensIT {
     private static Specimens specimens;
     private static Specimen plain;
@@ -49,7 +51,6 @@ final class SpecimensIT {
 
     @BeforeAll
     static void issue(@TempDir Path folder) {
-        Needs.longRun();
         specimens = new Specimens(new OpenSsl(folder));
         plain = specimens.common.getFirst();
     }

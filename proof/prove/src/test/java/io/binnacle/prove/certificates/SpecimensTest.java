@@ -2,6 +2,7 @@ package io.binnacle.prove.certificates;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.base.pem.Authorities;
 import io.binnacle.base.pem.CertifiedKey;
 import io.binnacle.base.pem.ChainCheck;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Our parsers and checks give etcd's verdicts, without a connection. {@link SpecimensIT} asks real etcd for them. */
 final class SpecimensTest {
 
+    @LongTest
     @Test
     void everySpecimenGetsItsVerdict(@TempDir Path temp) throws Exception {
         SoftAssertions softly = new SoftAssertions();

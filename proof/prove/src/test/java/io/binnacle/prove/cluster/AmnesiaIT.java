@@ -3,6 +3,7 @@ package io.binnacle.prove.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Operators' mishaps on real processes. Member 0 has the mishap; the others are ours, or real etcd. */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
+@LongTest
 class AmnesiaIT {
 
     private static final Duration WAIT_MAX = Duration.ofSeconds(60);
@@ -43,7 +45,6 @@ class AmnesiaIT {
 
     @BeforeEach
     void needs() {
-        Needs.longRun();
         ours = Needs.ourServer();
     }
 

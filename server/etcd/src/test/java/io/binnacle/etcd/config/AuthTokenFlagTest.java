@@ -3,6 +3,7 @@ package io.binnacle.etcd.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.start.StartError;
 import java.nio.file.Files;
@@ -54,6 +55,7 @@ class AuthTokenFlagTest {
                 .hasMessage(text);
     }
 
+    @LongTest
     @Test
     void aPrivateKeyAloneIsEnough() throws Exception {
         for (String algorithm : new String[] {"RS256", "PS384", "ES256", "ES384", "ES512", "EdDSA"}) {

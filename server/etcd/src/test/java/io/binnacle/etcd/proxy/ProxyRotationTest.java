@@ -2,6 +2,7 @@ package io.binnacle.etcd.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.base.Ports;
 import io.binnacle.etcd.net.ClientFiles;
 import io.binnacle.rpc.CertificateMaker;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The proxy picks up a replaced client certificate, unless that would log all its clients in as one user. */
+@LongTest
 class ProxyRotationTest {
     private final Path folder;
 

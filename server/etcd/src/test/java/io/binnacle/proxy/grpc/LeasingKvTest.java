@@ -15,6 +15,7 @@ import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
+import io.binnacle.base.LongTest;
 import io.binnacle.base.Ports;
 import io.binnacle.base.Seed;
 import io.binnacle.client.Call;
@@ -127,6 +128,7 @@ class LeasingKvTest {
         }
     }
 
+    @LongTest
     @Test
     void aKeyThatGoesWithALeaseIsNotHeld() throws Exception {
         try (ProxyUnderTest proxy = proxy();
@@ -144,6 +146,7 @@ class LeasingKvTest {
         }
     }
 
+    @LongTest
     @Test
     void whoReadsSeesAllThatWasWrittenBeforeThroughAnyProxy() throws Exception {
         SplittableRandom random = new SplittableRandom(Seed.value());

@@ -3,6 +3,7 @@ package io.binnacle.member.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.base.LongTest;
 import io.binnacle.member.apply.Identity;
 import java.nio.charset.StandardCharsets;
 import java.security.InvalidKeyException;
@@ -27,6 +28,7 @@ class JwtTokensTest {
         return new JwtKey("HS256", key, key);
     }
 
+    @LongTest
     @Test
     void everyAlgorithmTakesItsOwnTokensAndNoChangedOnes() throws Exception {
         KeyPair rsa = KeyPairGenerator.getInstance("RSA").generateKeyPair();

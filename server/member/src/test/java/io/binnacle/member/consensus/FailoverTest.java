@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class FailoverTest {
 
     private static final long SEED = Seed.value();
-    private static final int KILLS = Seed.count(500);
+    private static final int KILLS = Seed.count(100, 500);
     /** 1.5 times the one-second election timeout. */
     private static final long MOST_NANOS = TimeUnit.MILLISECONDS.toNanos(1500);
 

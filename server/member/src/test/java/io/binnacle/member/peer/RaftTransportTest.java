@@ -3,6 +3,7 @@ package io.binnacle.member.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.transport.Transport;
@@ -101,6 +102,7 @@ class RaftTransportTest {
         }
     }
 
+    @LongTest
     @Test
     void idleStreamsStay() throws Exception {
         try (TestMember a = TestMember.start(1, folder);
@@ -141,6 +143,7 @@ class RaftTransportTest {
         }
     }
 
+    @LongTest
     @Test
     void brokenConnectionsLoseMessagesButNeverBendThem() throws Exception {
         SplittableRandom random = new SplittableRandom(seed);

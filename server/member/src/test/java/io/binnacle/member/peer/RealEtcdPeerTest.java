@@ -1,12 +1,13 @@
 package io.binnacle.member.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.base.LongTest;
 import io.binnacle.base.MemberIds;
 import io.binnacle.base.Ports;
+import io.binnacle.base.SharedFolder;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.Entry;
@@ -36,8 +37,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests a two-member cluster in which one member is real etcd and the other is this transport, with just enough Raft
- * logic for each test. Runs only if {@code BINNACLE_INTEROP=1}.
+ * logic for each test.
  */
+@LongTest
 class RealEtcdPeerTest {
 
     private static final String TOKEN = "half-real";
@@ -58,10 +60,9 @@ class RealEtcdPeerTest {
         String variable = "BINNACLE_ETCD" + version;
         String named = System.getenv().getOrDefault(variable, "");
         Path programs = named.isEmpty() ? Path.of("../../proof/interop/target", "etcd" + version) : Path.of(named);
-        if (!"1".equals(System.getenv("BINNACLE_INTEROP")) || !Files.isExecutable(programs.resolve("server"))) {
-            String line = "skipped: needs BINNACLE_INTEROP=1 and proof/interop/build or " + variable;
-            System.out.println(line);
-            abort(line);
+        if (!Files.isExecutable(programs.resolve("server"))) {
+            SharedFolder.absent(
+                    "etcd 3." + version.substring(1) + " (run proof/interop/build, or set " + variable + ")");
         }
         return programs;
     }

@@ -3,6 +3,7 @@ package io.binnacle.member.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.LongTest;
 import io.binnacle.io.VirtualThreadOffload;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.transport.SnapshotSource;
@@ -102,6 +103,7 @@ class SnapshotTransferTest {
         }
     }
 
+    @LongTest
     @Test
     void aLongDatabaseArrivesWholeAndNeverLiesInMemory() throws Exception {
         long length = 64 << 20;

@@ -22,7 +22,7 @@ class RandomWriterTest {
     @Test
     void whatIsCalledRestorableRestoresAndTheWindowIsKept(@TempDir Path temp) throws InterruptedException {
         long first = Seed.value();
-        for (int run = 0; run < Seed.count(10); run++) play(first + run, temp);
+        for (int run = 0; run < Seed.count(3, 10); run++) play(first + run, temp);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.binnacle.archive.Archive;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.base.Check;
+import io.binnacle.base.LongTest;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.restore.Database;
@@ -46,6 +47,7 @@ final class RecordedBucketsTest {
             "name-ends-too-low",
             "65-65");
 
+    @LongTest
     @TestFactory
     List<DynamicTest> everyBucketRestoresToItsFactsAndEveryRevisionToItsHash(@TempDir Path temp) throws IOException {
         return new SystemDisk()
