@@ -1,9 +1,9 @@
 package io.binnacle.restore;
 
-import io.binnacle.base.GoJson;
 import io.binnacle.base.MemberIds;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.GoQuote;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.url.ResolvedUrls;
 import io.binnacle.base.url.UrlCheck;
 import java.net.UnknownHostException;
@@ -25,13 +25,11 @@ public record InitialCluster(List<Founder> members, long clusterId) {
     public record Founder(long id, String name, List<String> peerUrls) {
         /** The member's JSON as stored in the log and the database. */
         String json() {
-            StringBuilder json = new StringBuilder("{\"id\":")
-                    .append(Long.toUnsignedString(id))
-                    .append(",\"peerURLs\":[");
-            for (int at = 0; at < peerUrls.size(); at++) {
-                GoJson.quote(at == 0 ? json : json.append(','), peerUrls.get(at));
-            }
-            return GoJson.quote(json.append("],\"name\":"), name).append('}').toString();
+            return new JsonObject()
+                    .unsigned("id", id)
+                    .list("peerURLs", peerUrls)
+                    .put("name", name)
+                    .toString();
         }
     }
 

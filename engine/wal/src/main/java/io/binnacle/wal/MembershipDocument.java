@@ -1,7 +1,8 @@
 package io.binnacle.wal;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.GoJson;
+import io.binnacle.base.json.JsonObject;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -59,7 +60,6 @@ public final class MembershipDocument {
     }
 
     private final Node root = new Node(0, null);
-    private final StringBuilder json = new StringBuilder(8192);
     private long index;
 
     private MembershipDocument() {}
@@ -89,17 +89,14 @@ public final class MembershipDocument {
     private void member(Node zero, Member member) {
         index++;
         Node node = directory(directory(zero, "members"), Long.toHexString(member.id()));
-        StringBuilder raft = new StringBuilder("{\"peerURLs\":");
-        strings(raft, member.peerUrls());
-        if (member.learner()) raft.append(",\"isLearner\":true");
-        node.children.put("raftAttributes", new Node(index, raft.append('}').toString()));
+        JsonObject raft = new JsonObject().list("peerURLs", member.peerUrls());
+        if (member.learner()) raft.put("isLearner", true);
+        node.children.put("raftAttributes", new Node(index, raft.toString()));
         if (member.clientUrls().isEmpty()) return;
-        StringBuilder attributes = new StringBuilder("{");
-        if (!member.name().isEmpty()) {
-            GoJson.quote(attributes.append("\"name\":"), member.name()).append(',');
-        }
-        strings(attributes.append("\"clientURLs\":"), member.clientUrls());
-        node.children.put("attributes", new Node(++index, attributes.append('}').toString()));
+        JsonObject attributes = new JsonObject();
+        if (!member.name().isEmpty()) attributes.put("name", member.name());
+        attributes.list("clientURLs", member.clientUrls());
+        node.children.put("attributes", new Node(++index, attributes.toString()));
     }
 
     private Node directory(Node parent, String name) {
@@ -107,51 +104,35 @@ public final class MembershipDocument {
     }
 
     private Bytes write() {
-        json.append("{\"Root\":");
-        node("/", root);
-        json.append(",\"WatcherHub\":{\"EventHistory\":{\"Queue\":{\"Events\":[null")
-                .append(",null".repeat(EVENT_SLOTS - 1))
-                .append("],\"Size\":0,\"Front\":0,\"Back\":0,\"Capacity\":")
-                .append(EVENT_SLOTS)
-                .append("},\"StartIndex\":0,\"LastIndex\":")
-                .append(index)
-                .append("}},\"CurrentIndex\":")
-                .append(index)
-                .append(",\"Stats\":{");
-        for (String counter : COUNTERS) json.append('"').append(counter).append("\":0,");
-        json.setLength(json.length() - 1);
-        json.append("},\"CurrentVersion\":2}");
-        return Bytes.utf8(json.toString());
+        JsonObject queue = new JsonObject()
+                .list("Events", Arrays.asList(new Object[EVENT_SLOTS]))
+                .put("Size", 0)
+                .put("Front", 0)
+                .put("Back", 0)
+                .put("Capacity", EVENT_SLOTS);
+        JsonObject history =
+                new JsonObject().put("Queue", queue).put("StartIndex", 0).put("LastIndex", index);
+        JsonObject stats = new JsonObject();
+        for (String counter : COUNTERS) stats.put(counter, 0);
+        return new JsonObject()
+                .put("Root", json("/", root))
+                .put("WatcherHub", new JsonObject().put("EventHistory", history))
+                .put("CurrentIndex", index)
+                .put("Stats", stats)
+                .put("CurrentVersion", 2)
+                .toBytes();
     }
 
-    private void node(String path, Node node) {
-        GoJson.quote(json.append("{\"Path\":"), path)
-                .append(",\"CreatedIndex\":")
-                .append(node.index)
-                .append(",\"ModifiedIndex\":")
-                .append(node.index)
-                .append(",\"ExpireTime\":\"0001-01-01T00:00:00Z\",\"Value\":");
-        if (node.value != null) {
-            GoJson.quote(json, node.value).append(",\"Children\":null}");
-            return;
-        }
-        json.append("\"\",\"Children\":{");
-        boolean first = true;
-        for (Map.Entry<String, Node> child : node.children.entrySet()) {
-            if (!first) json.append(',');
-            first = false;
-            GoJson.quote(json, child.getKey()).append(':');
-            node(path.equals("/") ? "/" + child.getKey() : path + "/" + child.getKey(), child.getValue());
-        }
-        json.append("}}");
-    }
-
-    private static void strings(StringBuilder to, List<String> texts) {
-        to.append('[');
-        for (int at = 0; at < texts.size(); at++) {
-            if (at > 0) to.append(',');
-            GoJson.quote(to, texts.get(at));
-        }
-        to.append(']');
+    private static JsonObject json(String path, Node node) {
+        JsonObject children = new JsonObject();
+        String above = path.equals("/") ? path : path + "/";
+        node.children.forEach((name, child) -> children.put(name, json(above + name, child)));
+        return new JsonObject()
+                .put("Path", path)
+                .put("CreatedIndex", node.index)
+                .put("ModifiedIndex", node.index)
+                .put("ExpireTime", "0001-01-01T00:00:00Z")
+                .put("Value", node.value == null ? "" : node.value)
+                .put("Children", node.value == null ? children : null);
     }
 }

@@ -1,6 +1,6 @@
 package io.binnacle.yaml;
 
-import io.binnacle.base.GoJson;
+import io.binnacle.base.json.JsonWriter;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -163,7 +163,7 @@ public final class YamlText {
         return switch (key) {
             case String text -> text;
             case Boolean bool -> bool.toString();
-            case BigDecimal number -> GoJson.number(number);
+            case BigDecimal number -> JsonWriter.number(number);
             case null, default -> throw malformed("unsupported map key");
         };
     }

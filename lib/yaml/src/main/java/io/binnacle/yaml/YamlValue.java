@@ -1,7 +1,7 @@
 package io.binnacle.yaml;
 
-import io.binnacle.base.GoJson;
 import io.binnacle.base.command.GoQuote;
+import io.binnacle.base.json.JsonWriter;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +52,7 @@ public record YamlValue(@Nullable Object value) {
     public String text() {
         return switch (value) {
             case String text -> text;
-            case BigDecimal number -> GoJson.number(number);
+            case BigDecimal number -> JsonWriter.number(number);
             case Boolean bool -> bool.toString();
             case null, default -> "";
         };

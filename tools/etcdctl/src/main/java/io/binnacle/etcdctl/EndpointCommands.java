@@ -1,6 +1,7 @@
 package io.binnacle.etcdctl;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmResponse;
@@ -15,13 +16,13 @@ import io.binnacle.base.command.GoDuration;
 import io.binnacle.base.command.HumanBytes;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.TextTable;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.StringJoiner;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
@@ -125,13 +126,15 @@ final class EndpointCommands {
                 }
             }
             case JSON -> {
-                StringJoiner json = new StringJoiner(",", "[", "]");
+                List<JsonObject> json = new ArrayList<>();
                 for (Health one : all) {
-                    json.add("{\"endpoint\":" + JsonForm.quoted(one.endpoint()) + ",\"health\":" + one.healthy()
-                            + ",\"took\":\"" + one.took() + "\""
-                            + (one.error().isEmpty() ? "" : ",\"error\":" + JsonForm.quoted(one.error())) + "}");
+                    JsonObject health = new JsonObject()
+                            .put("endpoint", one.endpoint())
+                            .put("health", one.healthy())
+                            .put("took", one.took());
+                    json.add(one.error().isEmpty() ? health : health.put("error", one.error()));
                 }
-                call.out().line(all.isEmpty() ? "null" : json.toString());
+                call.out().line(json(json));
             }
             case TABLE -> {
                 TextTable table = new TextTable("endpoint", "health", "took", "error");
@@ -200,12 +203,11 @@ final class EndpointCommands {
                 printer.out().print(table.text());
             }
             case FIELDS -> all.forEach(one -> fields(printer, one));
-            case JSON -> {
-                StringJoiner json = new StringJoiner(",", "[", "]");
-                all.forEach(one -> json.add("{\"Endpoint\":" + JsonForm.quoted(one.endpoint()) + ",\"Status\":"
-                        + JsonForm.of(one.reply()) + "}"));
-                printer.out().line(all.isEmpty() ? "null" : json.toString());
-            }
+            case JSON ->
+                printer.out()
+                        .line(json(all.stream()
+                                .map(one -> json(one.endpoint(), "Status", one.reply()))
+                                .toList()));
             case PROTOBUF -> throw printer.unsupported();
         }
     }
@@ -292,12 +294,11 @@ final class EndpointCommands {
                     printer.out().line("");
                 }
             }
-            case JSON -> {
-                StringJoiner json = new StringJoiner(",", "[", "]");
-                all.forEach(one -> json.add("{\"Endpoint\":" + JsonForm.quoted(one.endpoint()) + ",\"HashKV\":"
-                        + JsonForm.of(one.reply()) + "}"));
-                printer.out().line(all.isEmpty() ? "null" : json.toString());
-            }
+            case JSON ->
+                printer.out()
+                        .line(json(all.stream()
+                                .map(one -> json(one.endpoint(), "HashKV", one.reply()))
+                                .toList()));
             case PROTOBUF -> throw printer.unsupported();
         }
     }
@@ -308,5 +309,13 @@ final class EndpointCommands {
             Integer.toUnsignedString(one.reply().getHash()),
             Long.toString(one.reply().getHashRevision())
         };
+    }
+
+    private static JsonObject json(String endpoint, String field, Message reply) {
+        return new JsonObject().put("Endpoint", endpoint).encoded(field, JsonForm.of(reply));
+    }
+
+    private static String json(List<JsonObject> endpoints) {
+        return endpoints.isEmpty() ? "null" : JsonObject.array(endpoints);
     }
 }

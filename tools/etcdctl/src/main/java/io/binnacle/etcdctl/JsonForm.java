@@ -4,8 +4,9 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.binnacle.base.GoJson;
+import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.base.command.Output;
+import io.binnacle.base.json.JsonWriter;
 import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,8 @@ final class JsonForm {
     private static final int PIECE_CHARS = 1 << 14;
     private static final int BYTES_AT_ONCE = 3 << 12; // a whole number of base64 groups
 
-    private final StringBuilder json = new StringBuilder(512);
+    private final StringBuilder buffer = new StringBuilder(512);
+    private final JsonWriter json = new JsonWriter(buffer);
     private final boolean idsInHex;
     private final @Nullable Output out;
 
@@ -34,6 +36,25 @@ final class JsonForm {
         out.print(form.json.toString());
     }
 
+    /** Prints a watch response in chunks, with the fields of Go's client. */
+    static void printWatch(WatchResponse reply, Output out) {
+        JsonForm form = new JsonForm(false, out);
+        JsonWriter json = form.json.open('{').name("Header");
+        form.message(reply.getHeader());
+        if (reply.getEventsCount() == 0) {
+            json.field("Events", null);
+        } else {
+            json.name("Events").open('[');
+            reply.getEventsList().forEach(form::message);
+            json.close(']');
+        }
+        json.field("CompactRevision", reply.getCompactRevision())
+                .field("Canceled", reply.getCanceled())
+                .field("Created", reply.getCreated())
+                .field("CancelReason", "");
+        out.line(json.close('}').toString());
+    }
+
     /** Encodes a message as JSON. */
     static String of(Message message) {
         return of(message, false);
@@ -46,42 +67,22 @@ final class JsonForm {
         return form.json.toString();
     }
 
-    /** A message's JSON fields without the enclosing braces. */
-    static String members(Message message) {
-        String text = of(message);
-        return text.substring(1, text.length() - 1);
-    }
-
-    /** Quotes text as a JSON string. */
-    static String quoted(String text) {
-        return GoJson.quote(new StringBuilder(), text).toString();
-    }
-
     private void message(Message message) {
-        json.append('{');
-        boolean first = true;
+        json.open('{');
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
             boolean present = field.isRepeated() ? message.getRepeatedFieldCount(field) > 0 : message.hasField(field);
             if (!present) continue;
-            json.append(first ? "\"" : ",\"").append(field.getName()).append("\":");
-            first = false;
+            json.name(field.getName());
             Object value = message.getField(field);
             if (field.isRepeated()) {
-                list(field, (List<?>) value);
+                json.open('[');
+                for (Object element : (List<?>) value) value(field, element);
+                json.close(']');
             } else {
                 value(field, value);
             }
         }
-        json.append('}');
-    }
-
-    private void list(FieldDescriptor field, List<?> values) {
-        json.append('[');
-        for (int i = 0; i < values.size(); i++) {
-            if (i > 0) json.append(',');
-            value(field, values.get(i));
-        }
-        json.append(']');
+        json.close('}');
     }
 
     private void value(FieldDescriptor field, Object value) {
@@ -89,37 +90,34 @@ final class JsonForm {
             case Message nested
             when field.getContainingType().getName().equals("TxnResponse")
                     && field.getName().equals("responses") -> {
-                json.append("{\"Response\":"); // a oneof is a separate field in Go's structs
+                json.open('{').name("Response"); // a oneof is a separate field in Go's structs
                 message(nested);
-                json.append('}');
+                json.close('}');
             }
             case Message nested -> message(nested);
             case ByteString bytes -> bytes(bytes);
-            case String text -> GoJson.quote(json, text);
-            case EnumValueDescriptor constant -> json.append(constant.getNumber());
-            case Boolean truth -> json.append(truth.booleanValue());
+            case String text -> json.value(text);
+            case EnumValueDescriptor constant -> json.value(constant.getNumber());
+            case Boolean truth -> json.value(truth);
             case Long number -> number(field, number);
             case Integer number ->
-                json.append(
-                        field.getType() == FieldDescriptor.Type.UINT32
-                                ? Integer.toUnsignedString(number)
-                                : number.toString());
+                json.value(field.getType() == FieldDescriptor.Type.UINT32 ? Integer.toUnsignedLong(number) : number);
             default -> throw new IllegalStateException("unsupported field type " + field.getType());
         }
     }
 
     private void bytes(ByteString bytes) {
-        json.append('"');
+        json.next().append('"');
         for (int at = 0; at < bytes.size(); at += BYTES_AT_ONCE) {
             byte[] some = bytes.substring(at, Math.min(bytes.size(), at + BYTES_AT_ONCE))
                     .toByteArray();
-            json.append(Base64.getEncoder().encodeToString(some));
-            if (out != null && json.length() >= PIECE_CHARS) {
+            buffer.append(Base64.getEncoder().encodeToString(some));
+            if (out != null && buffer.length() >= PIECE_CHARS) {
                 out.print(json.toString());
-                json.setLength(0);
+                buffer.setLength(0);
             }
         }
-        json.append('"');
+        buffer.append('"');
     }
 
     private void number(FieldDescriptor field, long number) {
@@ -128,9 +126,9 @@ final class JsonForm {
                 || field.getName().equals("member_id")
                 || field.getName().equals("ID");
         if (idsInHex && unsigned && id) {
-            json.append('"').append(Long.toHexString(number)).append('"');
+            json.value(Long.toHexString(number));
         } else {
-            json.append(unsigned ? Long.toUnsignedString(number) : Long.toString(number));
+            json.next().append(unsigned ? Long.toUnsignedString(number) : Long.toString(number));
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.binnacle.etcdctl;
 
-import io.binnacle.base.GoJson;
 import io.binnacle.base.command.Output;
+import io.binnacle.base.json.JsonWriter;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -25,25 +25,15 @@ final class JsonLog {
 
     /** Fields are name-value pairs; each value is a string or a number. */
     void line(String level, String message, Object... fields) {
-        StringBuilder line = new StringBuilder(256)
-                .append("{\"level\":\"")
-                .append(level)
-                .append("\",\"ts\":\"")
-                .append(TIME.format(OffsetDateTime.now(ZoneId.systemDefault())))
-                .append('"');
-        if (!logger.isEmpty()) line.append(",\"logger\":\"").append(logger).append('"');
-        line.append(",\"caller\":\"ctl/")
-                .append(logger.isEmpty() ? "etcdctl" : logger)
-                .append("\",\"msg\":");
-        GoJson.quotePlainly(line, message);
+        JsonWriter json =
+                new JsonWriter(new StringBuilder(256)).withoutHtmlEscapes().open('{');
+        json.field("level", level).field("ts", TIME.format(OffsetDateTime.now(ZoneId.systemDefault())));
+        if (!logger.isEmpty()) json.field("logger", logger);
+        json.field("caller", "ctl/" + (logger.isEmpty() ? "etcdctl" : logger)).field("msg", message);
         for (int i = 0; i < fields.length; i += 2) {
-            line.append(",\"").append(fields[i]).append("\":");
-            if (fields[i + 1] instanceof Number number) {
-                line.append(number);
-            } else {
-                GoJson.quotePlainly(line, fields[i + 1].toString());
-            }
+            json.field(
+                    fields[i].toString(), fields[i + 1] instanceof Number number ? number : fields[i + 1].toString());
         }
-        err.print(line.append("}\n").toString()).flush();
+        err.line(json.close('}').toString()).flush();
     }
 }

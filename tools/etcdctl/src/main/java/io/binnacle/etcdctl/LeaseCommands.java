@@ -17,12 +17,13 @@ import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.GoNumbers;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.Output;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
 import java.util.Base64;
 import java.util.List;
-import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code lease}. Go's client does not return protobuf messages for these calls, hence the hand-written JSON and the
@@ -53,8 +54,10 @@ final class LeaseCommands {
             print(
                     printer,
                     reply.getHeader(),
-                    ",\"ID\":" + reply.getID() + ",\"TTL\":" + reply.getTTL() + ",\"Error\":"
-                            + JsonForm.quoted(reply.getError()),
+                    new JsonObject()
+                            .put("ID", reply.getID())
+                            .put("TTL", reply.getTTL())
+                            .put("Error", reply.getError()),
                     () -> call.out()
                             .line("lease " + Printer.leaseHex(reply.getID()) + " granted with TTL(" + reply.getTTL()
                                     + "s)"),
@@ -100,8 +103,11 @@ final class LeaseCommands {
             print(
                     printer,
                     reply.getHeader(),
-                    ",\"id\":" + reply.getID() + ",\"ttl\":" + reply.getTTL() + ",\"granted-ttl\":"
-                            + reply.getGrantedTTL() + ",\"keys\":" + base64(reply.getKeysList()),
+                    new JsonObject()
+                            .put("id", reply.getID())
+                            .put("ttl", reply.getTTL())
+                            .put("granted-ttl", reply.getGrantedTTL())
+                            .list("keys", base64(reply.getKeysList())),
                     () -> simpleTimeToLive(call.out(), reply, keys),
                     () -> {
                         printer.lease("ID", reply.getID());
@@ -112,11 +118,11 @@ final class LeaseCommands {
         }
     }
 
-    private static String base64(List<ByteString> keys) {
-        if (keys.isEmpty()) return "null";
-        StringJoiner json = new StringJoiner(",", "[", "]");
-        keys.forEach(key -> json.add("\"" + Base64.getEncoder().encodeToString(key.toByteArray()) + "\""));
-        return json.toString();
+    private static @Nullable List<String> base64(List<ByteString> keys) {
+        if (keys.isEmpty()) return null;
+        return keys.stream()
+                .map(key -> Base64.getEncoder().encodeToString(key.toByteArray()))
+                .toList();
     }
 
     private static void simpleTimeToLive(Output out, LeaseTimeToLiveResponse reply, boolean keys) {
@@ -141,12 +147,13 @@ final class LeaseCommands {
             LeaseLeasesResponse reply = session.ask(
                     Rpc.leaseLeases(), LeaseLeasesRequest.getDefaultInstance(), Client.FOREVER, Exits.BAD_CONNECTION);
             Printer printer = session.printer();
-            StringJoiner leases = new StringJoiner(",", ",\"leases\":[", "]");
-            reply.getLeasesList().forEach(lease -> leases.add("{\"id\":" + lease.getID() + "}"));
+            List<JsonObject> leases = reply.getLeasesList().stream()
+                    .map(lease -> new JsonObject().put("id", lease.getID()))
+                    .toList();
             print(
                     printer,
                     reply.getHeader(),
-                    leases.toString(),
+                    new JsonObject().list("leases", leases),
                     () -> {
                         call.out().line("found " + reply.getLeasesCount() + " leases");
                         reply.getLeasesList().forEach(lease -> call.out().line(Printer.leaseHex(lease.getID())));
@@ -193,7 +200,7 @@ final class LeaseCommands {
         print(
                 printer,
                 reply.getHeader(),
-                ",\"ID\":" + reply.getID() + ",\"TTL\":" + reply.getTTL(),
+                new JsonObject().put("ID", reply.getID()).put("TTL", reply.getTTL()),
                 () -> printer.out()
                         .line("lease " + Printer.leaseHex(reply.getID()) + " keepalived with TTL(" + reply.getTTL()
                                 + ")"),
@@ -203,7 +210,7 @@ final class LeaseCommands {
                 });
     }
 
-    private static void print(Printer printer, ResponseHeader header, String json, Runnable simple, Runnable fields)
+    private static void print(Printer printer, ResponseHeader header, JsonObject json, Runnable simple, Runnable fields)
             throws CommandFailure {
         switch (printer.form()) {
             case SIMPLE -> simple.run();
@@ -211,10 +218,12 @@ final class LeaseCommands {
                 printer.header(header);
                 fields.run();
             }
-            case JSON -> {
-                String members = JsonForm.members(header) + json;
-                printer.out().line("{" + (members.startsWith(",") ? members.substring(1) : members) + "}");
-            }
+            case JSON ->
+                printer.out()
+                        .line(new JsonObject()
+                                .fieldsOf(JsonForm.of(header))
+                                .fieldsOf(json.toString())
+                                .toString());
             case PROTOBUF -> printer.out().write(((Message) header).toByteArray());
             case TABLE -> throw printer.unsupported();
         }

@@ -6,7 +6,6 @@ import io.binnacle.api.mvccpb.Event;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.command.Invocation;
-import io.binnacle.base.command.Output;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +65,7 @@ final class WatchPrinter {
                     printer.pair("", event.getKv());
                 }
             }
-            case JSON -> json(reply);
+            case JSON -> JsonForm.printWatch(reply, printer.out());
             case PROTOBUF ->
                 printer.protobuf(reply.toBuilder()
                         .clearWatchId()
@@ -81,21 +80,6 @@ final class WatchPrinter {
         call.out().line(event.getType().name());
         if (event.hasPrevKv()) printer.simplePair(event.getPrevKv());
         printer.simplePair(event.getKv());
-    }
-
-    private void json(WatchResponse reply) {
-        Output out = printer.out();
-        out.print("{\"Header\":" + JsonForm.of(reply.getHeader()) + ",\"Events\":"
-                + (reply.getEventsCount() == 0 ? "null" : ""));
-        String before = "[";
-        for (Event event : reply.getEventsList()) {
-            out.print(before);
-            JsonForm.print(event, out);
-            before = ",";
-        }
-        out.line((reply.getEventsCount() == 0 ? "" : "]") + ",\"CompactRevision\":" + reply.getCompactRevision()
-                + ",\"Canceled\":" + reply.getCanceled() + ",\"Created\":" + reply.getCreated()
-                + ",\"CancelReason\":\"\"}");
     }
 
     private void run(Event event, long revision) throws CommandFailure, InterruptedException {

@@ -6,6 +6,7 @@ import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.Output;
 import io.binnacle.base.command.TextTable;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.io.SystemClock;
 import io.binnacle.io.SystemDisk;
@@ -67,7 +68,11 @@ final class HashKv {
         switch (format) {
             case SIMPLE -> out.line(sum + ", " + at + ", " + compacted);
             case JSON ->
-                out.line("{\"hash\":" + sum + ",\"hashRevision\":" + at + ",\"compactRevision\":" + compacted + "}");
+                out.line(new JsonObject()
+                        .encoded("hash", sum)
+                        .put("hashRevision", hash.hashRevision())
+                        .put("compactRevision", hash.compactRevision())
+                        .toString());
             case FIELDS ->
                 out.line("\"Hash\" : " + sum)
                         .line("\"Hash revision\" : " + at)

@@ -9,6 +9,7 @@ import io.binnacle.base.command.HumanBytes;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.Output;
 import io.binnacle.base.command.TextTable;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.bolt.BoltBucket;
 import io.binnacle.bolt.BoltCursor;
 import io.binnacle.bolt.BoltException;
@@ -166,8 +167,13 @@ final class SnapshotStatus {
                 out.line(hex + ", " + s.revision() + ", " + s.keys() + ", " + HumanBytes.format(s.size()) + ", "
                         + s.version());
             case JSON ->
-                out.line("{\"hash\":" + number + ",\"revision\":" + s.revision() + ",\"totalKey\":" + s.keys()
-                        + ",\"totalSize\":" + s.size() + ",\"version\":\"" + s.version() + "\"}");
+                out.line(new JsonObject()
+                        .encoded("hash", number)
+                        .put("revision", s.revision())
+                        .put("totalKey", s.keys())
+                        .put("totalSize", s.size())
+                        .put("version", s.version())
+                        .toString());
             case FIELDS ->
                 out.line("\"Hash\" : " + number)
                         .line("\"Revision\" : " + s.revision())

@@ -1,11 +1,11 @@
 package io.binnacle.etcdutl;
 
 import io.binnacle.base.command.Output;
+import io.binnacle.base.json.JsonWriter;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
-import java.util.StringJoiner;
 
 /** Writes tab-separated log lines to standard error: time, level, source, message, and fields as JSON. */
 final class UtlLog {
@@ -24,26 +24,17 @@ final class UtlLog {
                 TIME.format(OffsetDateTime.now(ZoneId.systemDefault()).truncatedTo(ChronoUnit.SECONDS)));
         line.append('\t').append(level).append('\t').append(from).append('\t').append(message);
         if (fields.length > 0) {
-            StringJoiner json = new StringJoiner(", ", "\t{", "}");
-            for (int i = 0; i < fields.length; i += 2) json.add("\"" + fields[i] + "\": " + value(fields[i + 1]));
-            line.append(json);
+            JsonWriter json = new JsonWriter(line.append('\t'))
+                    .withoutHtmlEscapes()
+                    .spaced()
+                    .open('{');
+            for (int i = 0; i < fields.length; i += 2) json.field(fields[i].toString(), fields[i + 1]);
+            json.close('}');
         }
         err.line(line.toString());
     }
 
     void info(String message, Object... fields) {
         line("info", message, fields);
-    }
-
-    private static String value(Object value) {
-        if (value instanceof String text) {
-            return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + "\"";
-        }
-        if (value instanceof Iterable<?> list) {
-            StringJoiner json = new StringJoiner(", ", "[", "]");
-            list.forEach(each -> json.add(value(each)));
-            return json.toString();
-        }
-        return value.toString();
     }
 }

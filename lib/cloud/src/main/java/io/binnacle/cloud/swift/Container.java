@@ -1,8 +1,8 @@
 package io.binnacle.cloud.swift;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.GoJson;
 import io.binnacle.base.json.Json;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.cloud.bucket.Access;
 import io.binnacle.cloud.bucket.Login;
 import io.binnacle.cloud.bucket.Pages;
@@ -20,7 +20,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The requests to one container of Swift. Thread-safe. */
@@ -47,10 +46,9 @@ final class Container {
 
     /** Stores a static large object. Swift checks that its segments exist. */
     boolean putManifest(String key, List<String> segments, Map<String, String> headers) throws IOException {
-        String manifest = segments.stream()
-                .map(segment -> GoJson.quote(new StringBuilder("{\"path\":"), "/" + name + "/" + segment)
-                        .append('}'))
-                .collect(Collectors.joining(",", "[", "]"));
+        String manifest = JsonObject.array(segments.stream()
+                .map(segment -> new JsonObject().put("path", "/" + name + "/" + segment))
+                .toList());
         return store(path(key) + "?multipart-manifest=put", Bytes.utf8(manifest), headers);
     }
 

@@ -1,9 +1,9 @@
 package io.binnacle.cloud.swift;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.GoJson;
 import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.json.Json;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.cloud.bucket.Access;
 import io.binnacle.cloud.bucket.Credentials;
 import io.binnacle.cloud.bucket.Login;
@@ -14,6 +14,7 @@ import io.binnacle.cloud.http.Urls;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Map;
 
 /** Logs in to Keystone v3, by password or application credential, and finds Swift in its catalog. Immutable. */
@@ -30,35 +31,40 @@ final class Keystone {
         this.access = access;
         this.credentials = access.credentials();
         this.url = Urls.endpoint("authURL", credentials.get("authURL")).replaceFirst("/v3$", "") + "/v3/auth/tokens";
-        this.request =
-                Body.of(Bytes.utf8(credentials.has("applicationCredentialSecret") ? byApplication() : byPassword()));
+        JsonObject auth = credentials.has("applicationCredentialSecret") ? byApplication() : byPassword();
+        this.request = Body.of(Bytes.utf8(new JsonObject().put("auth", auth) + "\n"));
     }
 
-    private String byPassword() throws IOException {
-        String project = credentials.has("tenantID") ? field("id", "tenantID") : named("tenantName", "project");
-        return """
-            {"auth":{"identity":{"methods":["password"],"password":{"user":{%s,%s}}},"scope":{"project":{%s}}}}
-            """.formatted(user(), field("password", "password"), project);
+    private JsonObject byPassword() throws IOException {
+        JsonObject project = credentials.has("tenantID") ? field("id", "tenantID") : named("tenantName", "project");
+        JsonObject user = user().put("password", credentials.get("password"));
+        return identity("password", new JsonObject().put("user", user))
+                .put("scope", new JsonObject().put("project", project));
     }
 
-    private String byApplication() throws IOException {
-        String which = credentials.has("applicationCredentialID")
+    private JsonObject byApplication() throws IOException {
+        JsonObject which = credentials.has("applicationCredentialID")
                 ? field("id", "applicationCredentialID")
-                : field("name", "applicationCredentialName") + ",\"user\":{" + user() + "}";
-        return """
-            {"auth":{"identity":{"methods":["application_credential"],"application_credential":{%s,%s}}}}
-            """.formatted(which, field("secret", "applicationCredentialSecret"));
+                : field("name", "applicationCredentialName").put("user", user());
+        return identity("application_credential", which.put("secret", credentials.get("applicationCredentialSecret")));
     }
 
-    private String user() throws IOException {
+    private static JsonObject identity(String method, JsonObject proof) {
+        return new JsonObject()
+                .put(
+                        "identity",
+                        new JsonObject().list("methods", List.of(method)).put(method, proof));
+    }
+
+    private JsonObject user() throws IOException {
         return credentials.has("username") || !credentials.has("userID")
                 ? named("username", "user")
                 : field("id", "userID");
     }
 
     /** A user or a project, within its domain. */
-    private String named(String name, String kind) throws IOException {
-        String domain = "\"name\":\"Default\"";
+    private JsonObject named(String name, String kind) throws IOException {
+        JsonObject domain = new JsonObject().put("name", "Default");
         if (credentials.has(kind + "DomainName")) {
             domain = field("name", kind + "DomainName");
         } else if (credentials.has(kind + "DomainID")) {
@@ -66,12 +72,11 @@ final class Keystone {
         } else if (credentials.has("domainName")) {
             domain = field("name", "domainName");
         }
-        return field("name", name) + ",\"domain\":{" + domain + "}";
+        return field("name", name).put("domain", domain);
     }
 
-    private String field(String field, String credential) throws IOException {
-        return GoJson.quote(new StringBuilder("\"" + field + "\":"), credentials.get(credential))
-                .toString();
+    private JsonObject field(String field, String credential) throws IOException {
+        return new JsonObject().put(field, credentials.get(credential));
     }
 
     Login.Grant<Session> logIn() throws IOException {

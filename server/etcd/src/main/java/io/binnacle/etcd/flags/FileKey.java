@@ -1,6 +1,6 @@
 package io.binnacle.etcd.flags;
 
-import io.binnacle.base.GoJson;
+import io.binnacle.base.json.JsonWriter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -98,7 +98,7 @@ sealed interface FileKey {
         boolean whole = decimal.signum() == 0 || decimal.stripTrailingZeros().scale() <= 0;
         BigInteger number = whole ? decimal.toBigInteger() : BigInteger.ZERO;
         if (!whole || number.compareTo(from) < 0 || number.compareTo(below) >= 0) {
-            throw new Mismatch("number " + GoJson.number(decimal), goType);
+            throw new Mismatch("number " + JsonWriter.number(decimal), goType);
         }
         return number.bitLength() > 63 ? Long.MAX_VALUE : number.longValue();
     }

@@ -1,7 +1,7 @@
 package io.binnacle.etcd.http;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.GoJson;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.raft.core.Status;
@@ -13,13 +13,22 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Serves {@code /debug/vars}: etcd's variables, including the memory statistics that have a JVM equivalent. Safe to use
  * from any event loop.
  */
 public final class DebugVars implements HttpHandler {
+
+    /** Go prints one variable a line. */
+    private static final String PAGE = """
+        {
+        "cmdline": %s,
+        "file_descriptor_limit": %s,
+        "memstats": %s,
+        "raft.status": %s
+        }
+        """;
 
     private final LocalMember member;
     private final List<String> commandLine;
@@ -33,17 +42,13 @@ public final class DebugVars implements HttpHandler {
     public void handle(HttpExchange exchange) {
         member.raft()
                 .status(status -> exchange.loop().execute(() -> {
-                    StringBuilder out = new StringBuilder("{\n\"cmdline\": [");
-                    String separator = "";
-                    for (String word : commandLine) {
-                        GoJson.quote(out.append(separator), word);
-                        separator = ",";
-                    }
-                    out.append("],\n\"file_descriptor_limit\": ").append(fileDescriptorLimit());
-                    memory(out.append(",\n\"memstats\": "));
-                    raft(out.append(",\n\"raft.status\": "), status);
+                    String json = PAGE.formatted(
+                            JsonObject.array(commandLine),
+                            fileDescriptorLimit(),
+                            memory(),
+                            status == null ? "null" : raft(status));
                     exchange.start(200, Metadata.of("Content-Type", "application/json; charset=utf-8"));
-                    exchange.write(Bytes.utf8(out.append("\n}\n").toString()));
+                    exchange.write(Bytes.utf8(json));
                     exchange.end();
                 }));
     }
@@ -57,7 +62,7 @@ public final class DebugVars implements HttpHandler {
                 : 0;
     }
 
-    private static void memory(StringBuilder out) {
+    private static JsonObject memory() {
         MemoryUsage heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
         MemoryUsage other = ManagementFactory.getMemoryMXBean().getNonHeapMemoryUsage();
         long collections = 0;
@@ -66,61 +71,36 @@ public final class DebugVars implements HttpHandler {
             collections += Math.max(0, collector.getCollectionCount());
             pausedMillis += Math.max(0, collector.getCollectionTime());
         }
-        out.append("{\"Alloc\":")
-                .append(heap.getUsed())
-                .append(",\"Sys\":")
-                .append(heap.getCommitted() + other.getCommitted())
-                .append(",\"HeapAlloc\":")
-                .append(heap.getUsed())
-                .append(",\"HeapSys\":")
-                .append(heap.getCommitted())
-                .append(",\"HeapIdle\":")
-                .append(heap.getCommitted() - heap.getUsed())
-                .append(",\"HeapInuse\":")
-                .append(heap.getUsed())
-                .append(",\"PauseTotalNs\":")
-                .append(TimeUnit.MILLISECONDS.toNanos(pausedMillis))
-                .append(",\"NumGC\":")
-                .append(collections)
-                .append('}');
+        return new JsonObject()
+                .put("Alloc", heap.getUsed())
+                .put("Sys", heap.getCommitted() + other.getCommitted())
+                .put("HeapAlloc", heap.getUsed())
+                .put("HeapSys", heap.getCommitted())
+                .put("HeapIdle", heap.getCommitted() - heap.getUsed())
+                .put("HeapInuse", heap.getUsed())
+                .put("PauseTotalNs", TimeUnit.MILLISECONDS.toNanos(pausedMillis))
+                .put("NumGC", collections);
     }
 
-    private static void raft(StringBuilder out, @Nullable Status status) {
-        if (status == null) {
-            out.append("null");
-            return;
-        }
-        out.append("{\"id\":\"")
-                .append(Member.hex(status.id()))
-                .append("\",\"term\":")
-                .append(status.hardState().term())
-                .append(",\"vote\":\"")
-                .append(Member.hex(status.hardState().vote()))
-                .append("\",\"commit\":")
-                .append(status.hardState().commit())
-                .append(",\"lead\":\"")
-                .append(Member.hex(status.softState().leader()))
-                .append("\",\"raftState\":\"")
-                .append(status.softState().role().label())
-                .append("\",\"applied\":")
-                .append(status.applied())
-                .append(",\"progress\":{");
-        String separator = "";
+    private static JsonObject raft(Status status) {
+        JsonObject progress = new JsonObject();
         for (Status.Member each : status.members()) {
-            out.append(separator)
-                    .append('"')
-                    .append(Member.hex(each.id()))
-                    .append("\":{\"match\":")
-                    .append(each.match())
-                    .append(",\"next\":")
-                    .append(each.next())
-                    .append(",\"state\":\"")
-                    .append(each.state().label())
-                    .append("\"}");
-            separator = ",";
+            progress.put(
+                    Member.hex(each.id()),
+                    new JsonObject()
+                            .put("match", each.match())
+                            .put("next", each.next())
+                            .put("state", each.state().label()));
         }
-        out.append("},\"leadtransferee\":\"")
-                .append(Member.hex(status.transferee()))
-                .append("\"}");
+        return new JsonObject()
+                .put("id", Member.hex(status.id()))
+                .put("term", status.hardState().term())
+                .put("vote", Member.hex(status.hardState().vote()))
+                .put("commit", status.hardState().commit())
+                .put("lead", Member.hex(status.softState().leader()))
+                .put("raftState", status.softState().role().label())
+                .put("applied", status.applied())
+                .put("progress", progress)
+                .put("leadtransferee", Member.hex(status.transferee()));
     }
 }

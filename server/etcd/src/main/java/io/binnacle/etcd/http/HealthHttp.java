@@ -2,7 +2,6 @@ package io.binnacle.etcd.http;
 
 import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.AlarmType;
-import io.binnacle.base.Bytes;
 import io.binnacle.etcd.metrics.Metrics;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Refusal;
@@ -11,7 +10,6 @@ import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.Published;
 import io.binnacle.member.service.RefusalStatus;
 import io.binnacle.rpc.HttpExchange;
-import io.binnacle.rpc.Metadata;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -79,15 +77,8 @@ final class HealthHttp {
     }
 
     private void answerHealth(HttpExchange exchange, String reason) {
-        boolean good = reason.isEmpty();
-        metrics.health(good);
-        String json = "{\"health\":\"" + good + "\",\"reason\":\"" + reason + "\"}";
-        if (good) {
-            exchange.respond(200, Metadata.of("Content-Type", "text/plain; charset=utf-8"), Bytes.utf8(json));
-            return;
-        }
-        LOG.atWarn().addKeyValue("output", json).addKeyValue("status-code", 503).log("/health error");
-        PlainAnswers.text(exchange, 503, json + "\n");
+        metrics.health(reason.isEmpty());
+        PlainAnswers.health(exchange, reason);
     }
 
     /** Serves one of the {@link #PROBES}. */

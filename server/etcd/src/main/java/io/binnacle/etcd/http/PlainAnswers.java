@@ -1,15 +1,20 @@
 package io.binnacle.etcd.http;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.json.JsonWriter;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;
 import java.util.HexFormat;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Plain-text responses that match those of Go's HTTP library. */
 public final class PlainAnswers {
 
     private static final String TYPE = "text/plain; charset=utf-8";
+
+    private static final Logger LOG = LoggerFactory.getLogger(PlainAnswers.class);
 
     private PlainAnswers() {}
 
@@ -73,5 +78,22 @@ public final class PlainAnswers {
                 .replace(">", "&gt;")
                 .replace("\"", "&#34;")
                 .replace("'", "&#39;");
+    }
+
+    /** Answers {@code /health}, and logs a failure. An empty reason means healthy. */
+    public static void health(HttpExchange exchange, String reason) {
+        String json = new JsonWriter(new StringBuilder())
+                .withoutHtmlEscapes()
+                .open('{')
+                .field("health", Boolean.toString(reason.isEmpty()))
+                .field("reason", reason)
+                .close('}')
+                .toString();
+        if (reason.isEmpty()) {
+            exchange.respond(200, Metadata.of("Content-Type", "text/plain; charset=utf-8"), Bytes.utf8(json));
+            return;
+        }
+        LOG.atWarn().addKeyValue("output", json).addKeyValue("status-code", 503).log("/health error");
+        text(exchange, 503, json + "\n");
     }
 }

@@ -2,6 +2,7 @@ package io.binnacle.etcd.log;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.encoder.EncoderBase;
+import io.binnacle.base.json.JsonWriter;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -22,15 +23,15 @@ final class ConsoleLines extends EncoderBase<ILoggingEvent> {
 
     @Override
     public byte[] encode(ILoggingEvent event) {
-        StringBuilder line = new StringBuilder(256);
-        LineFields.appendTime(line, event);
+        StringBuilder line = new StringBuilder(256).append(LineFields.time(event));
         line.append('\t').append(LineFields.level(event));
         String logger = LineFields.logger(event);
         if (!logger.isEmpty()) line.append('\t').append(logger);
         line.append('\t').append(LineFields.caller(event)).append('\t').append(event.getFormattedMessage());
         if (event.getKeyValuePairs() != null && !event.getKeyValuePairs().isEmpty()) {
-            LineFields.appendFields(line.append("\t{"), event, true);
-            line.append('}');
+            JsonWriter json = new JsonWriter(line.append('\t')).spaced().open('{');
+            LineFields.writeFields(json, event);
+            json.close('}');
         }
         String trace = LineFields.stackTrace(event);
         if (!trace.isEmpty()) line.append('\n').append(trace);

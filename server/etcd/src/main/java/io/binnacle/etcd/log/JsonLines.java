@@ -2,7 +2,7 @@ package io.binnacle.etcd.log;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.encoder.EncoderBase;
-import io.binnacle.base.GoJson;
+import io.binnacle.base.json.JsonWriter;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -23,21 +23,18 @@ public final class JsonLines extends EncoderBase<ILoggingEvent> {
 
     @Override
     public byte[] encode(ILoggingEvent event) {
-        StringBuilder line = new StringBuilder(256)
-                .append("{\"level\":\"")
-                .append(LineFields.level(event))
-                .append("\",\"ts\":\"");
-        LineFields.appendTime(line, event);
-        line.append('"');
+        StringBuilder line = new StringBuilder(256);
+        JsonWriter json = new JsonWriter(line)
+                .open('{')
+                .field("level", LineFields.level(event))
+                .field("ts", LineFields.time(event));
         String logger = LineFields.logger(event);
-        if (!logger.isEmpty()) GoJson.quote(line.append(",\"logger\":"), logger);
-        line.append(",\"caller\":\"").append(LineFields.caller(event)).append('"');
-        GoJson.quote(line.append(",\"msg\":"), event.getFormattedMessage());
-        if (event.getKeyValuePairs() != null && !event.getKeyValuePairs().isEmpty()) {
-            LineFields.appendFields(line.append(','), event, false);
-        }
+        if (!logger.isEmpty()) json.field("logger", logger);
+        json.field("caller", LineFields.caller(event)).field("msg", event.getFormattedMessage());
+        LineFields.writeFields(json, event);
         String trace = LineFields.stackTrace(event);
-        if (!trace.isEmpty()) GoJson.quote(line.append(",\"stacktrace\":"), trace);
-        return line.append("}\n").toString().getBytes(StandardCharsets.UTF_8);
+        if (!trace.isEmpty()) json.field("stacktrace", trace);
+        json.close('}');
+        return line.append('\n').toString().getBytes(StandardCharsets.UTF_8);
     }
 }

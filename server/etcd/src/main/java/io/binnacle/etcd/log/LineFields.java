@@ -3,10 +3,9 @@ package io.binnacle.etcd.log;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
-import io.binnacle.base.GoJson;
+import io.binnacle.base.json.JsonWriter;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.Collection;
 import java.util.Locale;
 import org.slf4j.event.KeyValuePair;
 
@@ -23,8 +22,8 @@ final class LineFields {
 
     private LineFields() {}
 
-    static void appendTime(StringBuilder line, ILoggingEvent event) {
-        TIMESTAMP.formatTo(event.getInstant(), line);
+    static String time(ILoggingEvent event) {
+        return TIMESTAMP.format(event.getInstant());
     }
 
     /** Markers carry etcd's levels {@code fatal} and {@code panic}, which SLF4J does not have. */
@@ -80,35 +79,9 @@ final class LineFields {
         return trace.toString();
     }
 
-    /**
-     * Appends the event's fields in order, without braces. Spaced output uses {@code ": "} and {@code ", "} as
-     * separators.
-     */
-    static void appendFields(StringBuilder line, ILoggingEvent event, boolean spaced) {
+    /** Writes the event's fields in order, into an open object. */
+    static void writeFields(JsonWriter json, ILoggingEvent event) {
         if (event.getKeyValuePairs() == null) return;
-        String separator = "";
-        for (KeyValuePair pair : event.getKeyValuePairs()) {
-            GoJson.quote(line.append(separator), pair.key).append(spaced ? ": " : ":");
-            append(line, pair.value, spaced);
-            separator = spaced ? ", " : ",";
-        }
-    }
-
-    private static void append(StringBuilder line, Object value, boolean spaced) {
-        switch (value) {
-            case null -> line.append("null");
-            case Boolean bool -> line.append(bool);
-            case Number number -> line.append(number);
-            case Collection<?> many -> {
-                line.append('[');
-                String separator = "";
-                for (Object one : many) {
-                    append(line.append(separator), one, spaced);
-                    separator = spaced ? ", " : ",";
-                }
-                line.append(']');
-            }
-            default -> GoJson.quote(line, value.toString());
-        }
+        for (KeyValuePair pair : event.getKeyValuePairs()) json.field(pair.key, pair.value);
     }
 }

@@ -1,6 +1,5 @@
 package io.binnacle.etcd.proxy;
 
-import io.binnacle.base.Bytes;
 import io.binnacle.base.Threads;
 import io.binnacle.etcd.http.PlainAnswers;
 import io.binnacle.etcd.metrics.MetricsHttp;
@@ -10,7 +9,6 @@ import io.binnacle.proxy.grpc.Upstream;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.HttpRoutes;
-import io.binnacle.rpc.Metadata;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,23 +45,12 @@ final class ProxyHttp {
             Runnable outcome = () -> PlainAnswers.text(exchange, 500, "Internal Server Error\n");
             try {
                 String trouble = GrpcProxy.trouble(through);
-                outcome = () -> answer(exchange, trouble);
+                outcome = () -> PlainAnswers.health(exchange, trouble);
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
             } finally {
                 exchange.loop().execute(outcome);
             }
         });
-    }
-
-    private static void answer(HttpExchange exchange, String trouble) {
-        String json = "{\"health\":\"" + trouble.isEmpty() + "\",\"reason\":\""
-                + trouble.replace("\\", "\\\\").replace("\"", "\\\"") + "\"}";
-        if (trouble.isEmpty()) {
-            exchange.respond(200, Metadata.of("Content-Type", "text/plain; charset=utf-8"), Bytes.utf8(json));
-            return;
-        }
-        LOG.atWarn().addKeyValue("output", json).addKeyValue("status-code", 503).log("/health error");
-        PlainAnswers.text(exchange, 503, json + "\n");
     }
 }

@@ -4,6 +4,7 @@ import io.binnacle.backend.Backend;
 import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.Json;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.raft.EntryType;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.confchange.ConfChange;
@@ -11,6 +12,7 @@ import io.binnacle.raft.confchange.ConfChangeV2;
 import io.binnacle.raft.confchange.MalformedChange;
 import io.binnacle.raft.confchange.MembershipChange;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -117,21 +119,14 @@ public final class ConfChanges {
 
     /** Stores the voting configuration in etcd's format, which omits empty lists. */
     private void storeConfState() {
-        List<String> voters = new ArrayList<>();
-        List<String> learners = new ArrayList<>();
+        List<BigInteger> voters = new ArrayList<>();
+        List<BigInteger> learners = new ArrayList<>();
         for (Member member : membership.state().members()) {
-            (member.learner() ? learners : voters).add(Long.toUnsignedString(member.id()));
+            (member.learner() ? learners : voters).add(new BigInteger(Long.toUnsignedString(member.id())));
         }
-        StringBuilder json = new StringBuilder("{");
-        if (!voters.isEmpty()) {
-            json.append("\"voters\":[").append(String.join(",", voters)).append("],");
-        }
-        if (!learners.isEmpty()) {
-            json.append("\"learners\":[").append(String.join(",", learners)).append("],");
-        }
-        backend.put(
-                Bucket.META,
-                CONF_STATE,
-                Bytes.utf8(json.append("\"auto_leave\":false}").toString()));
+        JsonObject json = new JsonObject();
+        if (!voters.isEmpty()) json.list("voters", voters);
+        if (!learners.isEmpty()) json.list("learners", learners);
+        backend.put(Bucket.META, CONF_STATE, json.put("auto_leave", false).toBytes());
     }
 }

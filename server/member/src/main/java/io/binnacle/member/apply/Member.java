@@ -1,8 +1,8 @@
 package io.binnacle.member.apply;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.GoJson;
 import io.binnacle.base.json.Json;
+import io.binnacle.base.json.JsonObject;
 import java.io.IOException;
 import java.util.List;
 
@@ -45,7 +45,11 @@ public record Member(long id, List<String> peerUrls, boolean learner, String nam
 
     /** Encodes the promotion of a learner, as a membership change carries it. */
     public static Bytes promotion(long id) {
-        return Bytes.utf8("{\"id\":" + Long.toUnsignedString(id) + ",\"peerURLs\":null,\"isPromote\":true}");
+        return new JsonObject()
+                .unsigned("id", id)
+                .list("peerURLs", null)
+                .put("isPromote", true)
+                .toBytes();
     }
 
     /** This member as a voter. */
@@ -55,13 +59,15 @@ public record Member(long id, List<String> peerUrls, boolean learner, String nam
 
     /** Encodes the member as the JSON that etcd stores: same field names and order, with empty fields omitted. */
     public Bytes toJson() {
-        StringBuilder json = new StringBuilder(128).append("{\"id\":").append(Long.toUnsignedString(id));
-        json.append(",\"peerURLs\":");
-        appendList(json, peerUrls);
-        if (learner) json.append(",\"isLearner\":true");
-        if (!name.isEmpty()) GoJson.quote(json.append(",\"name\":"), name);
-        if (!clientUrls.isEmpty()) appendList(json.append(",\"clientURLs\":"), clientUrls);
-        return Bytes.utf8(json.append('}').toString());
+        return json().toBytes();
+    }
+
+    /** What {@link #toJson} encodes, for a list of members. */
+    public JsonObject json() {
+        JsonObject json = new JsonObject().unsigned("id", id).list("peerURLs", peerUrls);
+        if (learner) json.put("isLearner", true);
+        if (!name.isEmpty()) json.put("name", name);
+        return clientUrls.isEmpty() ? json : json.list("clientURLs", clientUrls);
     }
 
     /**
@@ -94,14 +100,5 @@ public record Member(long id, List<String> peerUrls, boolean learner, String nam
         } catch (NumberFormatException none) {
             throw new IOException("invalid member id " + id.text(), none);
         }
-    }
-
-    private static void appendList(StringBuilder json, List<String> texts) {
-        json.append('[');
-        for (int at = 0; at < texts.size(); at++) {
-            if (at > 0) json.append(',');
-            GoJson.quote(json, texts.get(at));
-        }
-        json.append(']');
     }
 }

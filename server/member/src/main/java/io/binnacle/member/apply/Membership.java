@@ -4,8 +4,8 @@ import io.binnacle.backend.Backend;
 import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import io.binnacle.base.GoJson;
 import io.binnacle.base.json.Json;
+import io.binnacle.base.json.JsonObject;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -169,9 +169,9 @@ public final class Membership {
     }
 
     void setDowngrade(Downgrade downgrade) {
-        StringBuilder json = GoJson.quote(new StringBuilder("{\"target-version\":"), downgrade.target());
-        json.append(",\"enabled\":").append(downgrade.enabled()).append('}');
-        backend.put(Bucket.CLUSTER, DOWNGRADE, Bytes.utf8(json.toString()));
+        JsonObject json =
+                new JsonObject().put("target-version", downgrade.target()).put("enabled", downgrade.enabled());
+        backend.put(Bucket.CLUSTER, DOWNGRADE, json.toBytes());
         publish(state.clusterVersion(), downgrade);
     }
 

@@ -1,9 +1,9 @@
 package io.binnacle.member.auth;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.GoJson;
 import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.Json;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.member.apply.Identity;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -50,19 +50,17 @@ public final class JwtTokens {
 
     /** Issues a token. Signing takes up to a millisecond. */
     public String sign(Identity who, long wallMillis) {
-        String header = "{\"alg\":\"" + key.algorithm() + "\",\"typ\":\"JWT\"}";
-        StringBuilder claims = new StringBuilder("{\"exp\":")
-                .append(Math.floorDiv(wallMillis + TimeUnit.NANOSECONDS.toMillis(ttlNanos), 1000L))
-                .append(",\"revision\":")
-                .append(who.authRevision())
-                .append(",\"username\":");
-        String signed = encoded(header) + "."
-                + encoded(GoJson.quote(claims, who.user()).append('}').toString());
+        JsonObject header = new JsonObject().put("alg", key.algorithm()).put("typ", "JWT");
+        JsonObject claims = new JsonObject()
+                .put("exp", Math.floorDiv(wallMillis + TimeUnit.NANOSECONDS.toMillis(ttlNanos), 1000L))
+                .put("revision", who.authRevision())
+                .put("username", who.user());
+        String signed = encoded(header) + "." + encoded(claims);
         return signed + "." + ENCODER.encodeToString(key.sign(signed.getBytes(StandardCharsets.US_ASCII)));
     }
 
-    private static String encoded(String json) {
-        return ENCODER.encodeToString(json.getBytes(StandardCharsets.UTF_8));
+    private static String encoded(JsonObject json) {
+        return ENCODER.encodeToString(json.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     /**

@@ -3,6 +3,7 @@ package io.binnacle.member.cluster;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.Json;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.io.Offload;
 import io.binnacle.io.Turns;
 import io.binnacle.member.apply.Member;
@@ -109,11 +110,10 @@ final class HashHttp {
 
     /** Zero-valued fields are omitted. */
     private static Bytes json(int hash, long revision, long compacted, long current) {
-        StringBuilder json =
-                new StringBuilder("{\"header\":{\"revision\":").append(current).append('}');
-        if (hash != 0) json.append(",\"hash\":").append(Integer.toUnsignedLong(hash));
-        if (compacted != 0) json.append(",\"compact_revision\":").append(compacted);
-        if (revision != 0) json.append(",\"hash_revision\":").append(revision);
-        return Bytes.utf8(json.append('}').toString());
+        JsonObject json = new JsonObject().put("header", new JsonObject().put("revision", current));
+        if (hash != 0) json.put("hash", Integer.toUnsignedLong(hash));
+        if (compacted != 0) json.put("compact_revision", compacted);
+        if (revision != 0) json.put("hash_revision", revision);
+        return json.toBytes();
     }
 }

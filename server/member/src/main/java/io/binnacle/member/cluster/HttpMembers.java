@@ -10,6 +10,7 @@ import io.binnacle.api.leasepb.LeaseInternalRequest;
 import io.binnacle.api.leasepb.LeaseInternalResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.Json;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.peer.PeerAnswer;
@@ -97,7 +98,7 @@ public final class HttpMembers implements OtherMembers {
     @Override
     public void hashKv(Member of, long revision, long timeoutNanos, Consumer<Reply<KeysHash>> then) {
         Metadata headers = Metadata.of("Content-Type", "application/json", "X-Etcd-Cluster-ID", Member.hex(clusterId));
-        Bytes body = Bytes.utf8(revision == 0 ? "{}" : "{\"revision\":" + revision + "}");
+        Bytes body = (revision == 0 ? new JsonObject() : new JsonObject().put("revision", revision)).toBytes();
         ask(of, "GET", "/members/hashkv", headers, body, timeoutNanos, HttpMembers::hashOf, then);
     }
 

@@ -1,6 +1,7 @@
 package io.binnacle.member.cluster;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.io.Offload;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Refusal;
@@ -74,9 +75,11 @@ public final class PeerHttp {
     /** This member's version response, the same on every port. */
     public static Bytes versions(LocalMember member) {
         SemVer cluster = member.membership().clusterVersion();
-        return Bytes.utf8("{\"etcdserver\":\"" + SemVer.SERVER + "\",\"etcdcluster\":\""
-                + (cluster == null ? "not_decided" : cluster.toString())
-                + "\",\"storage\":\"" + member.database().storageVersion() + "\"}");
+        return new JsonObject()
+                .put("etcdserver", SemVer.SERVER.toString())
+                .put("etcdcluster", cluster == null ? "not_decided" : cluster.toString())
+                .put("storage", String.valueOf(member.database().storageVersion()))
+                .toBytes();
     }
 
     private static HttpHandler allow(String method, HttpHandler handler) {
@@ -99,12 +102,7 @@ public final class PeerHttp {
     }
 
     private static Bytes list(List<Member> members) {
-        StringBuilder json = new StringBuilder("[");
-        for (Member one : members) {
-            if (json.length() > 1) json.append(',');
-            json.append(one.toJson().toUtf8());
-        }
-        return Bytes.utf8(json.append("]\n").toString());
+        return Bytes.utf8(JsonObject.array(members.stream().map(Member::json).toList()) + "\n");
     }
 
     private Metadata ofCluster(String... more) {
@@ -172,7 +170,7 @@ public final class PeerHttp {
                 exchange.respond(
                         500,
                         ofCluster("Content-Type", "application/json"),
-                        Bytes.utf8("{\"message\":\"Internal Server Error\"}"));
+                        new JsonObject().put("message", "Internal Server Error").toBytes());
         }
     }
 

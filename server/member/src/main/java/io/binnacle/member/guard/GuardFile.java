@@ -2,8 +2,8 @@ package io.binnacle.member.guard;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import io.binnacle.base.GoJson;
 import io.binnacle.base.json.Json;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
@@ -153,9 +153,9 @@ public final class GuardFile {
             if (disk.exists(draft)) disk.delete(draft);
             try (DiskFile file = disk.open(draft, Disk.Open.CREATE_NEW)) {
                 long created = disk.createdNanos(draft);
-                write(file, "{\"created\":" + created + "," + fields + "}\n");
+                write(file, new JsonObject().put("created", created).fieldsOf(fields) + "\n");
                 boolean keepsCreation = disk.createdNanos(draft) == created;
-                if (!keepsCreation) write(file, "{" + fields + "}\n");
+                if (!keepsCreation) write(file, fields + "\n");
             }
             disk.rename(draft, path);
             disk.syncDirectory(Check.present(path.getParent()));
@@ -175,12 +175,11 @@ public final class GuardFile {
     }
 
     private String fields() {
-        StringBuilder json = new StringBuilder("\"owner\":\"").append(owner).append("\",\"applied\":");
-        json.append(progress.toJson());
-        if (copied) json.append(",\"copy\":true");
-        if (foundedAlone) json.append(",\"foundedAlone\":true");
-        if (!amnesia.isEmpty()) GoJson.quote(json.append(",\"amnesia\":"), amnesia);
-        if (!damage.isEmpty()) GoJson.quote(json.append(",\"damage\":"), damage);
+        JsonObject json = new JsonObject().put("owner", owner).put("applied", progress.toJson());
+        if (copied) json.put("copy", true);
+        if (foundedAlone) json.put("foundedAlone", true);
+        if (!amnesia.isEmpty()) json.put("amnesia", amnesia);
+        if (!damage.isEmpty()) json.put("damage", damage);
         return json.toString();
     }
 

@@ -1,13 +1,13 @@
 package io.binnacle.member.guard;
 
 import io.binnacle.base.json.Json;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.member.apply.Member;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * The highest index that each member is known to have applied, by id. A member applies only what is committed and on
@@ -57,9 +57,9 @@ record Progress(Map<Long, Long> applied) {
         return new Progress(kept);
     }
 
-    String toJson() {
-        return applied.entrySet().stream()
-                .map(member -> "\"" + Member.hex(member.getKey()) + "\":" + member.getValue())
-                .collect(Collectors.joining(",", "{", "}"));
+    JsonObject toJson() {
+        JsonObject json = new JsonObject();
+        applied.forEach((member, index) -> json.put(Member.hex(member), index));
+        return json;
     }
 }

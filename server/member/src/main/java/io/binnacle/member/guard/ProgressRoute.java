@@ -1,6 +1,7 @@
 package io.binnacle.member.guard;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.rpc.HttpExchange;
@@ -33,7 +34,10 @@ public final class ProgressRoute implements HttpHandler {
         exchange.respond(
                 200,
                 Metadata.of("Content-Type", "application/json", "X-Etcd-Cluster-Id", Member.hex(member.clusterId())),
-                Bytes.utf8("{\"member\":\"" + Member.hex(member.id()) + "\",\"copy\":" + file.isCopy() + ",\"applied\":"
-                        + known.toJson() + "}\n"));
+                Bytes.utf8(new JsonObject()
+                                .put("member", Member.hex(member.id()))
+                                .put("copy", file.isCopy())
+                                .put("applied", known.toJson())
+                        + "\n"));
     }
 }

@@ -1,6 +1,7 @@
 package io.binnacle.member.peer;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.transport.Caller;
 import io.binnacle.raft.Message;
@@ -45,7 +46,7 @@ public final class PeerRoutes {
         exchange.respond(
                 200,
                 Metadata.of("Content-Type", "text/plain; charset=utf-8"),
-                Bytes.utf8("{\"OK\":true,\"Now\":\"" + now + "\"}\n"));
+                Bytes.utf8(new JsonObject().put("OK", true).put("Now", now.toString()) + "\n"));
     }
 
     private void message(HttpExchange exchange) {

@@ -9,9 +9,9 @@ import io.binnacle.api.kv.Put;
 import io.binnacle.api.kv.Range;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.GoJson;
 import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.Json;
+import io.binnacle.base.json.JsonObject;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -87,13 +87,9 @@ final class Registration implements Runnable {
     private ClusterLease register() throws Refused, InterruptedException {
         ClusterLease granted = ClusterLease.grant(upstream, ttlSeconds);
         lease = granted;
-        String metadata =
-                GoJson.quote(new StringBuilder("{\"name\":"), name).append('}').toString();
-        StringBuilder value = new StringBuilder("{\"Op\":0,\"Addr\":");
-        GoJson.quote(GoJson.quote(value, address).append(",\"Metadata\":"), metadata)
-                .append('}');
-        Put entry = new Put(
-                Bytes.utf8(prefix + "/" + address), Bytes.utf8(value.toString()), granted.id(), false, false, false);
+        String metadata = new JsonObject().put("name", name).toString();
+        JsonObject value = new JsonObject().put("Op", 0).put("Addr", address).put("Metadata", metadata);
+        Put entry = new Put(Bytes.utf8(prefix + "/" + address), value.toBytes(), granted.id(), false, false, false);
         var _ = ask("Put", entry);
         LOG.atInfo()
                 .addKeyValue("addr", address)

@@ -14,7 +14,7 @@ import io.binnacle.base.command.FlagValues;
 import io.binnacle.base.command.GoDuration;
 import io.binnacle.base.command.HumanBytes;
 import io.binnacle.base.command.Invocation;
-import io.binnacle.etcdbrctl.cli.JsonObject;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.cli.Options;
 import io.binnacle.etcdbrctl.cli.OutputFormat;
@@ -102,7 +102,7 @@ public final class CopyCommand {
                             .put("copied", result.copied())
                             .put("bytes", result.bytes())
                             .put("present", result.present())
-                            .texts(
+                            .list(
                                     "damaged",
                                     Stream.concat(result.damaged().stream(), result.passedOver().stream())
                                             .toList())

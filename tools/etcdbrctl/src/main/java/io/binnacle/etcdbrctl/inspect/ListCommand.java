@@ -14,7 +14,8 @@ import io.binnacle.base.command.FlagType;
 import io.binnacle.base.command.HumanBytes;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.Output;
-import io.binnacle.etcdbrctl.cli.JsonObject;
+import io.binnacle.base.json.JsonObject;
+import io.binnacle.base.json.JsonWriter;
 import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.cli.OutputFormat;
 import java.io.IOException;
@@ -119,18 +120,22 @@ public final class ListCommand {
     }
 
     private static void printJson(Output out, Catalog catalog, List<Timeline> timelines, List<Item> items) {
-        String head = new JsonObject()
-                .objects(
+        StringBuilder buffer = new StringBuilder();
+        JsonWriter json = new JsonWriter(buffer)
+                .open('{')
+                .field(
                         "timelines",
                         timelines.stream().map(one -> json(catalog, one)).toList())
-                .texts("problems", catalog.problems())
-                .put("retention", Objects.toString(catalog.profile().retention(), ""))
-                .put("encrypted", catalog.profile().encrypted())
-                .put("members", catalog.profile().members())
-                .toString();
-        out.print(head.substring(0, head.length() - 1)).print(",\"objects\":[");
-        for (int i = 0; i < items.size(); i++) out.print((i == 0 ? "" : ",") + Shown.json(catalog, items.get(i)));
-        out.line("]}");
+                .field("problems", catalog.problems())
+                .field("retention", Objects.toString(catalog.profile().retention(), ""))
+                .field("encrypted", catalog.profile().encrypted())
+                .field("members", catalog.profile().members());
+        json.name("objects").open('[');
+        for (Item item : items) {
+            out.print(json.value(Shown.json(catalog, item)).toString());
+            buffer.setLength(0);
+        }
+        out.line(json.close(']').close('}').toString());
     }
 
     private static JsonObject json(Catalog catalog, Timeline timeline) {
@@ -158,7 +163,7 @@ public final class ListCommand {
                 .put("lastSeen", timeline.time().toString())
                 .put("bases", timeline.bases().size())
                 .put("deltas", timeline.deltas().size())
-                .objects("restorable", spans)
-                .objects("byRevisionOnly", rewinds);
+                .list("restorable", spans)
+                .list("byRevisionOnly", rewinds);
     }
 }

@@ -12,7 +12,7 @@ import io.binnacle.base.command.Flag;
 import io.binnacle.base.command.HumanBytes;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.Output;
-import io.binnacle.etcdbrctl.cli.JsonObject;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.cli.OutputFormat;
 import java.io.IOException;
@@ -75,15 +75,15 @@ public final class PruneCommand {
                     .toList();
             out.line(new JsonObject()
                     .put("dryRun", dryRun)
-                    .texts(
+                    .list(
                             "deleted",
                             result.deleted().stream().map(ObjectName::path).toList())
                     .put("bytes", result.bytes())
                     .put("chunks", result.chunks())
                     .put("locked", result.locked().size())
-                    .objects("kept", reasons)
+                    .list("kept", reasons)
                     .put("retention", result.retention().toString())
-                    .texts("failures", result.failures())
+                    .list("failures", result.failures())
                     .toString());
             return;
         }

@@ -13,7 +13,7 @@ import io.binnacle.base.command.Flag;
 import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.command.HumanBytes;
 import io.binnacle.base.command.Invocation;
-import io.binnacle.etcdbrctl.cli.JsonObject;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.etcdbrctl.cli.OutputFormat;
 import java.io.IOException;
 import java.time.Instant;

@@ -16,7 +16,7 @@ import io.binnacle.base.command.FlagType;
 import io.binnacle.base.command.GoDuration;
 import io.binnacle.base.command.HumanBytes;
 import io.binnacle.base.command.Invocation;
-import io.binnacle.etcdbrctl.cli.JsonObject;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.cli.OutputFormat;
 import java.io.IOException;
@@ -72,7 +72,7 @@ public final class StatusCommand {
             call.out()
                     .line(new JsonObject()
                             .put("healthy", healthy)
-                            .objects("conditions", objects)
+                            .list("conditions", objects)
                             .toString());
         } else {
             for (Condition one : conditions) {

@@ -3,7 +3,7 @@ package io.binnacle.etcdbrctl.kubernetes;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Console;
-import io.binnacle.etcdbrctl.cli.JsonObject;
+import io.binnacle.base.json.JsonObject;
 import java.io.IOException;
 import java.time.Instant;
 

@@ -4,7 +4,7 @@ import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Flag;
 import io.binnacle.base.command.FlagType;
 import io.binnacle.base.command.Invocation;
-import io.binnacle.etcdbrctl.cli.JsonObject;
+import io.binnacle.base.json.JsonObject;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.binnacle.etcdbrctl.report;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.TextFile;
 import io.binnacle.base.Threads;
-import io.binnacle.etcdbrctl.cli.JsonObject;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.http.Response;
 import io.binnacle.etcdbrctl.http.WebClient;

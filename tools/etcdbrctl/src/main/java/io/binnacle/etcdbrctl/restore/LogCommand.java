@@ -19,7 +19,7 @@ import io.binnacle.base.command.FlagType;
 import io.binnacle.base.command.FlagValues;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.RawText;
-import io.binnacle.etcdbrctl.cli.JsonObject;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.cli.Options;
 import io.binnacle.etcdbrctl.cli.OutputFormat;

@@ -1,6 +1,6 @@
 package io.binnacle.etcdbrctl.restore;
 
-import io.binnacle.etcdbrctl.cli.JsonObject;
+import io.binnacle.base.json.JsonObject;
 import java.util.Locale;
 import java.util.function.Consumer;
 

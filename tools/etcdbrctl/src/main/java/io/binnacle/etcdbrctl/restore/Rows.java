@@ -9,7 +9,7 @@ import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.command.HumanBytes;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.RawText;
-import io.binnacle.etcdbrctl.cli.JsonObject;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.etcdbrctl.cli.OutputFormat;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;

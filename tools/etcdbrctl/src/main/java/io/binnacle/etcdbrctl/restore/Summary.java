@@ -7,7 +7,7 @@ import io.binnacle.base.command.HumanBytes;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.Output;
 import io.binnacle.base.command.RawText;
-import io.binnacle.etcdbrctl.cli.JsonObject;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.etcdbrctl.cli.OutputFormat;
 import java.time.Instant;
 import java.util.List;
@@ -47,7 +47,7 @@ final class Summary {
     }
 
     Summary texts(String field, List<String> values) {
-        json.texts(field, values);
+        json.list(field, values);
         for (int at = 0; at < values.size(); at++) line(at == 0 ? field : "", values.get(at));
         return this;
     }
@@ -84,7 +84,7 @@ final class Summary {
 
     /** Adds objects, which people get as a paragraph of printable lines. */
     Summary list(String field, List<JsonObject> objects, List<String> lines) {
-        json.objects(field, objects);
+        json.list(field, objects);
         if (!lines.isEmpty()) text.append('\n');
         for (String line : lines) text.append(line).append('\n');
         return this;

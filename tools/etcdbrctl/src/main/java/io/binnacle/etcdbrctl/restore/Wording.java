@@ -4,7 +4,7 @@ import io.binnacle.archive.history.Burst;
 import io.binnacle.archive.history.Entry;
 import io.binnacle.archive.history.Stamp;
 import io.binnacle.base.command.RawText;
-import io.binnacle.etcdbrctl.cli.JsonObject;
+import io.binnacle.base.json.JsonObject;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;

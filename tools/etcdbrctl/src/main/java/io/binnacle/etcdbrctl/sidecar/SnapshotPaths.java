@@ -6,9 +6,9 @@ import io.binnacle.archive.format.ObjectName;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.base.Check;
 import io.binnacle.base.command.GoNumbers;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.etcdbrctl.backup.Backup;
 import io.binnacle.etcdbrctl.backup.Stored;
-import io.binnacle.etcdbrctl.cli.JsonObject;
 import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.http.Request;
 import io.binnacle.etcdbrctl.http.Response;
@@ -75,7 +75,7 @@ final class SnapshotPaths {
         JsonObject latest = new JsonObject().put("fullSnapshot", full);
         return deltas.isEmpty()
                 ? latest.put("deltaSnapshots", (JsonObject) null)
-                : latest.objects("deltaSnapshots", deltas);
+                : latest.list("deltaSnapshots", deltas);
     }
 
     private Response serve(Request request, Query query) throws IOException, InterruptedException {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.json.JsonObject;
 import io.binnacle.etcdbrctl.cli.Invocations;
-import io.binnacle.etcdbrctl.cli.JsonObject;
 import io.binnacle.etcdbrctl.http.Request;
 import io.binnacle.etcdbrctl.http.Response;
 import io.binnacle.etcdbrctl.http.SelfSigned;
