@@ -15,6 +15,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * Runs scenarios alternately on two servers (A B A B ...) and records how they compare. The system property
@@ -26,12 +27,15 @@ public final class Bench {
     /** Long enough to build the server on its first use. */
     private static final long VERSION_SECONDS_MAX = 900;
 
+    /** A server under its name in the tables. */
+    private record Side(String name, Bed bed) {}
+
     private final Options options;
     private final String arguments;
     private final Path root;
     private final PrintStream out;
 
-    private Bench(Options options, String arguments, Path root, PrintStream out) {
+    Bench(Options options, String arguments, Path root, PrintStream out) {
         this.options = options;
         this.arguments = arguments;
         this.root = root;
@@ -65,14 +69,21 @@ public final class Bench {
         Scale scale = new Scale(options.part());
         Bed a = new Bed(options.a(), work.resolve("a"), scale, options.etcdBenchmark());
         Bed b = new Bed(options.b(), work.resolve("b"), scale, options.etcdBenchmark());
-        String setting = setting();
+        Contender ofA = contender(options.a());
+        Contender ofB = contender(options.b());
+        Contender first = ofA.apartFrom(ofB, "A");
+        Contender second = ofB.apartFrom(ofA, "B");
+        Checkout checkout = Checkout.read(root);
+        ResultsFile results = results(checkout, ofA);
+        String setting = LocalDate.now(ZoneOffset.UTC) + ", commit " + checkout.commit() + ", " + Machine.describe()
+                + "; " + first + "; " + second;
         out.println(setting);
         boolean good = true;
         for (Scenario scenario : chosen) {
             a.clear(); // left over from an interrupted run
             b.clear();
             try {
-                good &= compare(scenario, a, b, setting);
+                good &= compare(scenario, new Side(first.name(), a), new Side(second.name(), b), setting, results);
             } catch (MissingTool missing) {
                 out.println("## " + scenario.name() + "\nskipped: " + missing.getMessage() + "\n");
             } catch (IOException failed) {
@@ -83,7 +94,7 @@ public final class Bench {
                 b.clear();
             }
         }
-        out.println("results: " + options.out());
+        out.println("results: " + results.path());
         return good;
     }
 
@@ -100,32 +111,30 @@ public final class Bench {
         return chosen;
     }
 
-    private boolean compare(Scenario scenario, Bed a, Bed b, String setting) throws IOException, InterruptedException {
+    private boolean compare(Scenario scenario, Side a, Side b, String setting, ResultsFile results)
+            throws IOException, InterruptedException {
         out.println("## " + scenario.name() + "\n" + scenario.about());
         long startNanos = System.nanoTime();
-        Comparison comparison = new Comparison();
+        Comparison comparison = new Comparison(a.name(), b.name());
         for (int run = 1; run <= options.runs(); run++) {
-            Figures ofA = runOnce("A", run, scenario, a);
-            Figures ofB = scenario.compares() ? runOnce("B", run, scenario, b) : ofA.blank();
+            Figures ofA = runOnce(a, run, scenario);
+            Figures ofB = scenario.compares() ? runOnce(b, run, scenario) : ofA.blank();
             comparison.add(ofA, ofB);
         }
-        StringBuilder body = new StringBuilder(scenario.about())
-                .append(".\n\n")
-                .append(comparison.table())
-                .append('\n');
+        StringBuilder body = new StringBuilder(scenario.about()).append(".\n\n").append(comparison.table());
         for (String failure : comparison.failures()) {
-            body.append("**CHECK FAILED** ").append(failure).append('\n');
+            body.append('\n').append(Comparison.FAILED).append(failure).append('\n');
         }
         body.append(String.format(
                 Locale.ROOT,
-                "%n%s; %d runs each, %d s; repeat with `bin/bench %s%s`%n",
+                "%n%s; %s each, %d s; repeat with `bin/bench %s%s`%n",
                 setting,
-                options.runs(),
+                options.runs() == 1 ? "1 run" : options.runs() + " runs",
                 (System.nanoTime() - startNanos) / 1_000_000_000L,
                 scenario.name(),
                 optionsGiven()));
         out.println(body);
-        new ResultsFile(options.out()).replace(scenario.name(), body.toString());
+        results.replace(scenario.name(), body.toString());
         return comparison.failures().isEmpty();
     }
 
@@ -136,9 +145,10 @@ public final class Bench {
         return rest.isBlank() ? "" : " " + rest.strip();
     }
 
-    private Figures runOnce(String side, int run, Scenario scenario, Bed bed) throws IOException, InterruptedException {
-        Figures figures = scenario.run(bed);
-        StringBuilder line = new StringBuilder(side).append(run).append(':');
+    private Figures runOnce(Side side, int run, Scenario scenario) throws IOException, InterruptedException {
+        Figures figures = scenario.run(side.bed());
+        StringBuilder line =
+                new StringBuilder(side.name()).append(", run ").append(run).append(':');
         for (Figures.Figure figure : figures.all()) {
             line.append("  ").append(figure.name()).append(' ').append(Comparison.number(figure.value()));
         }
@@ -147,24 +157,27 @@ public final class Bench {
         return figures;
     }
 
-    /**
-     * Describes the date, commit, machine and both servers. Queries each server's version, which builds ours if
-     * necessary.
-     */
-    private String setting() throws IOException, InterruptedException {
-        String commit = Tool.run(List.of("git", "-C", root.toString(), "describe", "--always", "--dirty"), 60)
-                .strip();
-        return LocalDate.now(ZoneOffset.UTC) + ", commit " + commit + ", " + Machine.describe() + "; A: "
-                + version(options.a()) + "; B: " + version(options.b());
-    }
-
-    /** The program, as a repository-relative path or a bare name, and the version it reports. */
-    private String version(List<String> command) throws IOException, InterruptedException {
+    /** Asks a server for its version, which builds ours if necessary. */
+    private Contender contender(List<String> command) throws IOException, InterruptedException {
         List<String> line = new ArrayList<>(command);
         line.add("--version");
-        String said = Tool.run(line, VERSION_SECONDS_MAX).lines().findFirst().orElse("no version");
         Path program = Path.of(command.getFirst()).toAbsolutePath().normalize();
         Path shown = program.startsWith(root) ? root.relativize(program) : program.getFileName();
-        return "`" + shown + "` (" + said + ")";
+        return Contender.of(shown.toString(), Tool.run(line, VERSION_SECONDS_MAX));
+    }
+
+    /** The page for this run. Sections of commits that a rebase has removed leave the repository's page. */
+    ResultsFile results(Checkout checkout, Contender measured) throws IOException {
+        ResultsFile chosen = new ResultsFile(options.out());
+        if (!options.out().toAbsolutePath().normalize().equals(root.resolve(Options.RECORDED))) return chosen;
+        Optional<String> objection = checkout.objectionTo(measured);
+        if (objection.isPresent()) {
+            out.println("This run will not be recorded in " + Options.RECORDED + ": " + objection.get());
+            return new ResultsFile(root.resolve("proof/bench/target/RESULTS-unrecorded.md"));
+        }
+        for (String name : chosen.keepCommits(checkout::mayHold)) {
+            out.println("dropped " + name + ": its commit is not in the history");
+        }
+        return chosen;
     }
 }

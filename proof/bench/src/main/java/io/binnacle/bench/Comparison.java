@@ -12,8 +12,23 @@ import java.util.Locale;
  */
 final class Comparison {
 
+    /** Begins the line that reports a failed check. */
+    static final String FAILED = "**CHECK FAILED** ";
+
+    private final String nameOfA;
+    private final String nameOfB;
     private final List<Figures> a = new ArrayList<>();
     private final List<Figures> b = new ArrayList<>();
+
+    Comparison(String nameOfA, String nameOfB) {
+        this.nameOfA = nameOfA;
+        this.nameOfB = nameOfB;
+    }
+
+    /** The first line of a table. */
+    static String columns(String nameOfA, String nameOfB) {
+        return "| figure | %1$s | %2$s | %1$s / %2$s | better |".formatted(nameOfA, nameOfB);
+    }
 
     void add(Figures ofA, Figures ofB) {
         a.add(ofA);
@@ -24,8 +39,8 @@ final class Comparison {
     List<String> failures() {
         List<String> failures = new ArrayList<>();
         for (int run = 0; run < a.size(); run++) {
-            for (String failure : a.get(run).failures()) failures.add("A, run " + (run + 1) + ": " + failure);
-            for (String failure : b.get(run).failures()) failures.add("B, run " + (run + 1) + ": " + failure);
+            for (String failure : a.get(run).failures()) failures.add(nameOfA + ", run " + (run + 1) + ": " + failure);
+            for (String failure : b.get(run).failures()) failures.add(nameOfB + ", run " + (run + 1) + ": " + failure);
         }
         return failures;
     }
@@ -36,10 +51,7 @@ final class Comparison {
      */
     String table() {
         if (a.isEmpty()) return "";
-        StringBuilder table = new StringBuilder("""
-            | figure | A: median (min–max) | B: median (min–max) | A / B: median (min–max) | better |
-            |---|---:|---:|---:|---|
-            """);
+        StringBuilder table = new StringBuilder(columns(nameOfA, nameOfB)).append("\n|---|---:|---:|---:|---|\n");
         List<Figures.Figure> first = a.getFirst().all();
         for (int figure = 0; figure < first.size(); figure++) {
             double[] ofA = values(a, figure);
@@ -60,9 +72,9 @@ final class Comparison {
         return table.toString();
     }
 
-    private static String better(double ratio, boolean moreIsBetter) {
+    private String better(double ratio, boolean moreIsBetter) {
         if (!Double.isFinite(ratio) || ratio == 1) return "–";
-        return ratio > 1 == moreIsBetter ? "A" : "B";
+        return ratio > 1 == moreIsBetter ? nameOfA : nameOfB;
     }
 
     private static double[] values(List<Figures> runs, int figure) {
@@ -72,8 +84,9 @@ final class Comparison {
     private static String spread(double[] values) {
         double least = Arrays.stream(values).min().orElse(Double.NaN);
         double most = Arrays.stream(values).max().orElse(Double.NaN);
-        return number(Figures.median(values))
-                + (values.length == 1 ? "" : " (" + number(least) + "–" + number(most) + ")");
+        double median = Figures.median(values);
+        return number(median)
+                + (values.length == 1 || Double.isNaN(median) ? "" : " (" + number(least) + "–" + number(most) + ")");
     }
 
     /** Three significant digits, which is more than the runs agree on. */

@@ -30,6 +30,9 @@ record Options(
         @Nullable Path etcdBenchmark,
         Path out) {
 
+    /** The page in the repository, which takes only runs that can be repeated from a commit. */
+    static final String RECORDED = "proof/bench/RESULTS.md";
+
     private static final int RUNS = 5;
     /** The upper limit for both runs and parts. */
     private static final int NUMBER_MAX = Scale.QUICK_PART;
@@ -55,6 +58,9 @@ record Options(
           --a COMMAND   server A (bin/etcd)
           --b COMMAND   server B ($BINNACLE_ETCD37/server, or what proof/interop/build made)
           --out FILE    results (proof/bench/RESULTS.md; with --quick proof/bench/target/RESULTS-quick.md)
+
+        RESULTS.md takes a run only if A is a build of the current commit and no file but Markdown differs
+        from it. Other runs go to proof/bench/target/RESULTS-unrecorded.md.
         """;
 
     /**
@@ -99,10 +105,7 @@ record Options(
                 Files.isExecutable(benchmark) ? benchmark : null,
                 out != null
                         ? out
-                        : root.resolve(
-                                part == Scale.QUICK_PART
-                                        ? "proof/bench/target/RESULTS-quick.md"
-                                        : "proof/bench/RESULTS.md"));
+                        : root.resolve(part == Scale.QUICK_PART ? "proof/bench/target/RESULTS-quick.md" : RECORDED));
     }
 
     private static String value(String option, Iterator<String> rest) throws UsageError {

@@ -22,7 +22,7 @@ final class BackupLarge implements Scenario {
 
     @Override
     public String about() {
-        return "`bin/etcdbrctl` backs up, verifies and restores 10 GB of server A: 500,000 keys with the same value of"
+        return "`bin/etcdbrctl` backs up, verifies and restores 10 GB: 500,000 keys with the same value of"
                 + " 20 KB, then 10,000 changes. Needs 40 GB of disk";
     }
 
