@@ -5,6 +5,8 @@ import io.binnacle.base.metrics.Series;
 import io.binnacle.base.pem.Authorities;
 import io.binnacle.base.pem.CertifiedKey;
 import io.binnacle.base.pem.PemFile;
+import io.binnacle.base.status.Certificate;
+import io.binnacle.base.status.Certificate.Age;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
@@ -32,38 +34,7 @@ import org.slf4j.event.Level;
 public final class CertificateWatch implements Series.Family, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CertificateWatch.class);
-    private static final Duration NOTICE_MAX = Duration.ofDays(30);
-    /** The notice is at most this part of the lifetime, since automatic renewal commonly leaves a third. */
-    private static final int NOTICE_PARTS = 5;
-
     private static final Duration REMINDER = Duration.ofDays(1);
-
-    /** Where a certificate stands in its life, and how that is logged. */
-    private enum Age {
-        EARLY(Level.WARN, "certificate is not valid yet; check the clock"),
-        VALID(Level.DEBUG, "certificate is valid"),
-        EXPIRING(Level.WARN, "certificate expires soon; renew it"),
-        EXPIRED(Level.WARN, "certificate has expired; renew it");
-
-        private final Level level;
-        private final String message;
-
-        Age(Level level, String message) {
-            this.level = level;
-            this.message = message;
-        }
-
-        static Age of(X509Certificate certificate, Instant now) {
-            Instant from = certificate.getNotBefore().toInstant();
-            Instant to = certificate.getNotAfter().toInstant();
-            if (now.isAfter(to)) return EXPIRED;
-            if (now.isBefore(from)) return EARLY;
-            Duration left = Duration.between(now, to);
-            boolean soon = left.compareTo(NOTICE_MAX) < 0
-                    && left.compareTo(Duration.between(from, to).dividedBy(NOTICE_PARTS)) < 0;
-            return soon ? EXPIRING : VALID;
-        }
-    }
 
     private record Said(Age age, Instant at) {}
 
@@ -152,7 +123,7 @@ public final class CertificateWatch implements Series.Family, AutoCloseable {
         watched.said.keySet().retainAll(found);
         Instant now = Instant.now();
         for (X509Certificate certificate : found) {
-            Age age = Age.of(certificate, now);
+            Age age = Certificate.of(certificate).age(now);
             Said last = watched.said.get(certificate);
             if (last != null
                     && last.age == age
@@ -160,7 +131,7 @@ public final class CertificateWatch implements Series.Family, AutoCloseable {
                 continue;
             }
             watched.said.put(certificate, new Said(age, now));
-            LOG.atLevel(age.level)
+            LOG.atLevel(age == Age.VALID ? Level.DEBUG : Level.WARN)
                     .addKeyValue("file", watched.file.toString())
                     .addKeyValue("use", watched.use())
                     .addKeyValue("subject", subject(certificate))
@@ -168,8 +139,17 @@ public final class CertificateWatch implements Series.Family, AutoCloseable {
                             "not-before", certificate.getNotBefore().toInstant().toString())
                     .addKeyValue(
                             "not-after", certificate.getNotAfter().toInstant().toString())
-                    .log(age.message);
+                    .log(message(age));
         }
+    }
+
+    private static String message(Age age) {
+        return switch (age) {
+            case EARLY -> "certificate is not valid yet; check the clock";
+            case VALID -> "certificate is valid";
+            case EXPIRING -> "certificate expires soon; renew it";
+            case EXPIRED -> "certificate has expired; renew it";
+        };
     }
 
     private static List<X509Certificate> read(Watched watched) {

@@ -1,0 +1,42 @@
+package io.binnacle.base.status;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One member of a {@link ClusterStatus}.
+ *
+ * @param name empty if it has never started, or the member list is unknown
+ * @param endpoint where it was asked; empty if nowhere
+ * @param error what went wrong when it was asked; empty if nothing did
+ * @param sample null if it did not answer
+ */
+public record MemberStatus(
+        long id,
+        String name,
+        boolean learner,
+        String endpoint,
+        State state,
+        String error,
+        @Nullable Sample sample) {
+
+    /** How a member is doing. */
+    public enum State {
+        /** A voter through which an entry was committed, or a learner that has a leader. */
+        HEALTHY,
+        /** It has a leader, but refused the observer's credentials. */
+        UNCHECKED,
+        /** It has a leader, but no entry was committed through it in time. */
+        STALLED,
+        /** It answers, and knows no leader. */
+        LEADERLESS,
+        /** It does not answer the observer. It may still answer its peers. */
+        UNREACHABLE,
+        /** It was added, and has not joined yet. */
+        UNSTARTED
+    }
+
+    /** Its name, or else its id. */
+    public String label() {
+        return name.isEmpty() ? Long.toHexString(id) : name;
+    }
+}

@@ -1,0 +1,40 @@
+package io.binnacle.base.status;
+
+/**
+ * What a member says about itself.
+ *
+ * @param version the version of etcd that it is, or stands in for
+ * @param hasLeader whether it knows a leader
+ * @param leader that leader's id; 0 if there is none, or the member did not say which
+ * @param fileBytes the size of the database file
+ * @param inUseBytes the part of it that holds data
+ * @param quotaBytes 0 if there is no quota, or it is unknown
+ */
+public record Sample(
+        Server server,
+        String version,
+        boolean hasLeader,
+        long leader,
+        long committedIndex,
+        long appliedIndex,
+        long fileBytes,
+        long inUseBytes,
+        long quotaBytes) {
+
+    /** Which program a member runs. */
+    public enum Server {
+        BINNACLE,
+        ETCD,
+        UNKNOWN
+    }
+
+    /** What counts against the quota: the pages in use for Binnacle, the whole file for etcd and in doubt. */
+    public long chargedBytes() {
+        return server == Server.BINNACLE ? inUseBytes : fileBytes;
+    }
+
+    /** How much of the quota is taken, rounded down; 0 without a quota. */
+    public long quotaPercent() {
+        return quotaBytes == 0 ? 0 : chargedBytes() * 100 / quotaBytes;
+    }
+}

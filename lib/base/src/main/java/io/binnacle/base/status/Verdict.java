@@ -1,0 +1,13 @@
+package io.binnacle.base.status;
+
+/** How a cluster is doing, from best to worst. */
+public enum Verdict {
+    /** Nothing is wrong. */
+    HEALTHY,
+    /** It serves, and something needs attention. */
+    DEGRADED,
+    /** The observer cannot tell whether it serves. */
+    UNKNOWN,
+    /** It refuses writes, or may lose them. */
+    CRITICAL
+}
