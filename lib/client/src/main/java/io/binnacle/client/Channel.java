@@ -118,6 +118,13 @@ public final class Channel implements AutoCloseable {
         return false;
     }
 
+    /** A server that is connected now, or null. */
+    public synchronized @Nullable Peer peer() {
+        Seat seat = usable(0);
+        Connection connection = seat == null ? null : seat.connection;
+        return connection == null ? null : connection.peer();
+    }
+
     private synchronized int keepaliveMillis() {
         return keepaliveMillis;
     }
@@ -243,7 +250,7 @@ public final class Channel implements AutoCloseable {
             Connection made = null;
             String why = "";
             try {
-                Link link = Dialer.dial(endpoint, settings);
+                Link link = Dialer.dial(endpoint, settings, Dialer.HTTP2);
                 made = greeted(link);
             } catch (IOException e) {
                 why = Dialer.trouble(endpoint, e);

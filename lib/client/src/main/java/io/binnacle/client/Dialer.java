@@ -8,8 +8,11 @@ import java.net.SocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.security.cert.CertPathValidatorException;
+import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -24,7 +27,10 @@ final class Dialer {
     /** The timeout for one connection attempt, and for each handshake step after it. */
     static final int STEP_MILLIS_MAX = 20_000;
 
-    private static final String[] PROTOCOLS = {"h2"};
+    /** The protocols, by their names in a TLS handshake. */
+    static final String HTTP2 = "h2";
+
+    static final String HTTP1 = "http/1.1";
     /**
      * Key exchange groups in order of preference. The JDK sends a key share for the first group and for the next group
      * of a different type. If that were a NIST curve, building its tables alone would take a quarter of a second in a
@@ -42,7 +48,7 @@ final class Dialer {
      *
      * @throws IllegalArgumentException with the Go client's error message, if the endpoint is not a valid address
      */
-    static Link dial(Endpoint endpoint, ChannelSettings settings) throws IOException {
+    static Link dial(Endpoint endpoint, ChannelSettings settings, String protocol) throws IOException {
         String flaw = endpoint.flaw();
         if (!flaw.isEmpty()) {
             throw new IllegalArgumentException((endpoint.socketFile() ? "dial unix: " : "dial tcp: ") + flaw);
@@ -55,9 +61,9 @@ final class Dialer {
         try {
             String remote = endpoint.socketFile() ? "@" : shown(socket.getRemoteSocketAddress());
             String local = endpoint.socketFile() ? "@" : shown(socket.getLocalSocketAddress());
-            Link link = tls == null
-                    ? new Link(socket, socket, new Peer(remote, local, "insecure"))
-                    : new Link(secured(socket, endpoint, settings, tls), socket, new Peer(remote, local, "tls"));
+            Socket outer = tls == null ? socket : secured(socket, endpoint, settings, tls, protocol);
+            Link link =
+                    new Link(outer, socket, new Peer(remote, local, tls == null ? "insecure" : "tls", chain(outer)));
             secured = true;
             return link;
         } finally {
@@ -65,7 +71,15 @@ final class Dialer {
         }
     }
 
-    private static Socket secured(Socket socket, Endpoint endpoint, ChannelSettings settings, SSLContext tls)
+    private static List<X509Certificate> chain(Socket socket) throws SSLException {
+        if (!(socket instanceof SSLSocket secured)) return List.of();
+        List<X509Certificate> chain = new ArrayList<>();
+        for (Certificate each : secured.getSession().getPeerCertificates()) chain.add((X509Certificate) each);
+        return chain;
+    }
+
+    private static Socket secured(
+            Socket socket, Endpoint endpoint, ChannelSettings settings, SSLContext tls, String protocol)
             throws IOException {
         String name = settings.serverName().isEmpty()
                 ? (endpoint.socketFile() ? "localhost" : endpoint.host())
@@ -73,14 +87,14 @@ final class Dialer {
         SSLSocket secured = (SSLSocket)
                 tls.getSocketFactory().createSocket(socket, name, endpoint.socketFile() ? 0 : endpoint.port(), true);
         SSLParameters parameters = secured.getSSLParameters();
-        parameters.setApplicationProtocols(PROTOCOLS);
+        parameters.setApplicationProtocols(new String[] {protocol});
         parameters.setNamedGroups(GROUPS);
         secured.setSSLParameters(parameters);
         secured.setSoTimeout(STEP_MILLIS_MAX);
         forgetSessions(tls.getClientSessionContext());
         secured.startHandshake();
         if (settings.namesChecked()) checkName(secured, name);
-        if (!PROTOCOLS[0].equals(secured.getApplicationProtocol())) {
+        if (protocol.equals(HTTP2) && !protocol.equals(secured.getApplicationProtocol())) {
             throw new IOException("the server does not offer HTTP/2");
         }
         return secured;

@@ -52,7 +52,7 @@ class ConnectionTest {
         ChannelSettings settings =
                 new ChannelSettings(List.of(endpoint), null, false, "", "test", 1, 0, 1, false, Thread::new);
         Socket refused = new Refused();
-        try (Link link = new Link(refused, refused, new Peer("", "", "tls"))) {
+        try (Link link = new Link(refused, refused, new Peer("", "", "tls", List.of()))) {
             Connection connection = new Connection(link, settings, 0, Integer.MAX_VALUE);
 
             IOException why = catchThrowableOfType(IOException.class, connection::greet);

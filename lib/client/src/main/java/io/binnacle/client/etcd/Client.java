@@ -52,7 +52,7 @@ public final class Client implements AutoCloseable {
 
     /** Connects lazily, but logs in immediately if a user is configured. */
     public static Client connect(ClientConfig config, ChannelSettings transport, Observer observer) throws RpcFailure {
-        Client client = new Client(new Channel(transport), config, observer);
+        Client client = open(config, transport, observer);
         boolean ready = false;
         try {
             if (config.credentials().login()) client.login(config.dialNanos());
@@ -63,7 +63,20 @@ public final class Client implements AutoCloseable {
         }
     }
 
-    private void login(long nanos) throws RpcFailure {
+    /** Neither connects nor logs in, for a caller that tells the two failures apart: see {@link #reach}. */
+    public static Client open(ClientConfig config, ChannelSettings transport, Observer observer) {
+        return new Client(new Channel(transport), config, observer);
+    }
+
+    /** Connects to an endpoint. Unlike a call, this fails as soon as all endpoints have. */
+    public Peer reach(long nanos) throws RpcFailure, InterruptedException {
+        Peer peer = channel.connect(System.nanoTime() + nanos) ? channel.peer() : null;
+        if (peer == null) throw RpcFailure.of(channel.overdue());
+        return peer;
+    }
+
+    /** Logs in as the configured user, unless authentication is off. */
+    public void login(long nanos) throws RpcFailure {
         Credentials who = config.credentials();
         AuthenticateRequest request = AuthenticateRequest.newBuilder()
                 .setName(who.name())
