@@ -3,13 +3,9 @@ package io.binnacle.etcdbrctl;
 import io.binnacle.base.Threads;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.command.NativeLine;
-import io.binnacle.base.command.Output;
 import io.binnacle.base.command.Program;
 import io.binnacle.base.command.ProgramStyle;
 import io.binnacle.etcdbrctl.cli.Log;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -22,13 +18,7 @@ public final class Etcdbrctl {
 
     /** Runs the program and exits the JVM with its exit code. SIGINT and SIGTERM interrupt the command. */
     public static void main(String[] arguments) {
-        Console console = new Console(
-                System.getenv(),
-                Path.of(""),
-                System.in,
-                new Output(new FileOutputStream(FileDescriptor.out)),
-                new Output(new FileOutputStream(FileDescriptor.err)),
-                Console.onTerminal(2));
+        Console console = Console.ofProcess();
         Log log = new Log(console.err(), Log.INFO);
         Thread command = Thread.currentThread();
         command.setUncaughtExceptionHandler((_, cause) -> {

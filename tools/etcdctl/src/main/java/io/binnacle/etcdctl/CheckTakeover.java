@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * {@code check takeover}: checks whether a running cluster's members can be replaced with Binnacle one by one, and
  * lists any obstacles.
  */
-final class CheckTakeover {
+public final class CheckTakeover {
 
     private static final AlarmRequest ALARMS =
             AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build();
@@ -43,7 +43,8 @@ final class CheckTakeover {
 
     private CheckTakeover() {}
 
-    static void run(Invocation call) throws CommandFailure {
+    /** Runs the check, for a command that has {@link ConnectionFlags}. */
+    public static void run(Invocation call) throws CommandFailure {
         long nanos = call.flags().nanos("command-timeout");
         List<Asked> members = new ArrayList<>();
         List<AlarmMember> alarms;
@@ -54,7 +55,7 @@ final class CheckTakeover {
             List<Member> all =
                     session.client().unary(Rpc.memberList(), list, nanos).getMembersList();
             alarms = session.client().unary(Rpc.alarm(), ALARMS, nanos).getAlarmsList();
-            for (Member member : all) members.add(ask(call, member, nanos));
+            for (Member member : all) members.add(ask(session, member, nanos));
             roles = roleObstacles(call, session.client(), nanos);
         } catch (RpcFailure failed) {
             throw failed.exit(Exits.ERROR);
@@ -101,10 +102,12 @@ final class CheckTakeover {
                 && permissions.stream().map(Permission::getKey).distinct().count() < permissions.size();
     }
 
-    private static Asked ask(Invocation call, Member member, long nanos) throws CommandFailure {
+    private static Asked ask(Session session, Member member, long nanos) throws CommandFailure {
+        Invocation call = session.call();
+        JsonLog log = new JsonLog(call.err(), "etcd-client");
         String failure = "it has no client URL";
         for (String url : member.getClientURLsList()) {
-            try (Client client = EndpointCommands.connect(call, Session.Settings.of(call, false), url)) {
+            try (Client client = Connector.connect(session.config().at(List.of(url)), call.console(), log)) {
                 return new Asked(member, client.unary(Rpc.status(), StatusRequest.getDefaultInstance(), nanos), "");
             } catch (RpcFailure unreachable) {
                 failure = url + ": " + unreachable.text();

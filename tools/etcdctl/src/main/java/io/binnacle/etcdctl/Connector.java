@@ -27,6 +27,11 @@ final class Connector implements Client.Observer {
 
     /** Connects lazily, but logs in immediately if a user is configured. */
     static Client connect(ClientConfig config, Console console, JsonLog log) throws CommandFailure, RpcFailure {
+        check(config);
+        return Client.connect(config, transport(config, console), new Connector(config, log));
+    }
+
+    static void check(ClientConfig config) throws CommandFailure {
         if (config.endpoints().isEmpty()) {
             throw CommandFailure.of(Exits.BAD_CONNECTION, "etcdclient: no available endpoints");
         }
@@ -38,11 +43,12 @@ final class Connector implements Client.Observer {
                     "gRPC message recv limit (" + config.receiveBytesMax() + " bytes) must be greater than send limit ("
                             + config.sendBytesMax() + " bytes)");
         }
+    }
+
+    static ChannelSettings transport(ClientConfig config, Console console) throws CommandFailure {
         SSLContext tls = config.secured() ? context(config.tls(), console) : null;
         // A resident etcdctl runs each command in its caller's environment.
-        ChannelSettings transport =
-                config.transport(tls, "etcdctl/" + Release.ETCD).in(console.environment());
-        return Client.connect(config, transport, new Connector(config, log));
+        return config.transport(tls, "etcdctl/" + Release.ETCD).in(console.environment());
     }
 
     static void check(TlsSettings tls, Console console) throws CommandFailure {

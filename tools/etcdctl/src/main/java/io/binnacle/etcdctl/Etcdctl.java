@@ -6,13 +6,9 @@ import io.binnacle.base.command.Completion;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.NativeLine;
-import io.binnacle.base.command.Output;
 import io.binnacle.base.command.Program;
 import io.binnacle.client.dns.NameCache;
 import io.binnacle.client.etcd.Client;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
-import java.nio.file.Path;
 import java.util.List;
 
 /** The etcdctl entry point. */
@@ -23,13 +19,7 @@ public final class Etcdctl {
     /** Runs the program and exits the JVM with its exit code. */
     public static void main(String[] arguments) {
         NameCache.disableWhenNeeded();
-        Console console = new Console(
-                System.getenv(),
-                Path.of(""),
-                System.in,
-                new Output(new FileOutputStream(FileDescriptor.out)),
-                new Output(new FileOutputStream(FileDescriptor.err)),
-                Console.onTerminal(2));
+        Console console = Console.ofProcess();
         int exit = run(NativeLine.of(arguments), console);
         Interrupts.ended(exit); // everything is flushed, and there is nothing to wait for
     }

@@ -23,11 +23,12 @@ import java.util.List;
  * {@code check takeover}: checks whether Binnacle can take over a stopped member's data directory, and lists any
  * obstacles. Changes nothing.
  */
-final class CheckTakeover {
+public final class CheckTakeover {
 
     private CheckTakeover() {}
 
-    static void run(Invocation call) throws CommandFailure, InterruptedException {
+    /** Runs the check, for a command that has the flags {@code data-dir}, {@code wal-dir} and {@code timeout}. */
+    public static void run(Invocation call) throws CommandFailure, InterruptedException {
         String dir = call.flags().string("data-dir");
         String name = dir + "/member/snap/db";
         Path path = Database.existing(call, name);
@@ -66,7 +67,7 @@ final class CheckTakeover {
         call.out()
                 .line("the other members should run etcd 3." + version.minor() + "."
                         + PatchReleases.firstAlike(version.minor())
-                        + " or later; etcdctl check takeover verifies that");
+                        + " or later; binnacle check takeover verifies that");
     }
 
     /** Looks for client keys in the v2 store of the newest snapshot, where they live under {@code /1}. */

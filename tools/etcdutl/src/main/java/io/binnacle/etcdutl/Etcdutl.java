@@ -7,12 +7,8 @@ import io.binnacle.base.command.Console;
 import io.binnacle.base.command.Flag;
 import io.binnacle.base.command.FlagType;
 import io.binnacle.base.command.NativeLine;
-import io.binnacle.base.command.Output;
 import io.binnacle.base.command.Program;
 import io.binnacle.base.command.ProgramStyle;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
-import java.nio.file.Path;
 import java.util.List;
 
 /** The etcdutl entry point and command table. */
@@ -23,13 +19,7 @@ public final class Etcdutl {
 
     /** Runs the program and exits the JVM with its exit code. */
     public static void main(String[] arguments) {
-        Console console = new Console(
-                System.getenv(),
-                Path.of(""),
-                System.in,
-                new Output(new FileOutputStream(FileDescriptor.out)),
-                new Output(new FileOutputStream(FileDescriptor.err)),
-                Console.onTerminal(2));
+        Console console = Console.ofProcess();
         // everything is flushed, and there is nothing to wait for
         Runtime.getRuntime().halt(run(NativeLine.of(arguments), console));
     }

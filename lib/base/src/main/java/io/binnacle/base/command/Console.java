@@ -1,5 +1,7 @@
 package io.binnacle.base.command;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -21,6 +23,17 @@ public record Console(
     /** Copies the variables. */
     public Console {
         environment = Map.copyOf(environment);
+    }
+
+    /** That of this process. */
+    public static Console ofProcess() {
+        return new Console(
+                System.getenv(),
+                Path.of(""),
+                System.in,
+                new Output(new FileOutputStream(FileDescriptor.out)),
+                new Output(new FileOutputStream(FileDescriptor.err)),
+                onTerminal(2));
     }
 
     /**
