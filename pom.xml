@@ -49,6 +49,7 @@
     <module>tools/etcdctl</module>
     <module>tools/etcdutl</module>
     <module>tools/etcdbrctl</module>
+    <module>tools/cli</module>
     <module>packages/packager</module>
     <module>proof/lint</module>
     <module>proof/sim</module>

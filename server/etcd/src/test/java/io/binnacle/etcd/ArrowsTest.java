@@ -111,7 +111,10 @@ class ArrowsTest {
         }
 
         assertThat(groupOfArtifact.values()).hasSameElementsAs(allowed.keySet());
-        uses.forEach((artifact, used) -> assertThat(used.stream().map(groupOfArtifact::get))
+        Set<String> underCli = Set.of("binnacle-etcdctl", "binnacle-etcdutl"); // the only arrows between tools
+        uses.forEach((artifact, used) -> assertThat(used.stream()
+                        .filter(each -> !(artifact.equals("binnacle-cli") && underCli.contains(each)))
+                        .map(groupOfArtifact::get))
                 .as(artifact)
                 .isSubsetOf(allowed.get(groupOfArtifact.get(artifact))));
     }

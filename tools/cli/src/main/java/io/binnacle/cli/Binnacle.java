@@ -1,0 +1,70 @@
+package io.binnacle.cli;
+
+import io.binnacle.base.Release;
+import io.binnacle.base.command.Command;
+import io.binnacle.base.command.Completion;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.FlagType;
+import io.binnacle.base.command.NativeLine;
+import io.binnacle.base.command.Program;
+import io.binnacle.base.command.ProgramStyle;
+import io.binnacle.cli.status.StatusCommand;
+import io.binnacle.client.dns.NameCache;
+import io.binnacle.etcdctl.ConnectionFlags;
+import java.util.List;
+
+/** The {@code binnacle} entry point, and its table of commands. */
+public final class Binnacle {
+    private static final ProgramStyle STYLE = new ProgramStyle(true, false, "", List.of(), false);
+
+    private Binnacle() {}
+
+    /** Runs the program and exits the JVM with its exit code. */
+    public static void main(String[] arguments) {
+        NameCache.disableWhenNeeded();
+        Runtime.getRuntime().halt(run(NativeLine.of(arguments), Console.ofProcess())); // everything is flushed
+    }
+
+    /** Runs a command line and returns the exit code. */
+    public static int run(List<String> arguments, Console console) {
+        return new Program(root(), STYLE, "").run(arguments, console);
+    }
+
+    private static Command root() {
+        return new Command("binnacle", "Commands that etcd does not have")
+                .describes("""
+                    Commands that etcd does not have. They work on Binnacle and on etcd 3.5 to 3.7, and connect with
+                    etcdctl's flags and ETCDCTL_ variables. The server is the program etcd.\
+                    """)
+                .knowingHelp()
+                .persistentFlags(
+                        ConnectionFlags.all().stream().map(Binnacle::adapted).toArray(Flag[]::new))
+                .children(
+                        StatusCommand.command(),
+                        new Command("check", "Checks a cluster or a member's directory")
+                                .children(TakeoverCommand.command()),
+                        new Command("version", "Prints the version")
+                                .exactly(0)
+                                .runs(call -> call.out()
+                                        .line("binnacle version: " + Release.running())
+                                        .line("etcd version: " + Release.ETCD)),
+                        new Command("completion [bash|zsh|fish|powershell]", "Prints a completion script")
+                                .word(Completion.SHELLS)
+                                .runs(call -> call.out()
+                                        .print(Completion.script(
+                                                call.arguments().getFirst(), "binnacle"))));
+    }
+
+    /** All of etcdctl's flags are taken, so that one alias or one set of variables serves both programs. */
+    private static Flag adapted(Flag flag) {
+        return switch (flag.name()) {
+            case "hex" -> flag.hide();
+            case "write-out" ->
+                Flag.of(FlagType.STRING, flag.name(), "table", "set the output format (json, table)")
+                        .letter('w')
+                        .offering("json", "table");
+            default -> flag;
+        };
+    }
+}

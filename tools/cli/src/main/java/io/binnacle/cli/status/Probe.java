@@ -1,0 +1,228 @@
+package io.binnacle.cli.status;
+
+import io.binnacle.api.etcdserverpb.AlarmMember;
+import io.binnacle.api.etcdserverpb.AlarmRequest;
+import io.binnacle.api.etcdserverpb.AlarmType;
+import io.binnacle.api.etcdserverpb.Member;
+import io.binnacle.api.etcdserverpb.MemberListRequest;
+import io.binnacle.api.etcdserverpb.MemberListResponse;
+import io.binnacle.api.etcdserverpb.StatusRequest;
+import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.base.status.Certificate;
+import io.binnacle.base.status.ClusterStatus.Alarm;
+import io.binnacle.base.status.MemberStatus;
+import io.binnacle.base.status.MemberStatus.State;
+import io.binnacle.base.status.Sample;
+import io.binnacle.base.status.Sample.Server;
+import io.binnacle.client.ChannelSettings;
+import io.binnacle.client.Code;
+import io.binnacle.client.HttpPage;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.ClientConfig;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.client.etcd.RpcFailure;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.security.cert.X509Certificate;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Asks one endpoint all that it will tell, and keeps the answers. Used by one thread at a time. */
+final class Probe implements AutoCloseable {
+    private static final AlarmRequest ALARMS =
+            AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build();
+    /** An alarm among the errors of a status, which needs no quorum. The spacing varies, and an id of 0 is left out. */
+    private static final Pattern ALARM = Pattern.compile("(?:memberID: *(\\d+) +)?alarm: *(\\w+) *");
+
+    private static final Pattern DIAL_ERROR = Pattern.compile(
+            "latest balancer error: connection error: desc = \"(?:transport: (?:Error while dialing: )?)?(.*)\"");
+    private static final Set<Code> REFUSALS =
+            Set.of(Code.UNAUTHENTICATED, Code.PERMISSION_DENIED, Code.INVALID_ARGUMENT);
+
+    private final ClientConfig config;
+    private final ChannelSettings transport;
+    private final Client client;
+    private final Set<Alarm> alarms = new LinkedHashSet<>();
+    private List<X509Certificate> chain = List.of();
+    private @Nullable Scrape scrape;
+    private @Nullable StatusResponse status;
+    private @Nullable MemberListResponse list;
+    private boolean committed;
+    private @Nullable RpcFailure failure;
+
+    /** Prepares for the configuration's only endpoint, without connecting. */
+    Probe(ClientConfig config, ChannelSettings transport) {
+        this.config = config;
+        this.transport = transport;
+        client = Client.open(config, transport, (_, _, _, _) -> {});
+    }
+
+    /** Asks within the given time. What needs a quorum comes last, and is left out where it cannot succeed. */
+    void ask(long nanos) throws InterruptedException {
+        long deadline = System.nanoTime() + nanos;
+        try {
+            chain = client.reach(nanos).certificates();
+            readMetrics(left(deadline) / 2);
+            if (config.credentials().login() && mayCommit()) client.login(left(deadline));
+            readStatus(left(deadline));
+            if (learner()) return; // it would refuse the rest
+            list = client.unary(Rpc.memberList(), MemberListRequest.getDefaultInstance(), left(deadline));
+            if (!mayCommit()) return;
+            // This call goes through the log, so its answer proves that the member can commit and apply.
+            for (AlarmMember each :
+                    client.unary(Rpc.alarm(), ALARMS, left(deadline)).getAlarmsList()) {
+                alarms.add(new Alarm(each.getMemberID(), type(each)));
+            }
+            committed = true;
+        } catch (RpcFailure failed) {
+            failure = failed;
+        }
+    }
+
+    /** Reads the member's figures once more. If that fails, the earlier ones stay. */
+    void refresh(long nanos) throws InterruptedException {
+        try {
+            if (status != null) {
+                readStatus(nanos);
+            } else if (scrape != null) {
+                readMetrics(nanos);
+            }
+        } catch (RpcFailure _) {
+            return;
+        }
+    }
+
+    private static long left(long deadline) {
+        return Math.max(1, deadline - System.nanoTime());
+    }
+
+    private static String type(AlarmMember alarm) {
+        return alarm.getAlarm() == AlarmType.UNRECOGNIZED
+                ? Integer.toString(alarm.getAlarmValue())
+                : alarm.getAlarm().name();
+    }
+
+    private boolean mayCommit() {
+        Sample sample = sample();
+        return sample == null || (sample.hasLeader() && !learner());
+    }
+
+    private void readMetrics(long nanos) throws InterruptedException {
+        try {
+            Scrape read = Scrape.of(HttpPage.get(transport, "/metrics", nanos));
+            if (read != null && (scrape == null || read.memberId() == scrape.memberId())) scrape = read;
+        } catch (IOException _) {
+            return; // a member may serve HTTP on another port; the API tells most of it
+        }
+    }
+
+    private void readStatus(long nanos) throws RpcFailure {
+        StatusResponse read;
+        try {
+            read = client.unary(Rpc.status(), StatusRequest.getDefaultInstance(), nanos);
+        } catch (RpcFailure failed) {
+            if (scrape != null && REFUSALS.contains(failed.code())) return; // before etcd 3.7, only root may ask
+            throw failed;
+        }
+        // Behind a proxy, each answer may come from another member.
+        long answered = read.getHeader().getMemberId();
+        if (status != null && answered != memberId()) return;
+        if (answered != memberId()) scrape = null;
+        status = read;
+        for (String error : read.getErrorsList()) {
+            Matcher alarm = ALARM.matcher(error);
+            if (!alarm.matches()) continue;
+            String id = alarm.group(1);
+            alarms.add(new Alarm(id == null ? 0 : new BigInteger(id).longValue(), alarm.group(2)));
+        }
+    }
+
+    String endpoint() {
+        return config.endpoints().getFirst();
+    }
+
+    /** The id of the member that answered, or 0. */
+    long memberId() {
+        if (status != null) return status.getHeader().getMemberId();
+        return scrape == null ? 0 : scrape.memberId();
+    }
+
+    /** The id of its cluster, or 0 if it did not say. */
+    long clusterId() {
+        if (status != null) return status.getHeader().getClusterId();
+        return list == null ? 0 : list.getHeader().getClusterId();
+    }
+
+    boolean learner() {
+        return status != null ? status.getIsLearner() : scrape != null && scrape.learner();
+    }
+
+    /** Its member list; empty if it gave none. */
+    List<Member> members() {
+        return list == null ? List.of() : list.getMembersList();
+    }
+
+    Set<Alarm> alarms() {
+        return alarms;
+    }
+
+    /** What it showed in the handshake. */
+    List<X509Certificate> chain() {
+        return chain;
+    }
+
+    /** The certificates in its files, if it lists them. */
+    List<Certificate> certificateFiles() {
+        return scrape == null ? List.of() : scrape.certificates();
+    }
+
+    @Nullable
+    Sample sample() {
+        Sample scraped = scrape == null ? null : scrape.sample();
+        if (status == null) return scraped;
+        return new Sample(
+                scraped == null ? Server.UNKNOWN : scraped.server(),
+                status.getVersion(),
+                status.getLeader() != 0,
+                status.getLeader(),
+                status.getRaftIndex(),
+                status.getRaftAppliedIndex(),
+                status.getDbSize(),
+                status.getDbSizeInUse(),
+                scraped == null ? Math.max(0, status.getDbSizeQuota()) : scraped.quotaBytes());
+    }
+
+    State state() {
+        Sample sample = sample();
+        if (sample == null) return State.UNREACHABLE;
+        if (!sample.hasLeader()) return State.LEADERLESS;
+        if (failure != null) return REFUSALS.contains(failure.code()) ? State.UNCHECKED : State.STALLED;
+        return committed || learner() ? State.HEALTHY : State.LEADERLESS; // it has found a leader only since
+    }
+
+    /** Why it told no more, and what to try; empty if it told all. */
+    String error() {
+        if (failure == null) return "";
+        Matcher dial = DIAL_ERROR.matcher(failure.description());
+        if (dial.matches()) return dial.group(1) + "; " + failure.hint();
+        if (failure.code() == Code.DEADLINE_EXCEEDED) return "timed out";
+        if (!failure.is("etcdserver: user name is empty")) return failure.text();
+        return config.credentials().login()
+                ? "authentication is on, and a login needs a quorum"
+                : "authentication is on; give --user";
+    }
+
+    /** The member that answered. */
+    MemberStatus member(String name) {
+        return new MemberStatus(memberId(), name, learner(), endpoint(), state(), error(), sample());
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

@@ -1,0 +1,112 @@
+package io.binnacle.cli.status;
+
+import io.binnacle.base.status.Certificate;
+import io.binnacle.base.status.Sample;
+import io.binnacle.base.status.Sample.Server;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A member's {@code /metrics}. Unlike the API it needs no login, which takes a quorum. It also tells Binnacle from
+ * etcd, and has the quota of etcd 3.5 and the certificate files of Binnacle.
+ */
+final class Scrape {
+    /** A series with a finite value. */
+    private static final Pattern LINE = Pattern.compile("(\\w++)(?:\\{(.*)})? (-?\\d+(?:\\.\\d+)?(?:e[+-]\\d+)?)");
+
+    private static final Pattern ID = Pattern.compile("[0-9a-f]{1,16}");
+    private static final String NOT_BEFORE = "binnacle_certificate_not_before_seconds";
+    private static final String NOT_AFTER = "binnacle_certificate_not_after_seconds";
+
+    /** Values by name, then by the text of the labels. */
+    private final Map<String, Map<String, Long>> series = new LinkedHashMap<>();
+
+    private Scrape() {}
+
+    /** Null if this is not the page of a member. */
+    static @Nullable Scrape of(String page) {
+        Scrape scrape = new Scrape();
+        page.lines().map(LINE::matcher).filter(Matcher::matches).forEach(scrape::add);
+        return scrape.memberId() == 0 ? null : scrape;
+    }
+
+    private void add(Matcher line) {
+        String labels = line.group(2);
+        series.computeIfAbsent(line.group(1), _ -> new LinkedHashMap<>())
+                .put(labels == null ? "" : labels, (long) Double.parseDouble(line.group(3)));
+    }
+
+    long memberId() {
+        String id = info("etcd_server_id", "server_id");
+        return ID.matcher(id).matches() ? Long.parseUnsignedLong(id, 16) : 0;
+    }
+
+    boolean learner() {
+        return gauge("etcd_server_is_learner") == 1;
+    }
+
+    Sample sample() {
+        boolean binnacle = series.keySet().stream().anyMatch(name -> name.startsWith("binnacle_"));
+        return new Sample(
+                binnacle ? Server.BINNACLE : Server.ETCD,
+                info("etcd_server_version", "server_version"),
+                gauge("etcd_server_has_leader") == 1,
+                gauge("etcd_server_is_leader") == 1 ? memberId() : 0,
+                gauge("etcd_server_proposals_committed_total"),
+                gauge("etcd_server_proposals_applied_total"),
+                gauge("etcd_mvcc_db_total_size_in_bytes"),
+                gauge("etcd_mvcc_db_total_size_in_use_in_bytes"),
+                Math.max(0, gauge("etcd_server_quota_backend_bytes")));
+    }
+
+    /** The certificates in the member's files, each with its file as the holder. */
+    List<Certificate> certificates() {
+        List<Certificate> all = new ArrayList<>();
+        all(NOT_AFTER)
+                .forEach((labels, seconds) -> all.add(new Certificate(
+                        label(labels, "subject"),
+                        time(all(NOT_BEFORE).getOrDefault(labels, 0L)),
+                        time(seconds),
+                        List.of(label(labels, "file")))));
+        return all;
+    }
+
+    private static Instant time(long seconds) {
+        return Instant.ofEpochSecond(Math.clamp(seconds, Instant.MIN.getEpochSecond(), Instant.MAX.getEpochSecond()));
+    }
+
+    private Map<String, Long> all(String name) {
+        return series.getOrDefault(name, Map.of());
+    }
+
+    private long gauge(String name) {
+        return all(name).getOrDefault("", 0L);
+    }
+
+    /** The label of a series that exists only to carry it. */
+    private String info(String name, String label) {
+        return all(name).keySet().stream()
+                .map(labels -> label(labels, label))
+                .findFirst()
+                .orElse("");
+    }
+
+    /** A label's value, without its escapes; empty if there is none. */
+    private static String label(String labels, String name) {
+        int at = ("," + labels).indexOf("," + name + "=\"");
+        if (at < 0) return "";
+        StringBuilder value = new StringBuilder();
+        for (at += name.length() + 2; at < labels.length() && labels.charAt(at) != '"'; at++) {
+            boolean escaped = labels.charAt(at) == '\\' && at + 1 < labels.length();
+            char next = labels.charAt(escaped ? ++at : at);
+            value.append(escaped && next == 'n' ? '\n' : next);
+        }
+        return value.toString();
+    }
+}

@@ -1,0 +1,220 @@
+package io.binnacle.cli.status;
+
+import io.binnacle.api.etcdserverpb.Member;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.status.ClusterStatus;
+import io.binnacle.base.status.Finding;
+import io.binnacle.base.status.MemberStatus;
+import io.binnacle.base.status.MemberStatus.State;
+import io.binnacle.base.status.Sample;
+import io.binnacle.base.status.Verdict;
+import io.binnacle.client.Endpoint;
+import io.binnacle.client.etcd.ClientConfig;
+import io.binnacle.etcdctl.ConnectionFlags;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Gathers a cluster's status in three rounds, each with all its members at once: the given endpoints, the other members
+ * that these list, and everybody's figures again, so that the lag compares one moment. Not thread-safe.
+ */
+final class Survey {
+    private static final long REFRESH_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+
+    private interface Question {
+        void put(Probe probe) throws InterruptedException;
+    }
+
+    private final ClientConfig config;
+    private final Console console;
+    /** By {@link #address}; those of the given endpoints come first. */
+    private final Map<String, Probe> probes = new LinkedHashMap<>();
+
+    private Survey(ClientConfig config, Console console) {
+        this.config = config;
+        this.console = console;
+    }
+
+    /**
+     * Returns within twice the given time and a second.
+     *
+     * @param nanos how long a member may take
+     * @throws CommandFailure if the TLS files are unusable
+     */
+    static ClusterStatus of(ClientConfig config, Console console, long nanos)
+            throws CommandFailure, InterruptedException {
+        Survey survey = new Survey(config, console);
+        try {
+            List<Probe> given = survey.add(config.endpoints());
+            ask(given, probe -> probe.ask(nanos));
+            ask(survey.add(survey.urlsOfSilentMembers()), probe -> probe.ask(nanos));
+            ask(List.copyOf(survey.probes.values()), probe -> probe.refresh(Math.min(nanos, REFRESH_NANOS_MAX)));
+            return survey.status(given);
+        } finally {
+            survey.probes.values().forEach(Probe::close);
+        }
+    }
+
+    /** Makes a probe for each endpoint that has none. */
+    private List<Probe> add(List<String> endpoints) throws CommandFailure {
+        List<Probe> added = new ArrayList<>();
+        for (String endpoint : endpoints) {
+            if (probes.containsKey(address(endpoint))) continue;
+            ClientConfig one = config.at(List.of(endpoint));
+            Probe probe = new Probe(one, ConnectionFlags.transport(one, console));
+            probes.put(address(endpoint), probe);
+            added.add(probe);
+        }
+        return added;
+    }
+
+    /** Equal for two spellings of one endpoint. */
+    private String address(String text) {
+        Endpoint endpoint = Endpoint.of(text);
+        return endpoint.secured(config.tls().configured()) + " " + endpoint.target();
+    }
+
+    private static void ask(List<Probe> probes, Question question) throws InterruptedException {
+        List<Callable<Probe>> tasks = new ArrayList<>();
+        for (Probe probe : probes) {
+            tasks.add(() -> {
+                question.put(probe);
+                return probe;
+            });
+        }
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (Future<Probe> task : threads.invokeAll(tasks)) {
+                if (task.state() == Future.State.FAILED) throw new IllegalStateException(task.exceptionNow());
+            }
+        }
+    }
+
+    private List<String> urlsOfSilentMembers() {
+        return listed().stream()
+                .filter(member -> answerOf(member.getID()).isEmpty())
+                .flatMap(member -> member.getClientURLsList().stream())
+                .toList();
+    }
+
+    /** That of the first endpoint that names one. */
+    private long clusterId() {
+        return probes.values().stream()
+                .mapToLong(Probe::clusterId)
+                .filter(id -> id != 0)
+                .findFirst()
+                .orElse(0);
+    }
+
+    /** The probes that a member answered, unless it is of another cluster. */
+    private Stream<Probe> answered() {
+        long cluster = clusterId();
+        return probes.values().stream()
+                .filter(probe -> probe.memberId() != 0 && (probe.clusterId() == 0 || probe.clusterId() == cluster));
+    }
+
+    private Optional<Probe> answerOf(long memberId) {
+        return answered().filter(probe -> probe.memberId() == memberId).min(Comparator.comparing(Probe::state));
+    }
+
+    /** The member list of whoever has applied the most; empty if nobody gave one. */
+    private List<Member> listed() {
+        return answered()
+                .filter(probe -> !probe.members().isEmpty())
+                .max(Comparator.comparingLong(
+                        probe -> probe.sample() instanceof Sample sample ? sample.appliedIndex() : 0))
+                .map(Probe::members)
+                .orElse(List.of());
+    }
+
+    private ClusterStatus status(List<Probe> given) throws CommandFailure {
+        List<Member> listed = listed();
+        Stream<MemberStatus> found = listed.isEmpty()
+                ? answered()
+                        .map(Probe::memberId)
+                        .distinct()
+                        .map(id -> answerOf(id).orElseThrow().member(""))
+                : listed.stream().map(this::member);
+        List<MemberStatus> members =
+                found.sorted(Comparator.comparing(MemberStatus::label)).toList();
+        Certificates certificates = new Certificates();
+        List<ClusterStatus.Alarm> alarms = new ArrayList<>();
+        for (MemberStatus member : members) {
+            answerOf(member.id()).ifPresent(probe -> {
+                certificates.addMember(member.label(), probe);
+                // A member that is behind may still hold an alarm that was disarmed.
+                if (probe.state() == State.HEALTHY || members.stream().noneMatch(Survey::commits)) {
+                    alarms.addAll(probe.alarms());
+                }
+            });
+        }
+        if (config.secured()) certificates.addOwn(config.tls(), console);
+        return new ClusterStatus(
+                Instant.now().truncatedTo(ChronoUnit.SECONDS),
+                clusterId(),
+                !listed.isEmpty(),
+                members,
+                alarms.stream().distinct().toList(),
+                certificates.all(),
+                gaps(given, members));
+    }
+
+    private static boolean commits(MemberStatus member) {
+        return member.state() == State.HEALTHY && !member.learner();
+    }
+
+    private MemberStatus member(Member listed) {
+        Optional<Probe> answer = answerOf(listed.getID());
+        if (answer.isPresent()) return answer.orElseThrow().member(listed.getName());
+        String url = listed.getClientURLsCount() == 0 ? "" : listed.getClientURLs(0);
+        Probe probe = probes.get(address(url));
+        String error = probe == null ? "" : probe.memberId() == 0 ? probe.error() : stranger(probe);
+        State state = listed.getName().isEmpty() ? State.UNSTARTED : State.UNREACHABLE;
+        return new MemberStatus(listed.getID(), listed.getName(), listed.getIsLearner(), url, state, error, null);
+    }
+
+    private static String stranger(Probe probe) {
+        return "member " + Long.toHexString(probe.memberId())
+                + (probe.clusterId() == 0 ? "" : " of cluster " + Long.toHexString(probe.clusterId()))
+                + " answers there";
+    }
+
+    /** What is wrong with the given endpoints, as far as the members do not show it. */
+    private List<Finding> gaps(List<Probe> given, List<MemberStatus> members) {
+        List<Finding> gaps = new ArrayList<>();
+        for (Probe probe : given) {
+            if (probe.memberId() == 0) {
+                if (members.stream().anyMatch(each -> address(each.endpoint()).equals(address(probe.endpoint())))) {
+                    continue;
+                }
+                Verdict verdict = members.isEmpty() ? Verdict.UNKNOWN : Verdict.DEGRADED;
+                gaps.add(new Finding(verdict, "no status from " + probe.endpoint() + ": " + probe.error()));
+            } else if (answered().noneMatch(probe::equals)
+                    || members.stream().noneMatch(each -> each.id() == probe.memberId())) {
+                gaps.add(new Finding(
+                        Verdict.UNKNOWN,
+                        probe.endpoint() + " is not of this cluster: " + stranger(probe) + ". Check --endpoints"));
+            }
+        }
+        if (listed().isEmpty() && !members.isEmpty()) {
+            boolean learners = members.stream().allMatch(MemberStatus::learner);
+            gaps.add(new Finding(
+                    Verdict.UNKNOWN,
+                    "the member list is unknown, so only the given endpoints are shown"
+                            + (learners ? ". Add a voter to --endpoints" : "")));
+        }
+        return gaps;
+    }
+}

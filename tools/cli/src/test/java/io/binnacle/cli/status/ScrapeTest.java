@@ -1,0 +1,55 @@
+package io.binnacle.cli.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.base.status.Certificate;
+import io.binnacle.base.status.Sample;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ScrapeTest {
+    private static final String ID = "etcd_server_id{server_id=\"8e9e05c52164694d\"} 1\n";
+
+    @Test
+    void numbersAreReadAsGoWritesThem() {
+        Scrape scrape = Scrape.of(ID + """
+            # HELP etcd_server_has_leader 0
+            etcd_server_has_leader 1
+            etcd_server_is_leader 1
+            etcd_server_version{server_version="3.5.36"} 1
+            etcd_server_proposals_committed_total 1.234567e+06
+            etcd_server_proposals_applied_total 12
+            etcd_mvcc_db_total_size_in_bytes 2.147483648e+09
+            etcd_mvcc_db_total_size_in_use_in_bytes NaN
+            etcd_server_quota_backend_bytes -1
+            """);
+
+        assertThat(scrape.sample())
+                .isEqualTo(new Sample(
+                        Sample.Server.ETCD, "3.5.36", true, 0x8e9e05c52164694dL, 1_234_567, 12, 1L << 31, 0, 0));
+    }
+
+    @Test
+    void labelsMayHoldQuotesCommasAndBraces() {
+        String labels = "{file=\"/a,subject=\\\"b\\\"} 1\",position=\"1\",subject=\"CN=c\\\\,d\\n\",use=\"own\"} ";
+        Scrape scrape = Scrape.of(ID + "binnacle_certificate_not_before_seconds" + labels + "5\n"
+                + "binnacle_certificate_not_after_seconds" + labels + "1.8e+09\n");
+
+        assertThat(scrape.sample().server()).isEqualTo(Sample.Server.BINNACLE);
+        assertThat(scrape.certificates())
+                .containsExactly(new Certificate(
+                        "CN=c\\,d\n",
+                        Instant.ofEpochSecond(5),
+                        Instant.ofEpochSecond(1_800_000_000),
+                        List.of("/a,subject=\"b\"} 1")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "<html>", "go_goroutines 9", "etcd_server_id{server_id=\"xyz\"} 1"})
+    void anotherProgramsPageIsNoScrape(String page) {
+        assertThat(Scrape.of(page)).isNull();
+    }
+}

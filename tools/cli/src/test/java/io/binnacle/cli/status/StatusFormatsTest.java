@@ -1,0 +1,65 @@
+package io.binnacle.cli.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.base.status.Certificate;
+import io.binnacle.base.status.ClusterStatus;
+import io.binnacle.base.status.MemberStatus;
+import io.binnacle.base.status.MemberStatus.State;
+import io.binnacle.base.status.Sample;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class StatusFormatsTest {
+    private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
+    private static final Sample SAMPLE = new Sample(Sample.Server.BINNACLE, "3.7.4", true, -1, 9, 7, 900, 250, 1000);
+    private static final ClusterStatus STATUS = new ClusterStatus(
+            NOW,
+            0xc1,
+            true,
+            List.of(
+                    new MemberStatus(-1, "a", false, "a:1", State.HEALTHY, "", SAMPLE),
+                    new MemberStatus(0xb, "b\u001b", true, "b:1", State.UNREACHABLE, "timed out", null)),
+            List.of(new ClusterStatus.Alarm(0, "7")),
+            List.of(new Certificate("CN=a", Instant.EPOCH, Instant.parse("2031-01-01T00:00:00Z"), List.of("a", "b"))),
+            List.of());
+
+    @Test
+    void theTableShowsEverythingAndQuotesControlCharacters() {
+        assertThat(StatusText.of(STATUS)).isEqualTo("""
+            The cluster is degraded. Voters serving: 1 of 1, and none may fail.
+            ┌─────────┬──────────┬─────────┬─────────────┬────────────────┬─────┬───────────────────────┐
+            │ MEMBER  │ ENDPOINT │  ROLE   │    STATE    │     SERVER     │ LAG │         SPACE         │
+            ├─────────┼──────────┼─────────┼─────────────┼────────────────┼─────┼───────────────────────┤
+            │       a │      a:1 │  leader │     healthy │ Binnacle 3.7.4 │   2 │ 250 B of 1.0 kB (25%) │
+            │ "b\\x1b" │      b:1 │ learner │ unreachable │                │     │                       │
+            └─────────┴──────────┴─────────┴─────────────┴────────────────┴─────┴───────────────────────┘
+            ┌─────────────┬─────────┬──────────────────────┬───────────┐
+            │ CERTIFICATE │ HELD BY │       EXPIRES        │ DAYS LEFT │
+            ├─────────────┼─────────┼──────────────────────┼───────────┤
+            │        CN=a │       a │ 2031-01-01T00:00:00Z │       365 │
+            │             │       b │                      │           │
+            └─────────────┴─────────┴──────────────────────┴───────────┘
+            degraded: alarm 7
+            degraded: "b\\x1b does not answer at b:1: timed out"
+            """);
+    }
+
+    @Test
+    void theJsonKeepsItsFields() {
+        assertThat(StatusJson.of(STATUS)).isEqualTo("""
+            {"verdict":"degraded","time":"2030-01-01T00:00:00Z","clusterId":"c1","leader":"ffffffffffffffff",\
+            "voters":1,"healthyVoters":1,"tolerance":0,"members":[\
+            {"id":"ffffffffffffffff","name":"a","endpoint":"a:1","learner":false,"state":"healthy","error":"",\
+            "server":"binnacle","version":"3.7.4","committedIndex":9,"appliedIndex":7,"lag":2,\
+            "fileBytes":900,"inUseBytes":250,"chargedBytes":250,"quotaBytes":1000},\
+            {"id":"b","name":"b\\u001b","endpoint":"b:1","learner":true,"state":"unreachable","error":"timed out"}],\
+            "alarms":[{"type":"7","member":null}],\
+            "certificates":[{"subject":"CN=a","notBefore":"1970-01-01T00:00:00Z","notAfter":"2031-01-01T00:00:00Z",\
+            "state":"valid","holders":["a","b"]}],\
+            "findings":[{"verdict":"degraded","text":"alarm 7"},\
+            {"verdict":"degraded","text":"b\\u001b does not answer at b:1: timed out"}]}\
+            """);
+    }
+}
