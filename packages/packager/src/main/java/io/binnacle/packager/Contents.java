@@ -64,15 +64,13 @@ final class Contents {
     }
 
     /** A program's class path within the runtime, in the order of its launcher. */
-    List<String> jars(Program program) {
-        return runtime.nodes().keySet().stream()
-                .filter(path -> path.startsWith(program.library + "/"))
-                .toList();
+    List<String> jars(Program program) throws IOException {
+        return Files.readAllLines(directory.resolve(program.library + ".jars"));
     }
 
     /** Where within the runtime a program looks for its cache. */
     String cache(Program program) throws IOException {
-        return program.library + "-"
+        return program.trained().library + "-"
                 + Files.readString(directory.resolve("lib/id")).strip() + ".aot";
     }
 

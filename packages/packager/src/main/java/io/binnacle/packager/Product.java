@@ -4,8 +4,10 @@ import java.util.List;
 
 /** Programs that are packaged together, and their systemd units. The first of each is the main one. */
 record Product(String name, List<Program> programs, List<String> units) {
-    static final Product SERVER =
-            new Product("binnacle", List.of(Program.ETCD, Program.ETCDCTL, Program.ETCDUTL), List.of("etcd.service"));
+    static final Product SERVER = new Product(
+            "binnacle",
+            List.of(Program.ETCD, Program.ETCDCTL, Program.ETCDUTL, Program.BINNACLE),
+            List.of("etcd.service"));
     static final Product BACKUP = new Product(
             "binnacle-etcdbrctl",
             List.of(Program.ETCDBRCTL),

@@ -4,13 +4,14 @@ import java.util.Locale;
 
 /** A packaged command. */
 enum Program {
-    ETCD("server", "server/etcd", "Etcd", "strongly consistent, replicated key-value store"),
-    ETCDCTL("ctl", "tools/etcdctl", "Etcdctl", "client for etcd clusters"),
-    ETCDUTL("utl", "tools/etcdutl", "Etcdutl", "tool for snapshots and the files of a stopped etcd member"),
-    ETCDBRCTL("brctl", "tools/etcdbrctl", "Etcdbrctl", "continuous backup and restore for etcd");
+    ETCD("server", "server/etcd", "etcd.Etcd", "strongly consistent, replicated key-value store"),
+    ETCDCTL("ctl", "tools/etcdctl", "etcdctl.Etcdctl", "client for etcd clusters"),
+    ETCDUTL("utl", "tools/etcdutl", "etcdutl.Etcdutl", "tool for snapshots and the files of a stopped etcd member"),
+    BINNACLE("cli", "tools/cli", "cli.Binnacle", "status and checks for clusters of Binnacle or etcd"),
+    ETCDBRCTL("brctl", "tools/etcdbrctl", "etcdbrctl.Etcdbrctl", "continuous backup and restore for etcd");
 
     final String command = name().toLowerCase(Locale.ROOT);
-    /** The directory of its jars within a runtime; also the stem of the names of its options and its cache. */
+    /** The stem of the names of its options, its list of jars and its cache within a runtime. */
     final String library;
 
     final String module;
@@ -20,7 +21,12 @@ enum Program {
     Program(String library, String module, String mainClass, String summary) {
         this.library = "lib/" + library;
         this.module = module;
-        this.mainClass = "io.binnacle." + command + "." + mainClass;
+        this.mainClass = "io.binnacle." + mainClass;
         this.summary = summary;
+    }
+
+    /** The program whose cache it runs with. */
+    Program trained() {
+        return this == BINNACLE ? ETCDCTL : this;
     }
 }

@@ -15,7 +15,7 @@ sealed interface Request {
         usage: packages/build [--etcdbrctl] [--trained] [--out DIR] [tar] [deb] [image]
                packages/install [--etcdbrctl] [--uninstall] --prefix DIR
           tar, deb, image  what to make (default: all); deb and image need a Debian-like host, image also a C compiler
-          --etcdbrctl      the backup program, instead of etcd, etcdctl and etcdutl
+          --etcdbrctl      the backup program, instead of etcd and its tools
           --trained        put AOT caches into the archive and the images: quicker starts, but no two builds are equal
           --out DIR        where the packages go (default: target/packages)
           --prefix DIR     install into DIR/bin, DIR/lib and DIR/share; BINNACLE_AOT=off skips the caches

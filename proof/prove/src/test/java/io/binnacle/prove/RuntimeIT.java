@@ -39,11 +39,18 @@ final class RuntimeIT {
         build(made, WITHOUT_CACHES).output();
         String platform = System.getProperty("os.arch").equals("aarch64") ? "linux-aarch_64" : "linux-x86_64";
         assertThat(natives(made)).singleElement().asString().endsWith("-" + platform + ".jar");
+        try (Stream<Path> files = Files.walk(made.resolve("lib"))) {
+            assertThat(files.map(Path::getFileName)
+                            .filter(name -> name.toString().startsWith("protobuf-java")))
+                    .hasSize(1);
+        }
         ServerSetup setup = ServerSetup.recorded(temp.resolve("data"), List.of("--peer-auto-tls"));
         ServerCommand etcd = new ServerCommand("runtime", "", bare(made, "etcd"));
         try (ServerProcess _ = ServerProcess.start(etcd, setup)) {
             assertThat(run(made, "etcdctl", "--endpoints=" + setup.clientAddress(), "put", "a", "b"))
                     .isEqualTo("OK\n");
+            assertThat(run(made, "binnacle", "status", "--endpoints=" + setup.clientAddress(), "--command-timeout=1m"))
+                    .startsWith("The cluster is healthy");
             run(
                     made,
                     "etcdctl",
@@ -83,8 +90,11 @@ final class RuntimeIT {
         build(temp.resolve("runtime"), Map.of("BINNACLE_AOT", "on")).output();
         Path moved = Files.move(temp.resolve("runtime"), temp.resolve("another place"));
         Map<String, String> strict = Map.of("BINNACLE_JAVA_OPTS", "-XX:AOTMode=on");
-        for (List<String> line :
-                List.of(List.of("etcd", "--version"), List.of("etcdctl", "version"), List.of("etcdutl", "version"))) {
+        for (List<String> line : List.of(
+                List.of("etcd", "--version"),
+                List.of("etcdctl", "version"),
+                List.of("etcdutl", "version"),
+                List.of("binnacle", "version"))) {
             ToolRun run = ToolRun.of(
                     List.of(moved.resolve("bin").resolve(line.getFirst()).toString(), line.getLast()), "", strict);
             assertThat(run.output()).containsIgnoringCase(line.getFirst() + " version: ");

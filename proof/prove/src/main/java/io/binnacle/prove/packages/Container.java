@@ -63,6 +63,7 @@ record Container(Podman podman, String id) {
         System.out.printf(Locale.ROOT, "%s: first put after %.1f s%n", what, (System.nanoTime() - startedNanos) / 1e9);
         restart.run();
         Claim.equal(what + ": the value", exec("etcdctl", "get", "greeting", "--print-value-only"), value);
+        Claim.contains(what + ": the status", exec("binnacle", "status"), "The cluster is healthy", "Binnacle");
     }
 
     /** Starts the member, has it do its main job, and leaves it running. */

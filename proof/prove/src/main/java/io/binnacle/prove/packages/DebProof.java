@@ -52,18 +52,20 @@ final class DebProof {
         system.putRestartGet("deb", started, () -> system.sh("systemctl restart etcd"));
         Claim.equal("the member's user", system.sh("stat -c %U /proc/" + pid()), "etcd");
         Claim.contains("the member's command line", system.sh("cat /proc/" + pid() + "/cmdline"), "AOTMode=on");
-        for (String line : List.of("etcd --version", "etcdctl version", "etcdutl version")) {
+        for (String line : List.of("etcd --version", "etcdctl version", "etcdutl version", "binnacle version")) {
             Claim.contains(line, system.sh("BINNACLE_JAVA_OPTS=-XX:AOTMode=on runuser -u nobody -- " + line), commit);
         }
     }
 
     private void checkManuals() {
-        Claim.contains("man etcd", manual("etcd"), "--listen-client-urls", "ETCD GRPC-PROXY START");
+        Claim.contains(
+                "man etcd", manual("etcd"), "--listen-client-urls", "BINNACLE_JAVA_OPTS", "ETCD GRPC-PROXY START");
         Claim.contains("man etcdctl", manual("etcdctl"), "ETCDCTL LEASE GRANT", "--command-timeout");
         Claim.contains("man etcdutl", manual("etcdutl"), "ETCDUTL SNAPSHOT RESTORE");
-        String completions =
-                system.sh("for file in /usr/share/bash-completion/completions/etcd*; do . $file; done; complete -p");
-        Claim.contains("bash's completions", completions, "--data-dir", " etcdctl\n", " etcdutl\n");
+        Claim.contains("man binnacle", manual("binnacle"), "BINNACLE STATUS", "BINNACLE CHECK TAKEOVER");
+        String completions = system.sh("for file in /usr/share/bash-completion/completions/etcd*"
+                + " /usr/share/bash-completion/completions/binnacle; do . $file; done; complete -p");
+        Claim.contains("bash's completions", completions, "--data-dir", " etcdctl\n", " etcdutl\n", " binnacle\n");
     }
 
     private String manual(String command) {
