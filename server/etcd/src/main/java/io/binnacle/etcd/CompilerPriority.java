@@ -16,7 +16,7 @@ final class CompilerPriority {
     /** With one processor, the compiler would starve under load. With four, a request finds a free one. */
     static void lower() {
         int processors = Runtime.getRuntime().availableProcessors();
-        if (processors < 2 || processors > 3 || Boolean.getBoolean("binnacle.keepCompilerPriority")) return;
+        if (processors < 2 || processors > 3) return;
         try {
             ThreadPriority.lower("C2 Compiler", NICE_STEPS);
         } catch (IOException refused) {

@@ -13,6 +13,7 @@ import io.binnacle.etcd.flags.ConfigFile;
 import io.binnacle.etcd.flags.EtcdFlags;
 import io.binnacle.etcd.flags.FlagError;
 import io.binnacle.etcd.flags.Flags;
+import io.binnacle.etcd.flags.OwnFlags;
 import io.binnacle.etcd.log.JournalSocket;
 import io.binnacle.etcd.log.LogError;
 import io.binnacle.etcd.log.LogSettings;
@@ -176,7 +177,7 @@ public final class Etcd {
                     .addKeyValue("instead", now)
                     .log("the flag was renamed in etcd 3.6"));
             ServerConfig config = ServerConfig.of(flags);
-            if (flags.ofFile()) sayLoaded(file, flags);
+            if (flags.ofFile()) sayLoaded(file, flags, environment);
             warnOfDeprecated(flags);
             for (String name : flags.harmless()) {
                 LOG.atWarn().addKeyValue("flag", name).log("the flag has no effect in this release");
@@ -232,7 +233,7 @@ public final class Etcd {
         }
     }
 
-    private static void sayLoaded(String file, Flags flags) {
+    private static void sayLoaded(String file, Flags flags, Map<String, String> environment) {
         LOG.atInfo()
                 .addKeyValue("path", file)
                 .log("loaded server configuration, other configuration command line flags and "
@@ -242,6 +243,12 @@ public final class Etcd {
                     .addKeyValue("key", key)
                     .addKeyValue("path", file)
                     .log("unknown key in the configuration file; ignored");
+        }
+        for (String variable : OwnFlags.variablesIn(environment)) {
+            LOG.atWarn()
+                    .addKeyValue("environment-variable", variable)
+                    .addKeyValue("path", file)
+                    .log("the environment variable is ignored; set its key in the configuration file");
         }
     }
 
@@ -283,7 +290,7 @@ public final class Etcd {
         try {
             Signal.ignoreStray();
             Signal.heedIgnored();
-            CompilerPriority.lower();
+            if (!config.ops().keepCompilerPriority()) CompilerPriority.lower();
             Server server = Server.start(
                     config,
                     Machine.SERVER,

@@ -1,13 +1,14 @@
 package io.binnacle.etcd;
 
+import io.binnacle.etcd.flags.OwnFlags;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The {@code --help} output. Uses etcd's own text, which users and scripts expect, stored as resources next to this
- * class.
+ * The {@code --help} output. It begins with etcd's text, which users and scripts expect, stored as resources next to
+ * this class.
  */
 final class Usage {
 
@@ -18,9 +19,9 @@ final class Usage {
         return text("usage.txt");
     }
 
-    /** All flags with their defaults. */
+    /** All flags with their defaults: etcd's, then ours. */
     static String flags() {
-        return text("flags.txt");
+        return text("flags.txt") + OwnFlags.help();
     }
 
     private static String text(String name) {

@@ -15,13 +15,15 @@ import java.util.concurrent.TimeUnit;
  * @param warningApplyNanos applies and reads slower than this are logged; 0 logs all of them
  * @param warningUnaryNanos calls slower than this are logged
  * @param tracing whether and where to export spans
+ * @param keepCompilerPriority whether the process leaves the priority of the JVM's compiler alone
  */
 public record OperationSettings(
         String autoCompactionMode,
         String autoCompactionRetention,
         long warningApplyNanos,
         long warningUnaryNanos,
-        TracingFlags tracing) {
+        TracingFlags tracing,
+        boolean keepCompilerPriority) {
 
     private static final long WARNING_UNARY_DEFAULT = TimeUnit.MILLISECONDS.toNanos(300);
 
@@ -42,7 +44,9 @@ public record OperationSettings(
                 flags.text("auto-compaction-retention", "0"),
                 flags.number("warning-apply-duration", TimeUnit.MILLISECONDS.toNanos(100)),
                 unary == 0 ? WARNING_UNARY_DEFAULT : unary,
-                TracingFlags.of(flags));
+                TracingFlags.of(flags),
+                // The property is the setting's first spelling.
+                flags.bool("keep-compiler-priority", Boolean.getBoolean("binnacle.keepCompilerPriority")));
     }
 
     /**

@@ -8,8 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The validated configuration of one member, one record per concern. A new flag needs its row in {@code EtcdFlags} and
- * a component in the record of its concern. Components are named after etcd's flags, and durations carry their unit.
+ * The validated configuration of one member, one record per concern. A new flag needs its row in {@code EtcdFlags} or
+ * {@code OwnFlags}, and a component in the record of its concern. Components are named after the flags, and durations
+ * carry their unit.
  */
 public record ServerConfig(
         String name,

@@ -157,11 +157,12 @@ public final class EtcdFlags {
         obeyed(FlagValue.BOOL, "enable-distributed-tracing");
         obeyed(FlagValue.INT, "distributed-tracing-sampling-rate");
         OldFlags.define(ALL);
+        for (OwnFlags.Setting own : OwnFlags.MEMBER) ALL.put(own.name(), own.definition());
     }
 
     private EtcdFlags() {}
 
-    /** All flags, keyed by name. */
+    /** All flags, with those of {@link OwnFlags}, keyed by name. */
     public static Map<String, Definition> all() {
         return ALL;
     }

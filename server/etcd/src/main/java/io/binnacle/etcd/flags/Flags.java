@@ -22,7 +22,12 @@ import org.jspecify.annotations.Nullable;
 public final class Flags {
 
     /** A known flag: its type and whether it has an effect in this release. */
-    public record Definition(String name, FlagValue type, Support support) {}
+    public record Definition(String name, FlagValue type, Support support) {
+        /** The environment variable that sets it. */
+        public String variable() {
+            return support == Support.OWN ? OwnFlags.PREFIX + capitals(name) : Flags.variable(name);
+        }
+    }
 
     /** How this release handles a flag. */
     public enum Support {
@@ -31,7 +36,9 @@ public final class Flags {
         /** Accepted but has no effect; safe to ignore. */
         HARMLESS,
         /** Implemented under another name; see {@link OldFlags}. */
-        RENAMED
+        RENAMED,
+        /** Implemented, and unknown to etcd; see {@link OwnFlags}. */
+        OWN
     }
 
     private final Map<String, Definition> definitions;
@@ -126,12 +133,13 @@ public final class Flags {
     private static final Object KEEP_DEFAULT = new Object();
 
     /**
-     * Fills in unset flags from {@code ETCD_…} variables. As in etcd, flags are processed in name order, an invalid
-     * value does not stop the rest from being read, and the last invalid value is the one reported.
+     * Fills in unset flags from {@code ETCD_…} and {@code BINNACLE_…} variables. As in etcd, flags are processed in
+     * name order, an invalid value does not stop the rest from being read, and the last invalid value is the one
+     * reported.
      *
      * @param used receives the name and value of each variable used
      * @param unrecognized receives {@code NAME=value} for variables that match no flag or are empty, with passwords
-     *     removed
+     *     removed. Of a {@code BINNACLE_…} variable it gets only the name, since JVM options may hold any secret
      * @throws ConfigError if both a variable and its flag are set, or a value is invalid
      */
     public void takeEnvironment(
@@ -140,7 +148,7 @@ public final class Flags {
         Set<String> known = new HashSet<>();
         ConfigError wrong = null;
         for (Definition definition : new TreeMap<>(definitions).values()) {
-            String variable = variable(definition.name());
+            String variable = definition.variable();
             String word = environment.get(variable);
             if (word == null) continue;
             if (values.containsKey(definition.name())) throw ConfigError.shadowed(variable);
@@ -158,12 +166,19 @@ public final class Flags {
                 unrecognized.accept(variable + "=" + ShownLine.value(variable, word));
             }
         });
+        for (String variable : OwnFlags.variablesIn(environment)) {
+            if (!known.contains(variable)) unrecognized.accept(variable);
+        }
         if (wrong != null) throw wrong;
     }
 
-    /** The environment variable name for a flag. */
+    /** The environment variable name for one of etcd's flags. */
     public static String variable(String flag) {
-        return "ETCD_" + flag.toUpperCase(Locale.ROOT).replace('-', '_');
+        return "ETCD_" + capitals(flag);
+    }
+
+    private static String capitals(String flag) {
+        return flag.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
     /** Maps flags from earlier releases to their current equivalents; see {@link OldFlags#take}. */

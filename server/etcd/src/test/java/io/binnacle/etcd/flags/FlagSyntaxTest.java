@@ -57,7 +57,9 @@ class FlagSyntaxTest {
                 }
             }
         }
-        assertThat(tabled).containsAll(EtcdFlags.all().keySet());
+        for (Definition each : EtcdFlags.all().values()) {
+            assertThat(tabled.contains(each.name())).as(each.name()).isEqualTo(each.support() != Support.OWN);
+        }
         System.out.println("flags.tsv: "
                 + found.getOrDefault(Support.OBEYED, Set.of()).size() + " implemented, "
                 + found.getOrDefault(Support.HARMLESS, Set.of()).size() + " accepted without effect, " + undefined

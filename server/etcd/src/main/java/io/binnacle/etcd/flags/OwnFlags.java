@@ -1,0 +1,87 @@
+package io.binnacle.etcd.flags;
+
+import io.binnacle.etcd.flags.Flags.Definition;
+import io.binnacle.etcd.flags.Flags.Support;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The settings that etcd does not have. A row makes a {@code BINNACLE_…} variable, a key of the configuration file, a
+ * flag and its help. etcd ignores the first two, so they keep the way back open.
+ */
+public final class OwnFlags {
+
+    /** What the names of the variables begin with. */
+    static final String PREFIX = "BINNACLE_";
+
+    /**
+     * A setting of the member.
+     *
+     * @param name its flag and its key
+     * @param initial its default, as the help shows it
+     */
+    public record Setting(String name, FlagValue type, String initial, String help) {
+        /** How it is parsed. */
+        public Definition definition() {
+            return new Definition(name, type, Support.OWN);
+        }
+    }
+
+    /** A variable that the launcher reads before the JVM starts, and that therefore has no flag and no key. */
+    public record LauncherVariable(String name, String initial, String help) {}
+
+    /** The member's settings. */
+    public static final List<Setting> MEMBER = List.of(new Setting(
+            "keep-compiler-priority",
+            FlagValue.BOOL,
+            "false",
+            "Do not lower the priority of the JVM's compiler on a machine with two or three processors."));
+
+    /** The launchers' variables. */
+    public static final List<LauncherVariable> LAUNCHER = List.of(
+            new LauncherVariable("BINNACLE_JAVA_OPTS", "", "Further JVM options, such as -Xmx2g."),
+            new LauncherVariable(
+                    "BINNACLE_AOT",
+                    "on",
+                    "'off' runs without the cache that speeds up starts. In a checkout, 'now' builds it first."),
+            new LauncherVariable(
+                    "BINNACLE_AOT_DELAY_SECONDS",
+                    "5",
+                    "In a checkout, how long after a start a missing cache is built."),
+            new LauncherVariable("JAVA_HOME", "", "In a checkout, the JDK to try first."));
+
+    private OwnFlags() {}
+
+    /** The variables that are meant for the member, whether it knows them or not: ours, except the launcher's. */
+    public static List<String> variablesIn(Map<String, String> environment) {
+        List<String> names = new ArrayList<>();
+        for (String name : environment.keySet()) {
+            if (name.startsWith(PREFIX)) names.add(name);
+        }
+        for (LauncherVariable each : LAUNCHER) names.remove(each.name());
+        return names;
+    }
+
+    /** The section of {@code --help} that follows etcd's text, in the same layout. */
+    public static String help() {
+        StringBuilder text = new StringBuilder("""
+            Binnacle:
+              etcd refuses these flags, but ignores their variables and configuration file keys.
+            """);
+        for (Setting each : MEMBER) {
+            text.append("  --%s '%s'\n    %s\n    Variable: %s\n"
+                    .formatted(
+                            each.name(),
+                            each.initial(),
+                            each.help(),
+                            each.definition().variable()));
+        }
+        text.append("\nBinnacle launcher (variables only):\n");
+        for (LauncherVariable each : LAUNCHER) {
+            text.append("  %s '%s'\n    %s\n".formatted(each.name(), each.initial(), each.help()));
+        }
+        return text.append("\nFor the commands that etcd does not have, see 'binnacle --help'.\n")
+                .toString();
+    }
+}

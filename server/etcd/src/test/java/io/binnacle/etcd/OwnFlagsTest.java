@@ -1,0 +1,138 @@
+package io.binnacle.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.binnacle.base.SharedFolder;
+import io.binnacle.etcd.flags.ConfigError;
+import io.binnacle.etcd.flags.EtcdFlags;
+import io.binnacle.etcd.flags.Flags;
+import io.binnacle.etcd.flags.OwnFlags;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+/** The settings that etcd does not have follow etcd's rules, and their table is the only list of them. */
+class OwnFlagsTest {
+    private static final String FLAG = "--keep-compiler-priority";
+    private static final String VARIABLE = "BINNACLE_KEEP_COMPILER_PRIORITY";
+
+    private final List<String> warnings = new ArrayList<>();
+
+    private boolean keeps(Map<String, String> environment, String... arguments) throws Exception {
+        Logger log = (Logger) LoggerFactory.getLogger(Etcd.class);
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        log.setLevel(Level.WARN);
+        log.addAppender(lines);
+        try {
+            return Etcd.configure(Flags.parse(EtcdFlags.all(), List.of(arguments)), environment, _ -> {})
+                    .ops()
+                    .keepCompilerPriority();
+        } finally {
+            log.detachAppender(lines);
+            log.setLevel(null);
+            for (ILoggingEvent line : lines.list) {
+                if (!line.getThreadName().equals(Thread.currentThread().getName())) continue;
+                warnings.add(line.getMessage() + ": " + line.getKeyValuePairs().getFirst().value);
+            }
+        }
+    }
+
+    @Test
+    void aSettingIsAVariableAKeyAndAFlag(@TempDir Path directory) throws Exception {
+        Path file = Files.writeString(directory.resolve("etcd.yaml"), "keep-compiler-priority: true\n");
+
+        assertThat(keeps(Map.of())).isFalse();
+        assertThat(keeps(Map.of(VARIABLE, "true"))).isTrue();
+        assertThat(keeps(Map.of(), "--config-file=" + file)).isTrue();
+        assertThat(keeps(Map.of(), FLAG)).isTrue();
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void aFlagBesideItsVariableAndABadValueAreRefused() {
+        assertThatThrownBy(() -> keeps(Map.of(VARIABLE, "true"), FLAG))
+                .isInstanceOfSatisfying(
+                        ConfigError.class, error -> assertThat(error.variable()).isEqualTo(VARIABLE));
+        assertThatThrownBy(() -> keeps(Map.of(VARIABLE, "yes")))
+                .hasMessage("invalid value \"yes\" for " + VARIABLE + ": parse error");
+    }
+
+    @Test
+    void aFileReplacesTheFlagAndTheVariableWithAWarning(@TempDir Path directory) throws Exception {
+        Path file = Files.writeString(directory.resolve("etcd.yaml"), "name: a\n");
+
+        assertThat(keeps(Map.of(VARIABLE, "true", "BINNACLE_AOT", "off"), FLAG, "--config-file=" + file))
+                .isFalse();
+        assertThat(warnings)
+                .containsExactly(
+                        "the environment variable is ignored; set its key in the configuration file: " + VARIABLE);
+    }
+
+    @Test
+    void aMisspeltVariableIsNamedWithoutItsValue() throws Exception {
+        Map<String, String> environment = Map.of(
+                "BINNACLE_JAVA_OPT", "-Dsecret",
+                "BINNACLE_JAVA_OPTS", "-Xmx1g",
+                "BINNACLE_NAME", "a",
+                "ETCD_KEEP_COMPILER_PRIORITY", "true");
+
+        assertThat(keeps(environment)).isFalse();
+        assertThat(warnings)
+                .containsExactlyInAnyOrder(
+                        "unrecognized environment variable: BINNACLE_JAVA_OPT",
+                        "unrecognized environment variable: BINNACLE_NAME",
+                        "unrecognized environment variable: ETCD_KEEP_COMPILER_PRIORITY=true");
+    }
+
+    @Test
+    void theManualListsExactlyTheTable() throws IOException {
+        List<String> rows = new ArrayList<>();
+        for (OwnFlags.Setting each : OwnFlags.MEMBER) {
+            rows.add(each.definition().variable() + " | " + each.name() + " | " + each.initial());
+        }
+        for (OwnFlags.LauncherVariable each : OwnFlags.LAUNCHER) {
+            rows.add((each.name() + " | " + each.initial()).strip());
+        }
+
+        assertThat(read("docs/operations/settings.md")
+                        .lines()
+                        .filter(line -> line.startsWith("| `"))
+                        .map(line -> line.substring(2, line.lastIndexOf(" | ")).replace("`", "")))
+                .containsExactlyElementsOf(rows);
+    }
+
+    @Test
+    void theLaunchersReadExactlyTheVariablesOfTheTable() throws IOException {
+        StringBuilder launchers = new StringBuilder();
+        for (String name :
+                List.of("bin/.jdk", "bin/etcd", "bin/binnacle", "packages/runtime/build", "packages/oci/launcher.c")) {
+            launchers.append(read(name));
+        }
+
+        assertThat(Pattern.compile("BINNACLE_\\w+|JAVA_HOME")
+                        .matcher(launchers)
+                        .results()
+                        .map(MatchResult::group))
+                .hasSameElementsAs(OwnFlags.LAUNCHER.stream()
+                        .map(OwnFlags.LauncherVariable::name)
+                        .toList());
+    }
+
+    private static String read(String name) throws IOException {
+        return Files.readString(SharedFolder.repository().resolve(name));
+    }
+}
