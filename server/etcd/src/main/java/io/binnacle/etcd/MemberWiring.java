@@ -76,7 +76,6 @@ final class MemberWiring {
         member.slow()
                 .configure(
                         config.ops().warningApplyNanos(),
-                        why -> RefusalStatus.of(why).message(),
                         member::header);
         member.published().auth().tokens().ttlNanos(config.auth().tokenTtlNanos());
     }
@@ -99,7 +98,7 @@ final class MemberWiring {
                         config.checks().corruptCheckNanos(),
                         config.gates().compactHashCheck() ? config.checks().compactHashCheckNanos() : 0),
                 new AutoCompactor(
-                        member, compaction, why -> RefusalStatus.of(why).message()));
+                        member, compaction));
     }
 
     private MemberWorld world(PeerSide peerSide) {

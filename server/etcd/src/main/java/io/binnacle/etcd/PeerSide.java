@@ -29,7 +29,6 @@ import io.binnacle.member.peer.PeerRequests;
 import io.binnacle.member.peer.PeerRoutes;
 import io.binnacle.member.peer.RaftTransport;
 import io.binnacle.member.peer.SnapshotFolder;
-import io.binnacle.member.service.RefusalStatus;
 import io.binnacle.member.service.Services;
 import io.binnacle.member.start.StartError;
 import io.binnacle.member.transport.RemoteCluster;
@@ -158,8 +157,7 @@ final class PeerSide {
 
     /** The peer port's HTTP handler. */
     private HttpHandler routes(LocalMember member, Services services, Reconfiguration changes, GuardFile guard) {
-        HttpHandler duties = new PeerHttp(
-                        member, changes, why -> RefusalStatus.of(why).message(), services::mayAdminister, offload)
+        HttpHandler duties = new PeerHttp(member, changes, services::mayAdminister, offload)
                 .routes(new ProgressRoute(member, guard, PlainAnswers::notFound));
         SnapshotFolder folder =
                 new SnapshotFolder(disk, config.directories().dataDir().resolve("member/snap"), offload);

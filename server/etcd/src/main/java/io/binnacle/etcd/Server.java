@@ -34,7 +34,6 @@ import io.binnacle.member.cluster.LeadershipHandover;
 import io.binnacle.member.cluster.OtherMembers;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.guard.GuardFile;
-import io.binnacle.member.service.RefusalStatus;
 import io.binnacle.member.start.DataDirectory;
 import io.binnacle.member.start.StartError;
 import io.binnacle.rpc.RpcMethod;
@@ -112,8 +111,7 @@ public final class Server implements AutoCloseable {
             StartNotes.late(config, tokens);
             wiring.configure(member);
             member.agents().onRemoved(afterRemoval);
-            this.handover =
-                    new LeadershipHandover(member, why -> RefusalStatus.of(why).message());
+            this.handover = new LeadershipHandover(member);
             OtherMembers others = peerSide.others(member);
             ClientServices services =
                     ClientServices.of(config, member, others, tokens, loops.loops(), offload, secrets);

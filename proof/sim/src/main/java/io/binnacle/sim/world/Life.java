@@ -32,7 +32,6 @@ import io.binnacle.member.service.KvService;
 import io.binnacle.member.service.LeaseService;
 import io.binnacle.member.service.LockService;
 import io.binnacle.member.service.MaintenanceService;
-import io.binnacle.member.service.RefusalStatus;
 import io.binnacle.member.service.Services;
 import io.binnacle.member.service.WatchService;
 import io.binnacle.member.start.MemberStart;
@@ -222,8 +221,7 @@ public final class Life {
         watch[0] = seat(List.of(watches.catchUp()));
         for (SimLoop loop : loops) loopSeats.add(seat(List.of(loop)));
         HttpHandler notFound = exchange -> exchange.respond(404, Metadata.EMPTY, Bytes.EMPTY);
-        return new PeerHttp(
-                        member, changes, why -> RefusalStatus.of(why).message(), services::mayAdminister, this::offload)
+        return new PeerHttp(member, changes, services::mayAdminister, this::offload)
                 .routes(new ProgressRoute(member, guardFile, notFound));
     }
 

@@ -8,7 +8,6 @@ import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.consensus.LinearizableRead;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.Published;
-import io.binnacle.member.service.RefusalStatus;
 import io.binnacle.rpc.HttpExchange;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -152,9 +151,7 @@ final class HealthHttp {
 
             @Override
             public void refused(Refusal why) {
-                then.accept(prefix
-                        + RefusalStatus.of(why == Refusal.TIMEOUT ? onTimeout : why)
-                                .message());
+                then.accept(prefix + (why == Refusal.TIMEOUT ? onTimeout : why).text());
             }
         });
     }

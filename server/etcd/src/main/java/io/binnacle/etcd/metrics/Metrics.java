@@ -9,7 +9,6 @@ import io.binnacle.member.cluster.PeerHttp;
 import io.binnacle.member.cluster.Reconfiguration;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.service.ClientRequests;
-import io.binnacle.member.service.RefusalStatus;
 import io.binnacle.mvcc.watch.WatchHub;
 import io.binnacle.rpc.RpcObserver;
 import java.util.Comparator;
@@ -176,9 +175,7 @@ public final class Metrics {
             refused.forEach((why, count) -> Series.line(
                     out,
                     "etcd_server_learner_promote_failures",
-                    "Reason=\""
-                            + PeerHttp.promotionText(
-                                    why, other -> RefusalStatus.of(other).message()) + "\"",
+                    "Reason=\"" + PeerHttp.promotionText(why) + "\"",
                     count));
         });
     }

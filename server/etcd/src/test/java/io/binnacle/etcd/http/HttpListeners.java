@@ -52,7 +52,7 @@ final class HttpListeners {
         Reconfiguration changes = new Reconfiguration(member, new LeaderCalls(member, none), true);
         listeners.put(
                 "peer",
-                new PeerHttp(member, changes, why -> RefusalStatus.of(why).message(), token -> null, Runnable::run)
+                new PeerHttp(member, changes,  token -> null, Runnable::run)
                         .routes(PlainAnswers::notFound));
         sim.add(new VersionMonitor(member, none, TimeUnit.SECONDS.toNanos(5)));
         sim.run(() -> member.membership().clusterVersion() != null

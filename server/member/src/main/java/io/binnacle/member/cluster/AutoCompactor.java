@@ -58,7 +58,6 @@ public final class AutoCompactor implements Agent {
     }
 
     private final LocalMember member;
-    private final Function<Refusal, String> text;
     private final @Nullable Schedule schedule;
     private long dueNanos;
     private boolean compacting;
@@ -73,9 +72,9 @@ public final class AutoCompactor implements Agent {
      *
      * @param text formats a refusal for logging
      */
-    public AutoCompactor(LocalMember member, CompactionPolicy policy, Function<Refusal, String> text) {
+    public AutoCompactor(LocalMember member, CompactionPolicy policy) {
         this.member = member;
-        this.text = text;
+        
         this.schedule = switch (policy) {
             case CompactionPolicy.Off() -> null;
             case CompactionPolicy.Periodic(long nanos) ->
@@ -147,7 +146,7 @@ public final class AutoCompactor implements Agent {
                         .addKeyValue("revision", revision)
                         .addKeyValue(now.keptField(), now.kept())
                         .addKeyValue("retry-interval", GoDuration.format(now.stepNanos()))
-                        .addKeyValue("error", text.apply(why))
+                        .addKeyValue("error", why.text())
                         .log("failed auto " + now.name() + " compaction");
         }
         begin(now);

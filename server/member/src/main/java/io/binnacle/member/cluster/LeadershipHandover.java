@@ -17,11 +17,10 @@ public final class LeadershipHandover {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipHandover.class);
 
     private final LocalMember member;
-    private final Function<Refusal, String> texts;
 
     /** Must be created before the member's agents run. {@code texts} words failures for the log. */
-    public LeadershipHandover(LocalMember member, Function<Refusal, String> texts) {
-        this.texts = texts;
+    public LeadershipHandover(LocalMember member) {
+        
         this.member = member;
         member.raft().onLeadership(this::changed);
     }
@@ -80,7 +79,7 @@ public final class LeadershipHandover {
     private void logFailure(Refusal why) {
         LOG.atWarn()
                 .addKeyValue("local-member-id", Member.hex(member.id()))
-                .addKeyValue("error", texts.apply(why))
+                .addKeyValue("error", why.text())
                 .log("leadership transfer failed");
     }
 

@@ -28,7 +28,7 @@ public final class PeerHttp {
 
     private final LocalMember member;
     private final Reconfiguration changes;
-    private final Function<Refusal, String> texts;
+
     private final Function<@Nullable String, @Nullable Refusal> permission;
     private final HashHttp hashes;
     private final LeaseHttp leases;
@@ -36,19 +36,17 @@ public final class PeerHttp {
     /**
      * Creates the handlers for a member.
      *
-     * @param texts maps a refusal to its client-facing message
      * @param permission checks a token (null for none) for admin permission; returns null if granted
      * @param offload runs full database scans
      */
     public PeerHttp(
             LocalMember member,
             Reconfiguration changes,
-            Function<Refusal, String> texts,
             Function<@Nullable String, @Nullable Refusal> permission,
             Offload offload) {
         this.member = member;
         this.changes = changes;
-        this.texts = texts;
+
         this.permission = permission;
         this.hashes = new HashHttp(member.database(), member.clusterId(), offload);
         this.leases = new LeaseHttp(member);
@@ -159,9 +157,9 @@ public final class PeerHttp {
     private void refusePromotion(HttpExchange exchange, long id, Refusal why) {
         LOG.atWarn()
                 .addKeyValue("member-id", Member.hex(id))
-                .addKeyValue("error", texts.apply(why))
+                .addKeyValue("error", why.text())
                 .log("failed to promote a member");
-        String text = promotionText(why, texts);
+        String text = promotionText(why);
         switch (why) {
             case MEMBER_NOT_FOUND -> errorOfCluster(exchange, 404, text);
             case MEMBER_NOT_LEARNER, LEARNER_NOT_READY -> errorOfCluster(exchange, 412, text);
@@ -175,11 +173,11 @@ public final class PeerHttp {
     }
 
     /** The peer-facing message for a rejected promotion, which can differ from the client-facing one. */
-    public static String promotionText(Refusal why, Function<Refusal, String> texts) {
+    public static String promotionText(Refusal why) {
         return switch (why) {
             case MEMBER_NOT_FOUND -> "membership: ID not found";
             case MEMBER_NOT_LEARNER -> "membership: can only promote a learner member";
-            default -> texts.apply(why);
+            default -> why.text();
         };
     }
 
@@ -197,8 +195,7 @@ public final class PeerHttp {
 
             @Override
             public void refused(Refusal why) {
-                exchange.loop()
-                        .execute(() -> errorOfCluster(exchange, 500, "failed linearized read: " + texts.apply(why)));
+                exchange.loop().execute(() -> errorOfCluster(exchange, 500, "failed linearized read: " + why.text()));
             }
         });
     }

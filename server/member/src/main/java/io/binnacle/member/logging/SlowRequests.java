@@ -13,7 +13,6 @@ import io.binnacle.base.command.GoDuration;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,7 +35,6 @@ public final class SlowRequests {
 
     private final MemberCounts counts;
     private volatile long limitNanos = LIMIT_NANOS_DEFAULT;
-    private volatile Function<Refusal, String> texts = Refusal::name;
     private volatile Supplier<ResponseHeader> headers = () -> new ResponseHeader(0, 0, 0, 0);
 
     /** Records into the given metrics. */
@@ -48,10 +46,9 @@ public final class SlowRequests {
      * Sets the slow request threshold, the client-visible rejection messages and the source of the current response
      * header.
      */
-    public void configure(
-            long tooLongNanos, Function<Refusal, String> refusalTexts, Supplier<ResponseHeader> answerHeaders) {
+    public void configure(long tooLongNanos, Supplier<ResponseHeader> answerHeaders) {
         limitNanos = tooLongNanos;
-        texts = refusalTexts;
+
         headers = answerHeaders;
     }
 
@@ -63,8 +60,9 @@ public final class SlowRequests {
         if (nanos <= limitNanos && why == null) return;
         String text = MessageText.of(request);
         String response = response(request.kind(), outcome);
-        String error =
-                outcome instanceof Outcome.Refused refused ? inner(request.kind(), texts.apply(refused.why())) : null;
+        String error = outcome instanceof Outcome.Refused refused
+                ? inner(request.kind(), refused.why().text())
+                : null;
         if (nanos > limitNanos) warn(nanos, "", text, response, error);
         if (why == null) return;
         withError(

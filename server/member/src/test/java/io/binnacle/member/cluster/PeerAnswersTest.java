@@ -18,7 +18,6 @@ import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.SimMember;
 import io.binnacle.member.peer.PeerAnswer;
-import io.binnacle.member.service.RefusalStatus;
 import io.binnacle.rpc.FakeExchange;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;
@@ -62,7 +61,7 @@ class PeerAnswersTest {
         others = new HttpMembers(this::call, member.clusterId());
         sim.add(new VersionMonitor(member, others, TimeUnit.SECONDS.toNanos(5)));
         Reconfiguration changes = new Reconfiguration(member, new LeaderCalls(member, others), true);
-        port = new PeerHttp(member, changes, why -> RefusalStatus.of(why).message(), token -> denied, Runnable::run)
+        port = new PeerHttp(member, changes, token -> denied, Runnable::run)
                 .routes(exchange -> PeerHttp.error(exchange, 404, "404 page not found"));
         propose(
                 Kind.LEASE_GRANT,

@@ -48,7 +48,7 @@ class AutoCompactorTest {
     }
 
     private void found(CompactionPolicy policy, String... names) throws Exception {
-        group.duties = made -> List.<Agent>of(new AutoCompactor(made, policy, why -> why.name()));
+        group.duties = made -> List.<Agent>of(new AutoCompactor(made, policy));
         group.found(names);
         group.awaitReady();
     }
@@ -194,9 +194,9 @@ class AutoCompactorTest {
                 .startsWith(
                         "INFO starting auto periodic compaction revision=1 compact-period=10s",
                         "WARN failed auto periodic compaction revision=1 compact-period=10s retry-interval=1s"
-                                + " error=CORRUPT",
+                                + " error=etcdserver: corrupt cluster",
                         "INFO starting auto periodic compaction revision=1 compact-period=10s",
                         "WARN failed auto periodic compaction revision=1 compact-period=10s retry-interval=1s"
-                                + " error=CORRUPT");
+                                + " error=etcdserver: corrupt cluster");
     }
 }

@@ -41,7 +41,7 @@ class OddRequestsTest {
         Services services = new Services(
                 member, new Identities(member, new TokenScheme.Simple(new SecureRandom()), false), 4 << 20, 128);
         // every request is slow
-        member.slow().configure(-1, why -> RefusalStatus.of(why).message(), () -> new ResponseHeader(1, 1, 1, 1));
+        member.slow().configure(-1, () -> new ResponseHeader(1, 1, 1, 1));
         services.ends().limitNanos(-1);
         methods = new KvService(services, Runnable::run).methods();
     }
