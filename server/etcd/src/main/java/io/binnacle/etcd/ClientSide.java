@@ -23,6 +23,7 @@ import io.binnacle.rpc.netty.RpcServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -76,25 +77,21 @@ final class ClientSide {
                 config.clientTls().clientCertAuth() && config.http().grpcGateway();
         AccessControl access = new AccessControl(
                 config.http(), () -> certificates && member.published().auth().enabled());
-        JsonApi gateway = config.http().grpcGateway()
-                ? new JsonApi(
-                        methods,
-                        metrics.rpc(),
-                        loops.loops().size(),
-                        receiveBytesMax(),
-                        config.grpc().maxConcurrentStreams())
-                : null;
+        List<ClientHttp.Mount> mounts = new ArrayList<>();
+        if (config.http().grpcGateway()) {
+            JsonApi gateway = new JsonApi(
+                    methods,
+                    metrics.rpc(),
+                    loops.loops().size(),
+                    receiveBytesMax(),
+                    config.grpc().maxConcurrentStreams());
+            mounts.add(new ClientHttp.Mount(JsonApi.PREFIX, gateway::handle));
+        }
         if (config.http().pprof()) {
             LOG.atInfo().addKeyValue("path", "/debug/pprof").log("pprof is enabled");
+            mounts.add(new Profiles(commandLine, offload).mount());
         }
-        return ClientHttp.clientPort(
-                member,
-                metrics,
-                offload,
-                access,
-                new DebugVars(member, commandLine),
-                gateway,
-                config.http().pprof() ? new Profiles(commandLine, offload) : null);
+        return ClientHttp.clientPort(member, metrics, offload, access, new DebugVars(member, commandLine), mounts);
     }
 
     private List<String> webUrls() throws StartError {

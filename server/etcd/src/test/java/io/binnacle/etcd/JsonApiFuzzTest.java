@@ -148,8 +148,7 @@ class JsonApiFuzzTest {
                 Runnable::run,
                 new AccessControl(config.http(), () -> false),
                 new DebugVars(member, List.of("etcd")),
-                gateway,
-                null);
+                List.of(new ClientHttp.Mount(JsonApi.PREFIX, gateway::handle)));
         paths = gateway.paths();
     }
 

@@ -10,6 +10,8 @@ import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.HttpRoutes;
 import io.binnacle.rpc.Metadata;
+import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,48 +24,47 @@ public final class ClientHttp implements HttpHandler {
 
     private final HttpRoutes routes;
     private final @Nullable AccessControl access;
-    private final @Nullable JsonApi gateway;
-    private final @Nullable Profiles profiles;
+    private final List<Mount> mounts;
 
-    private ClientHttp(
-            HttpRoutes routes, @Nullable AccessControl access, @Nullable JsonApi gateway, @Nullable Profiles profiles) {
+    /**
+     * A subtree of paths and its handler.
+     *
+     * @param prefix ends with a slash; a request for the prefix without it is redirected
+     * @param handler takes the request and its decoded path
+     */
+    public record Mount(String prefix, BiConsumer<HttpExchange, String> handler) {}
+
+    private ClientHttp(HttpRoutes routes, @Nullable AccessControl access, List<Mount> mounts) {
         this.routes = routes;
         this.access = access;
-        this.gateway = gateway;
-        this.profiles = profiles;
+        this.mounts = List.copyOf(mounts);
     }
 
     /** The handler of a metrics port. */
     public static ClientHttp metricsPort(LocalMember member, Metrics metrics, Offload offload) {
-        return new ClientHttp(common(member, metrics, offload).build(), null, null, null);
+        return new ClientHttp(common(member, metrics, offload).build(), null, List.of());
     }
 
-    /**
-     * Creates the handler for a client port.
-     *
-     * @param gateway null to disable the gateway
-     * @param profiles null to disable profiling
-     */
+    /** The handler of a client port. Access control covers the mounts too. */
     public static ClientHttp clientPort(
             LocalMember member,
             Metrics metrics,
             Offload offload,
             AccessControl access,
             DebugVars vars,
-            @Nullable JsonApi gateway,
-            @Nullable Profiles profiles) {
+            List<Mount> mounts) {
         HttpRoutes.Builder routes = common(member, metrics, offload);
         routes.exact(
                 "/version",
                 PlainAnswers.getOnly(exchange -> exchange.respond(
                         200, Metadata.of("Content-Type", "application/json"), PeerHttp.versions(member))));
         routes.exact("/debug/vars", PlainAnswers.getOnly(vars));
-        return new ClientHttp(routes.build(), access, gateway, profiles);
+        return new ClientHttp(routes.build(), access, mounts);
     }
 
-    /** Creates the handler for a proxy; pass {@code profiles} only if profiling is enabled. */
-    public static ClientHttp proxyPort(HttpRoutes routes, @Nullable Profiles profiles) {
-        return new ClientHttp(routes, null, null, profiles);
+    /** The handler of a proxy's port. */
+    public static ClientHttp proxyPort(HttpRoutes routes, List<Mount> mounts) {
+        return new ClientHttp(routes, null, mounts);
     }
 
     private static HttpRoutes.Builder common(LocalMember member, Metrics metrics, Offload offload) {
@@ -79,8 +80,14 @@ public final class ClientHttp implements HttpHandler {
 
     @Override
     public boolean claims(String path) {
-        return (gateway != null && path.startsWith(JsonApi.PREFIX))
-                || (profiles != null && path.startsWith(Profiles.PREFIX));
+        return mountOf(path) != null;
+    }
+
+    private @Nullable Mount mountOf(String path) {
+        for (Mount mount : mounts) {
+            if (path.startsWith(mount.prefix())) return mount;
+        }
+        return null;
     }
 
     @Override
@@ -95,14 +102,12 @@ public final class ClientHttp implements HttpHandler {
         if (access != null && !access.admits(exchange, path)) return;
         raw = HttpPaths.presentable(raw);
         String clean = HttpPaths.clean(raw);
-        boolean isRoot = (gateway != null && (clean + "/").equals(JsonApi.PREFIX))
-                || (profiles != null && (clean + "/").equals(Profiles.PREFIX));
+        boolean isRoot = !claims(clean) && claims(clean + "/");
+        Mount mount = mountOf(path);
         if (!exchange.method().equals("CONNECT") && (isRoot || !clean.equals(raw))) {
             PlainAnswers.redirect(exchange, isRoot ? clean + "/" : clean);
-        } else if (gateway != null && path.startsWith(JsonApi.PREFIX)) {
-            gateway.handle(exchange, path);
-        } else if (profiles != null && path.startsWith(Profiles.PREFIX)) {
-            profiles.handle(exchange, path.substring(Profiles.PREFIX.length()));
+        } else if (mount != null) {
+            mount.handler().accept(exchange, path);
         } else {
             routes.find(path).handle(exchange);
         }

@@ -19,8 +19,7 @@ import jdk.jfr.Recording;
  */
 public final class Profiles {
 
-    /** The common path prefix. */
-    static final String PREFIX = "/debug/pprof/";
+    private static final String PREFIX = "/debug/pprof/";
 
     private final List<String> commandLine;
     private final Offload offload;
@@ -29,6 +28,11 @@ public final class Profiles {
     public Profiles(List<String> commandLine, Offload offload) {
         this.commandLine = commandLine;
         this.offload = offload;
+    }
+
+    /** These pages, for a port's handler. */
+    public ClientHttp.Mount mount() {
+        return new ClientHttp.Mount(PREFIX, (exchange, path) -> handle(exchange, path.substring(PREFIX.length())));
     }
 
     /** Handles a request; {@code name} is the path after the prefix. */

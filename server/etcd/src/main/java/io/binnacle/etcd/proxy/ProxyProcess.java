@@ -141,8 +141,8 @@ final class ProxyProcess implements AutoCloseable {
                 endpoints.stream().map(Endpoint::of).toList(),
                 said);
         HttpRoutes routes = new ProxyHttp(upstream, self, series, metrics).routes(offload);
-        ClientHttp http =
-                ClientHttp.proxyPort(routes, flags.bool("enable-pprof") ? new Profiles(commandLine, offload) : null);
+        ClientHttp http = ClientHttp.proxyPort(
+                routes, flags.bool("enable-pprof") ? List.of(new Profiles(commandLine, offload).mount()) : List.of());
         List<RpcMethod> methods =
                 flags.bool("experimental-enable-grpc-logging") ? CallLog.of(proxy.methods()) : proxy.methods();
         greet(upstream);

@@ -22,10 +22,10 @@ import io.binnacle.member.cluster.VersionMonitor;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.SimMember;
 import io.binnacle.member.peer.PeerAnswer;
-import io.binnacle.member.service.RefusalStatus;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.RpcObserver;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -51,9 +51,7 @@ final class HttpListeners {
                 member.clusterId());
         Reconfiguration changes = new Reconfiguration(member, new LeaderCalls(member, none), true);
         listeners.put(
-                "peer",
-                new PeerHttp(member, changes,  token -> null, Runnable::run)
-                        .routes(PlainAnswers::notFound));
+                "peer", new PeerHttp(member, changes, token -> null, Runnable::run).routes(PlainAnswers::notFound));
         sim.add(new VersionMonitor(member, none, TimeUnit.SECONDS.toNanos(5)));
         sim.run(() -> member.membership().clusterVersion() != null
                 && member.database().storageVersion().minor() == 7);
@@ -73,17 +71,19 @@ final class HttpListeners {
     /** A client port handler configured with different flags. */
     HttpHandler client(List<String> flags) throws Exception {
         ServerConfig config = configOf(flags);
-        JsonApi gateway = config.http().grpcGateway()
-                ? new JsonApi(JsonMethods.refusing(), RpcObserver.NONE, 1, 1 << 20, 0)
-                : null;
+        List<ClientHttp.Mount> mounts = new ArrayList<>();
+        if (config.http().grpcGateway()) {
+            JsonApi gateway = new JsonApi(JsonMethods.refusing(), RpcObserver.NONE, 1, 1 << 20, 0);
+            mounts.add(new ClientHttp.Mount(JsonApi.PREFIX, gateway::handle));
+        }
+        if (config.http().pprof()) mounts.add(new Profiles(List.of("etcd"), Runnable::run).mount());
         return ClientHttp.clientPort(
                 member,
                 new Metrics(config, member),
                 Runnable::run,
                 new AccessControl(config.http(), () -> true),
                 new DebugVars(member, List.of("etcd", "--name=m1")),
-                gateway,
-                config.http().pprof() ? new Profiles(List.of("etcd"), Runnable::run) : null);
+                mounts);
     }
 
     private static ServerConfig configOf(List<String> flags) throws Exception {
