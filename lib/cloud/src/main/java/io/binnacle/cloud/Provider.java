@@ -14,18 +14,23 @@ import java.util.Optional;
 public enum Provider {
     /** Amazon S3, or any store that speaks its protocol. */
     S3,
-    /** Dell ECS. */
-    ECS,
-    /** OpenShift Container Storage. */
-    OCS,
-    /** Alibaba Cloud's Object Storage Service. */
-    OSS,
     /** Google Cloud Storage. */
     GCS,
     /** Azure Blob Storage. */
     ABS,
     /** OpenStack Swift. */
-    SWIFT;
+    SWIFT,
+    /** Alibaba Cloud's Object Storage Service. */
+    OSS,
+    /** Dell ECS. */
+    ECS,
+    /** OpenShift Container Storage. */
+    OCS;
+
+    /** The name as users write it. */
+    public String label() {
+        return this == SWIFT ? "Swift" : name();
+    }
 
     /** The provider of this name, in any case. */
     public static Optional<Provider> named(String name) {

@@ -37,7 +37,12 @@ public enum StoreFlags {
     /** The store that holds a second copy. */
     SECONDARY("secondary-");
 
-    private static final String PROVIDERS = "Local, S3, GCS, ABS, Swift, OSS, ECS or OCS";
+    private static final String LOCAL = "Local";
+    private static final List<String> KINDS = Stream.concat(
+                    Stream.of(LOCAL), Arrays.stream(Provider.values()).map(Provider::label))
+            .toList();
+    private static final String PROVIDERS =
+            String.join(", ", KINDS.subList(0, KINDS.size() - 1)) + " or " + KINDS.getLast();
     private static final Pattern CLOUD_VARIABLE = Pattern.compile("[A-Z]+_APPLICATION_CREDENTIALS(_JSON)?|OS_AUTH_URL"
             + "|(AWS|ECS|ALICLOUD)_ACCESS_KEY_ID|AWS_(ROLE_ARN|PROFILE|ENDPOINT_URL(_S3)?)|AZURE_STORAGE_[A-Z_]+");
     private static final int WARNINGS = 3;
@@ -57,8 +62,7 @@ public enum StoreFlags {
                                 "the store as a folder or a URL, such as s3://bucket/prefix, gs://bucket or"
                                         + " az://container")
                         .offeringDirectories(),
-                text("storage-provider", "kind of store: " + PROVIDERS)
-                        .offering("Local", "S3", "GCS", "ABS", "Swift", "OSS", "ECS", "OCS"),
+                text("storage-provider", "kind of store: " + PROVIDERS).offering(KINDS.toArray(String[]::new)),
                 text(
                         "store-container",
                         "bucket, or for Local a folder under $HOME (or set " + variablePrefix() + "STORAGE_CONTAINER)"),
@@ -164,7 +168,7 @@ public enum StoreFlags {
             return this == SOURCE ? PRIMARY.provider(values, console, PRIMARY.url(values, console)) : null;
         }
         Provider named = Provider.named(name).orElse(null);
-        if (named == null && !name.equalsIgnoreCase("Local")) {
+        if (named == null && !name.equalsIgnoreCase(LOCAL)) {
             throw Options.invalid(
                     "unsupported storage provider : " + name + "; --" + role + "storage-provider takes " + PROVIDERS);
         }
