@@ -27,6 +27,7 @@ import io.binnacle.wal.WalContents;
 import io.binnacle.wal.WalException;
 import io.binnacle.wal.WalReading;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -133,7 +134,7 @@ public final class MemberStart {
         LOG.atInfo().addKeyValue("snapshot-index", at.index()).log("Recovering from snapshot backend");
         // Opening syncs the log. The snapshot's record may be only in the page cache, and must outlast the old
         // database.
-        Wal.open(disk, directory.wal(), at, at.index(), world.log()).close();
+        openLog(at, received, at.index()).close();
         backend.replace(received);
         if (backend.consistentIndex() != 0 && backend.consistentIndex() < at.index()) {
             throw new StartError("database file (" + directory.db() + " index " + backend.consistentIndex()
@@ -177,7 +178,7 @@ public final class MemberStart {
     }
 
     private OpenLog openLog(WalSnapshot at, Backend backend) throws StartError, IOException {
-        Wal wal = openLog(at, backend.consistentIndex());
+        Wal wal = opened(openLog(at, directory.db(), backend.consistentIndex()));
         Metadata metadata = metadataOf(wal.contents());
         boolean empty = at.index() == 0
                 && wal.contents().entries().isEmpty()
@@ -221,9 +222,9 @@ public final class MemberStart {
     /**
      * Fails if the database is ahead of the log, since the missing entries could never be rewritten at their indexes.
      */
-    private Wal openLog(WalSnapshot at, long consistentIndex) throws StartError, IOException {
+    private Wal openLog(WalSnapshot at, Path database, long consistentIndex) throws StartError, IOException {
         try {
-            return opened(Wal.open(disk, directory.wal(), at, consistentIndex, world.log()));
+            return Wal.open(disk, directory.wal(), at, consistentIndex, world.log());
         } catch (WalException refused) {
             if (refused.kind() != WalException.Kind.ENTRIES_MISSING) throw refused;
             if (setup.cluster().forceNewCluster()) { // etcd's message, which its tools and users' alerts match on
@@ -232,19 +233,19 @@ public final class MemberStart {
                         .log("adjusted commit index is ahead of the last WAL entry");
             }
             throw new StartError(
-                    refused.getMessage() + "; the database " + directory.db() + " holds entries up to "
+                    refused.getMessage() + "; the database " + database + " holds entries up to "
                             + consistentIndex
                             + ": part of the log is missing, as in a copy of a running member. Replace this member;"
                             + " or, if etcd ran here last and the other members are healthy, start etcd here once "
-                            + "to repair it; or " + wayOut(),
+                            + "to repair it; or " + wayOut(database),
                     refused);
         }
     }
 
     /** Recovery advice for a database that has no usable log. */
-    private String wayOut() {
+    private static String wayOut(Path database) {
         return "create a new cluster from the database: etcdutl snapshot restore --skip-hash-check "
-                + "--data-dir NEW_DIRECTORY " + directory.db()
+                + "--data-dir NEW_DIRECTORY " + database
                 + ", adding the --name, --initial-cluster and --initial-advertise-peer-urls that it "
                 + "will be started with";
     }
@@ -275,7 +276,7 @@ public final class MemberStart {
         if (backend.consistentIndex() > 0) {
             throw new StartError("the database " + directory.db() + " holds entries up to "
                     + backend.consistentIndex() + " but there is no log in " + directory.wal()
-                    + ": restore the log, or " + wayOut());
+                    + ": restore the log, or " + wayOut(directory.db()));
         }
         Metadata ids = Metadata.newBuilder()
                 .setNodeID(decision.memberId())

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.api.raftpb.ConfState;
+import io.binnacle.api.raftpb.HardState;
+import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
 import io.binnacle.io.Disk;
@@ -14,6 +17,8 @@ import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.start.StartError;
+import io.binnacle.wal.Wal;
+import io.binnacle.wal.WalConfig;
 import io.binnacle.wal.WalContents;
 import io.binnacle.wal.WalException;
 import io.binnacle.wal.WalReading;
@@ -21,6 +26,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -115,6 +121,23 @@ class DamagedLogTest {
             file.sync();
         }
         startsWithEverything();
+    }
+
+    @Test
+    void aLogThatEndsEarlyUnderAReceivedDatabaseGetsTheSameAdvice() throws Exception {
+        long index = 10 * PUTS;
+        try (Wal wal = Wal.open(disk, LOG, new WalSnapshot(0, 0, null), 0, WalConfig.DEFAULT)) {
+            wal.snapshot(new WalSnapshot(
+                    index, 2, new ConfState(List.of(1L), List.of(), List.of(), List.of(), false, false)));
+            wal.append(new HardState(2, 1, index + 1), List.of());
+        }
+        Path received = SimMember.DATA.resolve("member/snap/%016x.snap.db".formatted(index));
+        disk.open(received, Disk.Open.CREATE_OR_TRUNCATE).close();
+
+        assertThatThrownBy(this::start)
+                .isInstanceOf(StartError.class)
+                .hasMessageContaining("part of the log is missing")
+                .hasMessageContaining("--data-dir NEW_DIRECTORY " + received);
     }
 
     @Test
