@@ -153,14 +153,19 @@ public final class Services {
         return false;
     }
 
-    /** Whether no other member has the data. Such a member answers despite a CORRUPT alarm, as with etcd. */
-    boolean isAlone() {
-        return member.membership().members().size() == 1;
-    }
-
     /** Rejects the call if this member's keys may be wrong. */
     boolean isSound(Call call) {
-        if (!member.alarms().active().suspects(member.id()) || isAlone()) return true;
+        return serves(call, member.alarms().active().suspects(member.id()));
+    }
+
+    /** Rejects the call if a CORRUPT alarm names this member. */
+    boolean isUnblamed(Call call) {
+        return serves(call, member.alarms().active().blames(member.id()));
+    }
+
+    /** A cluster's only member answers despite a CORRUPT alarm, as with etcd: no other member has the data. */
+    private boolean serves(Call call, boolean corrupt) {
+        if (!corrupt || member.membership().members().size() == 1) return true;
         refuse(call, Refusal.CORRUPT);
         return false;
     }

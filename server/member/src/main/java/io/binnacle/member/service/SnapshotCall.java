@@ -69,11 +69,7 @@ final class SnapshotCall implements CallReceiver {
     }
 
     private void hold() {
-        if (!services.administers(call)) return;
-        if (services.member().alarms().active().blames(services.member().id()) && !services.isAlone()) {
-            Services.refuse(call, Refusal.CORRUPT);
-            return;
-        }
+        if (!services.administers(call) || !services.isUnblamed(call)) return;
         version = services.member().database().storageVersion().toString();
         boolean taken =
                 services.member().database().checkpoint(held -> call.loop().execute(() -> begin(held)));
