@@ -17,12 +17,12 @@ import io.binnacle.member.cluster.VersionMonitor;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.MemberSetup;
 import io.binnacle.member.consensus.MemberWorld;
-import io.binnacle.member.service.RefusalStatus;
 import io.binnacle.member.start.MemberStart;
 import io.binnacle.member.start.StartError;
 import io.binnacle.raft.RaftLogger;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -38,8 +38,6 @@ final class MemberWiring {
             Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 8);
     /** Each batch holds 1,000 keys. */
     private static final int READ_AHEAD_BATCHES = 4;
-    /** Half the clock's range, so that deadline arithmetic cannot overflow. */
-    private static final long NEVER_NANOS = Long.MAX_VALUE / 2;
 
     private final ServerConfig config;
     private final Disk disk;
@@ -73,32 +71,24 @@ final class MemberWiring {
     void configure(LocalMember member) throws StartError {
         checkVersion(member);
         member.proposals().favourRevocations(config.gates().isOn("PriorityRequest"));
-        member.slow()
-                .configure(
-                        config.ops().warningApplyNanos(),
-                        member::header);
+        member.slow().configure(config.ops().warningApplyNanos(), member::header);
         member.published().auth().tokens().ttlNanos(config.auth().tokenTtlNanos());
     }
 
     /** The agents that look after the cluster in the background. */
     List<Agent> duties(LocalMember member, Agent guard, OtherMembers others, CompactionPolicy compaction) {
-        return List.of(
+        List<Agent> duties = new ArrayList<>(List.of(
                 guard,
                 new MembershipLog(member),
-                new VersionMonitor(
-                        member,
-                        others,
-                        config.checks().downgradeCheckNanos() > 0
-                                ? config.checks().downgradeCheckNanos()
-                                : NEVER_NANOS),
+                new VersionMonitor(member, others, config.checks().downgradeCheckNanos()),
                 new HashMonitor(
                         member,
                         others,
                         threads.offload(),
                         config.checks().corruptCheckNanos(),
-                        config.gates().compactHashCheck() ? config.checks().compactHashCheckNanos() : 0),
-                new AutoCompactor(
-                        member, compaction));
+                        config.gates().compactHashCheck() ? config.checks().compactHashCheckNanos() : 0)));
+        AutoCompactor.duty(member, compaction).ifPresent(duties::add);
+        return duties;
     }
 
     private MemberWorld world(PeerSide peerSide) {

@@ -4,26 +4,26 @@ import io.binnacle.api.kv.Compaction;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.command.GoDuration;
 import io.binnacle.io.Agent;
-import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.cluster.LeaderDuty.Round;
 import io.binnacle.member.consensus.LocalMember;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * The core agent that proposes store compactions on the leader. Active for any policy other than
- * {@link CompactionPolicy.Off}.
+ * The leader's duty that proposes store compactions.
  *
  * <p>Periodic mode samples the revision at steps of a tenth of the period or of an hour, whichever is shorter. It
  * compacts to the oldest sample, which is one period old: first after one period, then every period or hour. Revision
  * mode checks every five minutes.
  */
-public final class AutoCompactor implements Agent {
+public final class AutoCompactor implements LeaderDuty.Task {
 
     private static final Logger LOG = LoggerFactory.getLogger(AutoCompactor.class);
     private static final long INTERVAL_NANOS_MAX = TimeUnit.HOURS.toNanos(1);
@@ -58,108 +58,70 @@ public final class AutoCompactor implements Agent {
     }
 
     private final LocalMember member;
-    private final @Nullable Schedule schedule;
-    private long dueNanos;
-    private boolean compacting;
-    /** The compaction's outcome, until this agent consumes it. May be set from any agent's thread. */
-    private volatile @Nullable Outcome outcome;
+    private final Schedule schedule;
 
-    private long revision;
-    private long startedNanos;
-
-    /**
-     * Creates the compactor for a member.
-     *
-     * @param text formats a refusal for logging
-     */
-    public AutoCompactor(LocalMember member, CompactionPolicy policy) {
+    private AutoCompactor(LocalMember member, Schedule schedule) {
         this.member = member;
-        
-        this.schedule = switch (policy) {
-            case CompactionPolicy.Off() -> null;
+        this.schedule = schedule;
+        sample();
+    }
+
+    /** The core agent for a policy; none if it is {@link CompactionPolicy.Off}. */
+    public static Optional<Agent> duty(LocalMember member, CompactionPolicy policy) {
+        Optional<Schedule> chosen = switch (policy) {
+            case CompactionPolicy.Off() -> Optional.empty();
             case CompactionPolicy.Periodic(long nanos) ->
-                new Periods(nanos, member.clock().nanoTime());
-            case CompactionPolicy.Revisions(long count) -> new Revisions(count);
+                Optional.of(new Periods(nanos, member.clock().nanoTime()));
+            case CompactionPolicy.Revisions(long count) -> Optional.of(new Revisions(count));
         };
-        if (schedule != null) begin(schedule);
+        return chosen.map(schedule ->
+                new LeaderDuty("auto-compactor", member, schedule.stepNanos(), new AutoCompactor(member, schedule)));
     }
 
     @Override
-    public String name() {
-        return "auto-compactor";
+    public void lead(Round round) {
+        long began = member.clock().nanoTime();
+        long revision = schedule.due(began, member.published().kv().revision());
+        if (revision == 0) {
+            sample();
+            return;
+        }
+        line(LOG.atInfo(), revision).log("starting auto " + schedule.name() + " compaction");
+        Consumer<Outcome> finished = round.await(outcome -> {
+            finish(revision, began, outcome);
+            sample();
+            round.repeatIn(schedule.stepNanos());
+        });
+        round.propose(Kind.COMPACTION, new Compaction(revision, false).encoded(), finished::accept);
     }
 
+    /** A follower keeps its samples, so that it can go on as the next leader. */
     @Override
-    public int doWork() {
-        if (schedule == null) return 0;
-        if (compacting) {
-            Outcome told = outcome;
-            if (told == null) return 0;
-            finish(schedule, told);
-            return 1;
+    public void follow() {
+        sample();
+    }
+
+    private void sample() {
+        schedule.begun(member.published().kv().revision());
+    }
+
+    private void finish(long revision, long beganNanos, Outcome outcome) {
+        if (outcome instanceof Outcome.Refused(Refusal why) && why != Refusal.COMPACTED) {
+            line(LOG.atWarn(), revision)
+                    .addKeyValue("retry-interval", GoDuration.format(schedule.stepNanos()))
+                    .addKeyValue("error", why.text())
+                    .log("failed auto " + schedule.name() + " compaction");
+            return;
         }
         long now = member.clock().nanoTime();
-        if (now - dueNanos < 0) return 0;
-        long due = member.consensus().leadership().local()
-                ? schedule.due(now, member.published().kv().revision())
-                : 0;
-        if (due == 0) {
-            begin(schedule);
-        } else {
-            compact(schedule, due);
-        }
-        return 1;
+        schedule.compacted(now, revision);
+        line(LOG.atInfo(), revision)
+                .addKeyValue("took", GoDuration.format(now - beganNanos))
+                .log("completed auto " + schedule.name() + " compaction");
     }
 
-    @Override
-    public long nextDeadlineNanos() {
-        return schedule == null || compacting ? Long.MAX_VALUE : dueNanos;
-    }
-
-    private void begin(Schedule next) {
-        next.begun(member.published().kv().revision());
-        dueNanos = member.clock().nanoTime() + next.stepNanos();
-    }
-
-    private void compact(Schedule now, long due) {
-        LOG.atInfo()
-                .addKeyValue("revision", due)
-                .addKeyValue(now.keptField(), now.kept())
-                .log("starting auto " + now.name() + " compaction");
-        compacting = true;
-        outcome = null;
-        revision = due;
-        startedNanos = member.clock().nanoTime();
-        member.proposals().propose(Kind.COMPACTION, new Compaction(due, false).encoded(), Identity.NONE, told -> {
-            outcome = told;
-            member.agents().wakeCore();
-        });
-    }
-
-    private void finish(Schedule now, Outcome told) {
-        compacting = false;
-        switch (told) {
-            case Outcome.Done _ -> completed(now);
-            case Outcome.Refused(Refusal why) when why == Refusal.COMPACTED -> completed(now);
-            case Outcome.Refused(Refusal why) ->
-                LOG.atWarn()
-                        .addKeyValue("revision", revision)
-                        .addKeyValue(now.keptField(), now.kept())
-                        .addKeyValue("retry-interval", GoDuration.format(now.stepNanos()))
-                        .addKeyValue("error", why.text())
-                        .log("failed auto " + now.name() + " compaction");
-        }
-        begin(now);
-    }
-
-    private void completed(Schedule now) {
-        long nanos = member.clock().nanoTime();
-        now.compacted(nanos, revision);
-        LOG.atInfo()
-                .addKeyValue("revision", revision)
-                .addKeyValue(now.keptField(), now.kept())
-                .addKeyValue("took", GoDuration.format(nanos - startedNanos))
-                .log("completed auto " + now.name() + " compaction");
+    private LoggingEventBuilder line(LoggingEventBuilder level, long revision) {
+        return level.addKeyValue("revision", revision).addKeyValue(schedule.keptField(), schedule.kept());
     }
 
     /** Retains one period of history. */

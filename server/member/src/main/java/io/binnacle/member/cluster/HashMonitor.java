@@ -4,22 +4,21 @@ import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.Check;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Offload;
-import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.cluster.HashSurvey.PeerHash;
+import io.binnacle.member.cluster.LeaderDuty.Round;
 import io.binnacle.member.cluster.OtherMembers.KeysHash;
+import io.binnacle.member.consensus.Leadership;
 import io.binnacle.member.consensus.LinearizableRead;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.mvcc.CompactionHashes;
 import io.binnacle.mvcc.HashAnswer;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.TimeUnit;
-import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +31,6 @@ import org.slf4j.LoggerFactory;
 public final class HashMonitor implements Agent {
 
     private static final Logger LOG = LoggerFactory.getLogger(HashMonitor.class);
-    private static final int INBOX_MAX = 64;
     /** Checks in a row that find a difference but no majority, before the alarm is raised without a name. */
     private static final int UNDECIDED_MAX = 3;
 
@@ -40,14 +38,11 @@ public final class HashMonitor implements Agent {
     private final Offload offload;
     private final HashSurvey survey;
     private final long keysNanos;
-    private final long compactionsNanos;
-    private final Queue<Runnable> inbox = new MpscVarHandleArrayQueue<>(INBOX_MAX);
-    private long keysDueNanos;
-    private long compactionsDueNanos;
+    private final LeaderDuty keys;
+    private final LeaderDuty compactions;
+
     private long handOverNanos;
     private int undecided;
-    private boolean checkingKeys;
-    private boolean checkingCompactions;
     /** Compactions up to this revision have been verified to match on all members. */
     private long checkedRevision;
 
@@ -63,11 +58,9 @@ public final class HashMonitor implements Agent {
         this.offload = offload;
         this.survey = new HashSurvey(member, others);
         this.keysNanos = keysNanos;
-        this.compactionsNanos = compactionsNanos;
-        long now = member.clock().nanoTime();
-        this.handOverNanos = now;
-        this.keysDueNanos = keysNanos == 0 ? Long.MAX_VALUE : now + keysNanos;
-        this.compactionsDueNanos = compactionsNanos == 0 ? Long.MAX_VALUE : now + compactionsNanos;
+        this.keys = new LeaderDuty("keys-check", member, keysNanos, this::checkKeys);
+        this.compactions = new LeaderDuty("compactions-check", member, compactionsNanos, this::checkCompactions);
+        this.handOverNanos = member.clock().nanoTime();
         if (keysNanos > 0) {
             LOG.atInfo()
                     .addKeyValue("local-member-id", Member.hex(member.id()))
@@ -87,85 +80,61 @@ public final class HashMonitor implements Agent {
 
     @Override
     public int doWork() {
-        int work = 0;
-        for (Runnable told = inbox.poll(); told != null; told = inbox.poll()) {
-            told.run();
-            work++;
-        }
-        long now = member.clock().nanoTime();
-        boolean leads = member.consensus().leadership().local();
-        if (leads && now - handOverNanos >= 0 && member.alarms().active().blames(member.id())) handOver(now);
-        if (keysNanos > 0 && now - keysDueNanos >= 0) {
-            keysDueNanos = now + keysNanos;
-            if (leads && !checkingKeys) checkKeys();
-            work++;
-        }
-        if (compactionsNanos > 0 && now - compactionsDueNanos >= 0) {
-            compactionsDueNanos = now + compactionsNanos;
-            if (leads && !checkingCompactions) checkCompactions();
-            work++;
-        }
-        return work;
+        Leadership now = member.consensus().leadership();
+        if (now.local() && member.alarms().active().blames(member.id())) handOver(now.term());
+        return keys.doWork() + compactions.doWork();
     }
 
     @Override
     public long nextDeadlineNanos() {
-        if (compactionsNanos == 0) return keysDueNanos;
-        return keysNanos == 0 || compactionsDueNanos - keysDueNanos < 0 ? compactionsDueNanos : keysDueNanos;
+        return Math.min(keys.nextDeadlineNanos(), compactions.nextDeadlineNanos());
     }
 
-    /** Queues a task to run on this agent. */
-    private void tell(Runnable told) {
-        Check.that(inbox.offer(told), "more responses than requests");
-        member.agents().wakeCore();
-    }
-
-    private void checkKeys() {
-        checkingKeys = true;
+    private void checkKeys(Round round) {
+        Consumer<Runnable> onCore = round.await(Runnable::run);
         offload.run(() -> {
             KeysHash first = ownHash(member);
-            survey.ask(first.revision(), peers -> lookAgain(first, peers));
+            survey.ask(first.revision(), peers -> lookAgain(round, first, peers, onCore));
         });
     }
 
     /** Confirms leadership after the peers have responded; only then is it certain that none may be ahead. */
-    private void lookAgain(KeysHash first, List<PeerHash> peers) {
+    private void lookAgain(Round round, KeysHash first, List<PeerHash> peers, Consumer<Runnable> onCore) {
         member.readBarrier(new LinearizableRead() {
             @Override
             public void ready() {
                 offload.run(() -> {
                     KeysHash second = ownHash(member);
-                    tell(() -> {
-                        checkingKeys = false;
-                        judgeKeys(HashComparison.of(member).ofKeys(first, peers, second));
-                    });
+                    onCore.accept(
+                            () -> judgeKeys(round, HashComparison.of(member).ofKeys(first, peers, second)));
                 });
             }
 
             @Override
             public void refused(Refusal why) {
-                LOG.atWarn().addKeyValue("error", why.toString()).log("failed to check hash KV");
-                tell(() -> checkingKeys = false);
+                onCore.accept(
+                        () -> LOG.atWarn().addKeyValue("error", why.toString()).log("failed to check hash KV"));
             }
         });
     }
 
     /** Without a majority, a peer that could not be compared just now may decide the matter in a moment. */
-    private void judgeKeys(HashComparison.Verdict verdict) {
+    private void judgeKeys(Round round, HashComparison.Verdict verdict) {
         if (verdict.equals(HashComparison.Verdict.Damaged.UNIDENTIFIED) && ++undecided < UNDECIDED_MAX) {
-            keysDueNanos = member.clock().nanoTime()
-                    + Math.min(keysNanos, member.setup().timing().electionNanos());
+            round.repeatIn(Math.min(keysNanos, member.setup().timing().electionNanos()));
             return;
         }
         undecided = 0;
-        if (verdict instanceof HashComparison.Verdict.Damaged(List<Long> damaged)) damaged.forEach(this::raise);
+        if (verdict instanceof HashComparison.Verdict.Damaged(List<Long> damaged)) raise(round, damaged);
     }
 
     /** A damaged leader sends no database, so a member that replaces another could not catch up under it. */
-    private void handOver(long now) {
+    private void handOver(long term) {
+        long now = member.clock().nanoTime();
+        if (now - handOverNanos < 0) return;
         handOverNanos = now + 2 * member.setup().timing().electionNanos();
         Member successor = LeadershipHandover.successor(member);
-        if (successor != null) member.raft().transferLeadership(successor.id());
+        if (successor != null) member.raft().transferLeadership(successor.id(), term);
     }
 
     /** Hashes all local keys at the current revision. Scans the whole store, so do not call from an agent. */
@@ -178,20 +147,20 @@ public final class HashMonitor implements Agent {
         };
     }
 
-    private void checkCompactions() {
+    private void checkCompactions(Round round) {
         LOG.atInfo()
                 .addKeyValue("local-member-id", Member.hex(member.id()))
                 .addKeyValue("timeout", seconds(member.setup().timing().requestTimeoutNanos()))
                 .log("starting compact hash check");
-        checkingCompactions = true;
+
         List<CompactionHashes.Stored> newestFirst = member.store().compactionHashes().all().reversed().stream()
                 // a peer that has yet to compact reports the hash as it was before
                 .filter(stored -> stored.revision() > checkedRevision && stored.asBefore())
                 .toList();
-        checkCompaction(newestFirst, 0);
+        checkCompaction(round, newestFirst, 0);
     }
 
-    private void checkCompaction(List<CompactionHashes.Stored> newestFirst, int at) {
+    private void checkCompaction(Round round, List<CompactionHashes.Stored> newestFirst, int at) {
         boolean alone = member.membership().members().size() < 2;
         if (alone || at == newestFirst.size()) {
             finishCompactions(newestFirst.size());
@@ -199,34 +168,34 @@ public final class HashMonitor implements Agent {
         }
         CompactionHashes.Stored stored = newestFirst.get(at);
         KeysHash own = new KeysHash(stored.revision(), stored.hash(), stored.compactRevision(), stored.revision());
-        survey.ask(
-                stored.revision(),
-                peers -> tell(() -> {
-                    switch (HashComparison.of(member).ofCompaction(own, peers)) {
-                        case HashComparison.Verdict.Unclear() -> checkCompaction(newestFirst, at + 1);
-                        case HashComparison.Verdict.Consistent() -> {
-                            checkedRevision = Math.max(checkedRevision, stored.revision());
-                            finishCompactions(at + 1);
-                        }
-                        case HashComparison.Verdict.Damaged(List<Long> damaged) -> {
-                            damaged.forEach(this::raise);
-                            finishCompactions(at + 1);
-                        }
-                    }
-                }));
+        survey.ask(stored.revision(), round.await(peers -> {
+            switch (HashComparison.of(member).ofCompaction(own, peers)) {
+                case HashComparison.Verdict.Unclear() -> checkCompaction(round, newestFirst, at + 1);
+                case HashComparison.Verdict.Consistent() -> {
+                    checkedRevision = Math.max(checkedRevision, stored.revision());
+                    finishCompactions(at + 1);
+                }
+                case HashComparison.Verdict.Damaged(List<Long> damaged) -> {
+                    raise(round, damaged);
+                    finishCompactions(at + 1);
+                }
+            }
+        }));
     }
 
-    private void finishCompactions(int checked) {
-        checkingCompactions = false;
+    private static void finishCompactions(int checked) {
+
         LOG.atInfo().addKeyValue("number-of-hashes-checked", checked).log("finished compaction hash check");
     }
 
-    private void raise(long damaged) {
-        AlarmRequest request = AlarmRequest.newBuilder()
-                .setAction(AlarmRequest.AlarmAction.ACTIVATE)
-                .setMemberID(damaged)
-                .setAlarm(AlarmType.CORRUPT)
-                .build();
-        member.proposals().propose(Kind.ALARM, Bytes.of(request.toByteArray()), Identity.NONE, outcome -> {});
+    private static void raise(Round round, List<Long> damaged) {
+        for (long id : damaged) {
+            AlarmRequest request = AlarmRequest.newBuilder()
+                    .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                    .setMemberID(id)
+                    .setAlarm(AlarmType.CORRUPT)
+                    .build();
+            round.propose(Kind.ALARM, Bytes.of(request.toByteArray()), outcome -> {});
+        }
     }
 }

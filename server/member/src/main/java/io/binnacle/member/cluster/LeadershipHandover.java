@@ -6,7 +6,6 @@ import io.binnacle.member.consensus.Leadership;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.transport.Transport;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,15 +17,9 @@ public final class LeadershipHandover {
 
     private final LocalMember member;
 
-    /** Must be created before the member's agents run. {@code texts} words failures for the log. */
+    /** Acts for the given member. */
     public LeadershipHandover(LocalMember member) {
-        
         this.member = member;
-        member.raft().onLeadership(this::changed);
-    }
-
-    private synchronized void changed(Leadership now) {
-        notifyAll();
     }
 
     /**
@@ -35,8 +28,9 @@ public final class LeadershipHandover {
      */
     public void run() {
         if (member.membership().member(member.id()) == null) return; // removed, or never joined
-        long leader = member.consensus().leadership().leader();
-        if (!member.consensus().leadership().local()) {
+        Leadership now = member.consensus().leadership();
+        long leader = now.leader();
+        if (!now.local()) {
             log("skipped leadership transfer; local server is not leader", leader);
             return;
         }
@@ -55,8 +49,8 @@ public final class LeadershipHandover {
                 .addKeyValue("transferee-member-id", Member.hex(heir.id()))
                 .log("leadership transfer starting");
         long began = member.clock().nanoTime();
-        member.raft().transferLeadership(heir.id());
-        if (!awaitLeader(heir.id(), began + member.setup().timing().requestTimeoutNanos())) {
+        member.raft().transferLeadership(heir.id(), now.term());
+        if (!awaitLeader(heir.id())) {
             logFailure(Refusal.TIMEOUT_LEADER_TRANSFER);
             return;
         }
@@ -101,18 +95,12 @@ public final class LeadershipHandover {
         return longest;
     }
 
-    private synchronized boolean awaitLeader(long id, long deadlineNanos) {
-        while (member.consensus().leadership().leader() != id) {
-            long leftMillis =
-                    TimeUnit.NANOSECONDS.toMillis(deadlineNanos - member.clock().nanoTime());
-            if (leftMillis <= 0) return false;
-            try {
-                wait(leftMillis);
-            } catch (InterruptedException interrupted) {
-                Thread.currentThread().interrupt();
-                return false;
-            }
+    private boolean awaitLeader(long id) {
+        try {
+            return member.raft().awaitLeader(id, member.setup().timing().requestTimeoutNanos());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
         }
-        return true;
     }
 }

@@ -8,6 +8,7 @@ import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.consensus.Leadership;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.rpc.Loop;
@@ -105,6 +106,7 @@ public final class Reconfiguration {
                 newcomer.learner() ? ConfChangeType.ADD_LEARNER_NODE : ConfChangeType.ADD_NODE,
                 newcomer.id(),
                 newcomer.toJson(),
+                Leadership.ANY_TERM,
                 deadlineNanos,
                 then,
                 then);
@@ -126,7 +128,7 @@ public final class Reconfiguration {
             then.accept(new Result.Refused(refusal));
             return;
         }
-        propose(ConfChangeType.REMOVE_NODE, id, null, deadlineNanos, then, then);
+        propose(ConfChangeType.REMOVE_NODE, id, null, Leadership.ANY_TERM, deadlineNanos, then, then);
     }
 
     /**
@@ -144,6 +146,7 @@ public final class Reconfiguration {
                 ConfChangeType.UPDATE_NODE,
                 id,
                 new Member(id, peerUrls, false, "", List.of()).toJson(),
+                Leadership.ANY_TERM,
                 deadlineNanos,
                 then,
                 then);
@@ -151,7 +154,8 @@ public final class Reconfiguration {
 
     /**
      * Promotes a learner to a voter. Only the leader knows the learner's progress, so other members forward the
-     * request, trying for up to the request timeout.
+     * request, trying for up to the request timeout. So does a leader that is deposed before its decision is in the
+     * log.
      *
      * @param loop the calling event loop, which awaits the result
      * @param token auth token to forward, or null
@@ -177,11 +181,18 @@ public final class Reconfiguration {
                 member.applying(),
                 loop,
                 () -> member.raft().matches(matches -> {
-                    Refusal refusal = mayPromote(id, matches);
+                    Refusal refusal = mayPromote(id, matches.byId());
                     if (refusal != null) {
                         here.accept(new Result.Refused(refusal));
                     } else {
-                        propose(ConfChangeType.ADD_NODE, id, Member.promotion(id), deadlineNanos, here, then);
+                        propose(
+                                ConfChangeType.ADD_NODE,
+                                id,
+                                Member.promotion(id),
+                                matches.term(),
+                                deadlineNanos,
+                                here,
+                                then);
                     }
                 }),
                 () -> here.accept(new Result.Refused(Refusal.TIMEOUT_WAIT_APPLIED)));
@@ -234,10 +245,11 @@ public final class Reconfiguration {
             ConfChangeType type,
             long id,
             @Nullable Bytes context,
+            long term,
             long deadlineNanos,
             Consumer<Result> then,
             Caller caller) {
-        member.raft().proposeConfChange(type, id, context, deadlineNanos, new Completion() {
+        member.raft().proposeConfChange(type, id, context, term, deadlineNanos, new Completion() {
             @Override
             public void complete(Outcome outcome) {
                 then.accept(

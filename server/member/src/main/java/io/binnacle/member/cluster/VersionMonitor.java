@@ -4,22 +4,20 @@ import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.membershippb.ClusterVersionSetRequest;
 import io.binnacle.api.membershippb.DowngradeInfoSetRequest;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.Check;
 import io.binnacle.io.Agent;
-import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.cluster.LeaderDuty.Round;
 import io.binnacle.member.consensus.Leadership;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.StorageVersion;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Queue;
 import java.util.concurrent.TimeUnit;
-import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,37 +31,31 @@ public final class VersionMonitor implements Agent {
 
     private static final Logger LOG = LoggerFactory.getLogger(VersionMonitor.class);
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(4);
-    private static final int INBOX_MAX = 64;
     private static final SemVer FIRST_STORED = new SemVer(3, 6, 0);
 
     private final LocalMember member;
     private final VersionSurvey survey;
-    private final long downgradeCheckNanos;
-    /** Callbacks of completed requests. */
-    private final Queue<Runnable> inbox = new MpscVarHandleArrayQueue<>(INBOX_MAX);
+    private final LeaderDuty clusterVersion;
+    private final LeaderDuty downgrade;
 
-    private long decideNanos;
     private long followNanos;
-    private long downgradeNanos;
     private long termSeen;
     private @Nullable SemVer versionSeen;
-    private boolean asking;
-    private boolean surveyed;
     private volatile boolean proposing;
 
     /**
      * Creates the monitor for a member.
      *
-     * @param downgradeCheckNanos interval between checks for a completed downgrade
+     * @param downgradeCheckNanos interval between checks for a completed downgrade, 0 to disable
      */
     public VersionMonitor(LocalMember member, OtherMembers others, long downgradeCheckNanos) {
         this.member = member;
         this.survey = new VersionSurvey(member, others);
-        this.downgradeCheckNanos = downgradeCheckNanos;
-        long now = member.clock().nanoTime();
-        this.decideNanos = now + PERIOD_NANOS;
-        this.followNanos = now;
-        this.downgradeNanos = now + downgradeCheckNanos;
+        this.clusterVersion = new LeaderDuty("cluster-version", member, PERIOD_NANOS, new Deciding());
+        this.downgrade = new LeaderDuty("downgrade", member, downgradeCheckNanos, round -> {
+            if (member.membership().downgrade().enabled()) survey(round, this::endDowngrade);
+        });
+        this.followNanos = member.clock().nanoTime();
     }
 
     @Override
@@ -73,80 +65,57 @@ public final class VersionMonitor implements Agent {
 
     @Override
     public int doWork() {
-        int work = 0;
-        for (Runnable told = inbox.poll(); told != null; told = inbox.poll()) {
-            told.run();
-            work++;
-        }
-        long now = member.clock().nanoTime();
         Leadership leadership = member.consensus().leadership();
         boolean begun = leadership.local()
                 && leadership.term() != termSeen
                 && member.published().appliedTerm() == leadership.term();
-        if (begun || now - decideNanos >= 0) {
-            termSeen = begun ? leadership.term() : termSeen;
-            decideNanos = now + PERIOD_NANOS;
-            if (leadership.local()) {
-                survey(this::decide);
-            } else if (!surveyed && isMixed()) {
-                survey(_ -> {}); // only for the warnings it logs
-            }
-            surveyed = true;
-            work++;
-        }
+        if (begun && clusterVersion.hasten()) termSeen = leadership.term();
+        int work = clusterVersion.doWork() + downgrade.doWork();
+
+        long now = member.clock().nanoTime();
         SemVer version = member.membership().clusterVersion();
-        if (!Objects.equals(version, versionSeen) || now - followNanos >= 0) {
-            versionSeen = version;
-            followNanos = now + PERIOD_NANOS;
-            followWithStorage();
-            work++;
-        }
-        if (now - downgradeNanos >= 0) {
-            downgradeNanos = now + downgradeCheckNanos;
-            if (leadership.local() && member.membership().downgrade().enabled()) survey(this::endDowngrade);
-            work++;
-        }
-        return work;
+        if (Objects.equals(version, versionSeen) && now - followNanos < 0) return work;
+        versionSeen = version;
+        followNanos = now + PERIOD_NANOS;
+        followWithStorage();
+        return work + 1;
     }
 
     @Override
     public long nextDeadlineNanos() {
-        long first = decideNanos - followNanos < 0 ? decideNanos : followNanos;
-        return first - downgradeNanos < 0 ? first : downgradeNanos;
+        return Math.min(followNanos, Math.min(clusterVersion.nextDeadlineNanos(), downgrade.nextDeadlineNanos()));
     }
 
-    /** Whether the cluster may include members on earlier releases. */
-    private boolean isMixed() {
-        SemVer version = member.membership().clusterVersion();
-        return version == null || version.isBelow(SemVer.SERVER);
+    private final class Deciding implements LeaderDuty.Task {
+        private boolean surveyed;
+
+        @Override
+        public void lead(Round round) {
+            surveyed = true;
+            survey(round, VersionMonitor.this::decide);
+        }
+
+        /** If the cluster may include members on earlier releases, asks once for the warnings that this logs. */
+        @Override
+        public void follow() {
+            SemVer version = member.membership().clusterVersion();
+            if (!surveyed && (version == null || version.isBelow(SemVer.SERVER))) survey.ask(_ -> {});
+            surveyed = true;
+        }
     }
 
-    @FunctionalInterface
-    private interface Conclusion {
-        void from(Map<Long, @Nullable SemVer> servers);
-    }
-
-    /** Queries all members for their versions, one round at a time. */
-    private void survey(Conclusion then) {
-        if (asking) return;
-        asking = true;
-        survey.ask((Map<Long, @Nullable SemVer> servers) -> tell(() -> {
-            asking = false;
-            if (member.consensus().leadership().local()) then.from(servers);
+    /** Queries all members for their versions. */
+    private void survey(Round round, BiConsumer<Round, Map<Long, @Nullable SemVer>> then) {
+        survey.ask(round.await(servers -> {
+            if (round.leads() && !proposing) then.accept(round, servers);
         }));
     }
 
-    /** Queues a task to run on this agent. */
-    private void tell(Runnable told) {
-        Check.that(inbox.offer(told), "more responses than requests");
-        member.agents().wakeCore();
-    }
-
-    private void decide(Map<Long, @Nullable SemVer> servers) {
+    private void decide(Round round, Map<Long, @Nullable SemVer> servers) {
         Membership.State state = member.membership();
         SemVer current = state.clusterVersion();
         SemVer wanted = VersionRules.clusterVersion(current, state.downgrade(), VersionSurvey.lowest(servers));
-        if (wanted == null || proposing) return;
+        if (wanted == null) return;
         if (current == null) {
             LOG.atInfo()
                     .addKeyValue("cluster-version", wanted.majorMinor())
@@ -162,6 +131,7 @@ public final class VersionMonitor implements Agent {
                 .build()
                 .toByteArray());
         propose(
+                round,
                 Kind.CLUSTER_VERSION_SET,
                 request,
                 "failed to update cluster version",
@@ -170,9 +140,9 @@ public final class VersionMonitor implements Agent {
                         .log("cluster version is updated"));
     }
 
-    private void endDowngrade(Map<Long, @Nullable SemVer> servers) {
+    private void endDowngrade(Round round, Map<Long, @Nullable SemVer> servers) {
         SemVer target = SemVer.parse(member.membership().downgrade().target());
-        if (target == null || proposing) return;
+        if (target == null) return;
         for (Map.Entry<Long, @Nullable SemVer> server : servers.entrySet()) {
             SemVer version = server.getValue();
             if (version == null) return;
@@ -186,15 +156,16 @@ public final class VersionMonitor implements Agent {
         }
         LOG.atInfo().addKeyValue("cluster-version", target.toString()).log("the cluster has been downgraded");
         propose(
+                round,
                 Kind.DOWNGRADE_INFO_SET,
                 Bytes.of(DowngradeInfoSetRequest.getDefaultInstance().toByteArray()),
                 "failed to cancel downgrade",
                 () -> {});
     }
 
-    private void propose(Kind kind, Bytes request, String failure, Runnable then) {
+    private void propose(Round round, Kind kind, Bytes request, String failure, Runnable then) {
         proposing = true;
-        member.proposals().propose(kind, request, Identity.NONE, outcome -> {
+        round.propose(kind, request, outcome -> {
             proposing = false;
             switch (outcome) {
                 case Outcome.Done _ -> then.run();

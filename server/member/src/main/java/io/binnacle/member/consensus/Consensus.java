@@ -20,7 +20,6 @@ import io.binnacle.raft.core.RaftNode;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
-import java.util.function.Consumer;
 import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
 
 /**
@@ -123,7 +122,7 @@ public final class Consensus implements Agent {
         this.transfers = new SnapshotTransfers(raft, apply, transport, clock, waker, ends.counts(), kept);
         this.outbound = new Outbound(raft.id(), transport, transfers, heartbeats);
         this.changeCommits = new ChangeCommits(raft.committed(), raft.lastIndex());
-        this.leader = new LeaderView(raft.id());
+        this.leader = new LeaderView(raft.id(), clock);
         this.clock = clock;
         this.pace = new Pace(clock, setup.timing(), raft.id());
         this.timeoutNanos = setup.timing().requestTimeoutNanos();
@@ -134,16 +133,15 @@ public final class Consensus implements Agent {
         publishLeadership();
     }
 
-    /** Adds a leadership listener, which runs on this agent's thread. Call before this agent runs. */
-    void onLeadership(Consumer<Leadership> listener) {
-        leader.listen(listener);
-    }
-
     // Callable from any thread.
 
     /** The current leadership state. */
     public Leadership leadership() {
         return leader.leadership();
+    }
+
+    LeaderView leaderView() {
+        return leader;
     }
 
     /** The highest index known to be committed. */

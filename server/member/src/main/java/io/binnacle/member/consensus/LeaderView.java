@@ -1,10 +1,9 @@
 package io.binnacle.member.consensus;
 
+import io.binnacle.io.Clock;
 import io.binnacle.member.apply.Member;
 import io.binnacle.raft.NodeId;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Consumer;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,7 +13,7 @@ final class LeaderView {
     private static final Logger LOG = LoggerFactory.getLogger("raft"); // same logger as the Raft core
 
     private final long self;
-    private final List<Consumer<Leadership>> listeners = new ArrayList<>();
+    private final Clock clock;
     private volatile Leadership leadership = Leadership.NONE;
 
     /**
@@ -25,13 +24,19 @@ final class LeaderView {
 
     private volatile long leaderChanges;
 
-    LeaderView(long self) {
+    LeaderView(long self, Clock clock) {
         this.self = self;
+        this.clock = clock;
     }
 
-    /** Adds a listener, which runs on the consensus agent. Call before that agent runs. */
-    void listen(Consumer<Leadership> listener) {
-        listeners.add(listener);
+    synchronized boolean awaitLeader(long id, long nanos) throws InterruptedException {
+        long deadlineNanos = clock.nanoTime() + nanos;
+        while (leadership.leader() != id) {
+            long leftNanos = deadlineNanos - clock.nanoTime();
+            if (leftNanos <= 0) return false;
+            TimeUnit.NANOSECONDS.timedWait(this, leftNanos);
+        }
+        return true;
     }
 
     Leadership leadership() {
@@ -68,7 +73,9 @@ final class LeaderView {
             }
         }
         leadership = now;
-        for (Consumer<Leadership> listener : listeners) listener.accept(now);
+        synchronized (this) {
+            notifyAll();
+        }
     }
 
     private void log(String what, long leader, long term) {

@@ -1,5 +1,8 @@
 package io.binnacle.member.consensus;
 
+import io.binnacle.raft.Role;
+import io.binnacle.raft.core.RaftNode;
+
 /**
  * This member's view of the leadership. Immutable.
  *
@@ -11,6 +14,9 @@ package io.binnacle.member.consensus;
  */
 public record Leadership(long leader, boolean local, long term, boolean soleVoter) {
 
+    /** In place of a term: the request is no leader's decision, and any leader may take it. */
+    public static final long ANY_TERM = 0;
+
     static final Leadership NONE = new Leadership(0, false, 0, false);
 
     /** Whether this member is the leader and the sole voter. */
@@ -21,5 +27,10 @@ public record Leadership(long leader, boolean local, long term, boolean soleVote
     /** Runs at every commit. A record's own {@code equals} is slow until the optimizing compiler has taken it. */
     boolean sameAs(Leadership other) {
         return leader == other.leader && local == other.local && term == other.term && soleVoter == other.soleVoter;
+    }
+
+    /** Whether the core may act on a request that was decided in this term. */
+    static boolean stands(long term, RaftNode raft) {
+        return term == ANY_TERM || (raft.role() == Role.LEADER && raft.term() == term);
     }
 }

@@ -104,12 +104,15 @@ final class MemberChanges {
                 && isFree(changeOf(forwarded.element()), nowNanos)) {
             raft.step(forwarded.remove());
         }
-        while (!waiting.isEmpty()
-                && raft.leader() != NodeId.NONE
-                && isFree(waiting.element().change(), nowNanos)) {
-            Change next = waiting.remove();
+        while (!waiting.isEmpty() && raft.leader() != NodeId.NONE) {
+            Change next = waiting.element();
+            boolean stands = Leadership.stands(next.proposal().term(), raft);
+            if (stands && !isFree(next.change(), nowNanos)) return;
+            waiting.remove();
             if (!next.isWanted()) {
                 refuse(next, false, Refusal.CANCELED, nowNanos);
+            } else if (!stands) {
+                refuse(next, false, Refusal.NOT_LEADER, nowNanos);
             } else if (raft.proposeConfChange(next.change()) == StepResult.OK) {
                 taken.add(new Change(next.proposal(), next.change(), nowNanos));
             } else {

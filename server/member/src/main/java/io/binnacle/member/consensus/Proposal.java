@@ -9,22 +9,14 @@ import io.binnacle.member.apply.Completion;
  * @param id the request id in the entry, used to route the outcome back
  * @param entry the entry's data
  * @param deadlineNanos deadline on the monotonic clock; {@link #PATIENT} for none
- * @param term the proposal may be appended only while this member is the leader in this term; {@link #ANY_TERM} for no
- *     restriction
+ * @param term the proposal may be appended only while this member is the leader in this term;
+ *     {@link Leadership#ANY_TERM} for no restriction
  * @param completion receives the outcome
  */
 record Proposal(long id, Bytes entry, long deadlineNanos, long term, Completion completion) {
 
     /** No deadline: the caller waits for the outcome or cancels on its own. */
     static final long PATIENT = Long.MAX_VALUE;
-
-    /** The term value for proposals that any leader may accept. */
-    static final long ANY_TERM = 0;
-
-    /** Creates a proposal that any leader may accept. */
-    Proposal(long id, Bytes entry, long deadlineNanos, Completion completion) {
-        this(id, entry, deadlineNanos, ANY_TERM, completion);
-    }
 
     /** Whether the deadline has passed. */
     boolean isOver(long nowNanos) {

@@ -8,7 +8,6 @@ import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.ConfState;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.NodeId;
-import io.binnacle.raft.Role;
 import io.binnacle.raft.StepResult;
 import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.core.RaftNode;
@@ -98,8 +97,7 @@ final class ProposalQueue {
             return;
         }
         for (Proposal proposal : waiting) {
-            if (proposal.term() != Proposal.ANY_TERM
-                    && !(raft.role() == Role.LEADER && raft.term() == proposal.term())) {
+            if (!Leadership.stands(proposal.term(), raft)) {
                 refuse(proposal, Refusal.PROPOSAL_DROPPED);
                 continue;
             }

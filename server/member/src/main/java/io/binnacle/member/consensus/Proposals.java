@@ -50,7 +50,7 @@ public final class Proposals {
     }
 
     /** Proposes a request that is dropped unless this member is the leader in the given term. */
-    void proposeAsLeader(Kind kind, Bytes request, Identity who, long term, Completion completion) {
+    public void proposeAsLeader(Kind kind, Bytes request, Identity who, long term, Completion completion) {
         propose(kind, request, who, Integer.MAX_VALUE, term, completion);
     }
 
@@ -62,7 +62,7 @@ public final class Proposals {
      * @param completion called once, on this thread or any agent's
      */
     public void propose(Kind kind, Bytes request, Identity who, int entryBytesMax, Completion completion) {
-        propose(kind, request, who, entryBytesMax, Proposal.ANY_TERM, completion);
+        propose(kind, request, who, entryBytesMax, Leadership.ANY_TERM, completion);
     }
 
     private void propose(Kind kind, Bytes request, Identity who, int entryBytesMax, long term, Completion completion) {

@@ -39,13 +39,15 @@ public final class RaftControl {
      *
      * @param nodeId the affected member
      * @param context the member's description for the entry, null for a removal
+     * @param term the term in which this member decided on the change as the leader, or {@link Leadership#ANY_TERM}. If
+     *     it is over before the change enters the log, the outcome is {@link Refusal#NOT_LEADER}
      * @param deadlineNanos deadline on the monotonic clock; {@link Long#MAX_VALUE} for none
      * @param then called once, on this thread or any agent's
      */
     public void proposeConfChange(
-            ConfChangeType type, long nodeId, @Nullable Bytes context, long deadlineNanos, Completion then) {
+            ConfChangeType type, long nodeId, @Nullable Bytes context, long term, long deadlineNanos, Completion then) {
         ConfChange change = new ConfChange(proposals.nextId(), true, type, nodeId, context);
-        Proposal proposal = new Proposal(change.id(), Bytes.EMPTY, deadlineNanos, then);
+        Proposal proposal = new Proposal(change.id(), Bytes.EMPTY, deadlineNanos, term, then);
         if (consensus.propose(proposal, change)) {
             waker.wake();
         } else {
@@ -58,7 +60,15 @@ public final class RaftControl {
      * result.
      */
     public void transferLeadership(long to) {
-        if (consensus.execute(() -> consensus.raft().transferLeader(to))) waker.wake();
+        transferLeadership(to, Leadership.ANY_TERM);
+    }
+
+    /** Transfers leadership only if this member still leads in the given term. */
+    public void transferLeadership(long to, long term) {
+        boolean taken = consensus.execute(() -> {
+            if (Leadership.stands(term, consensus.raft())) consensus.raft().transferLeader(to);
+        });
+        if (taken) waker.wake();
     }
 
     /** Starts an election without waiting for the timeout, unless there is a leader or votes are being counted. */
@@ -70,12 +80,20 @@ public final class RaftControl {
         if (taken) waker.wake();
     }
 
-    /** Reports each member's match index, keyed by id; empty on a non-leader. Calls back on an agent's thread. */
-    public void matches(Consumer<Map<Long, Long>> then) {
+    /**
+     * What a leader knows of the members' logs.
+     *
+     * @param term the leader's term
+     * @param byId each member's match index; empty if this member does not lead
+     */
+    public record Matches(long term, Map<Long, Long> byId) {}
+
+    /** Reports the match indexes. Calls back on an agent's thread. */
+    public void matches(Consumer<Matches> then) {
         status(status -> {
-            Map<Long, Long> matches = new HashMap<>();
-            if (status != null) status.members().forEach(member -> matches.put(member.id(), member.match()));
-            then.accept(matches);
+            Map<Long, Long> byId = new HashMap<>();
+            if (status != null) status.members().forEach(member -> byId.put(member.id(), member.match()));
+            then.accept(new Matches(status == null ? 0 : status.hardState().term(), byId));
         });
     }
 
@@ -107,12 +125,9 @@ public final class RaftControl {
         return consensus.leadsSurely();
     }
 
-    /**
-     * Adds a listener for every leadership change. It runs on an agent's thread and must not block. Call before the
-     * agents run.
-     */
-    public void onLeadership(Consumer<Leadership> listener) {
-        consensus.onLeadership(listener);
+    /** Blocks until the given member is known to lead, for at most this long. Returns whether it does. */
+    public boolean awaitLeader(long id, long nanos) throws InterruptedException {
+        return consensus.leaderView().awaitLeader(id, nanos);
     }
 
     /** Closes the connections to other members. Later messages to them are dropped. */

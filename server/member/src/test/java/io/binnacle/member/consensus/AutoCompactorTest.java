@@ -10,7 +10,6 @@ import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Seed;
-import io.binnacle.io.Agent;
 import io.binnacle.member.cluster.AutoCompactor;
 import io.binnacle.member.cluster.CompactionPolicy;
 import java.util.ArrayList;
@@ -48,7 +47,7 @@ class AutoCompactorTest {
     }
 
     private void found(CompactionPolicy policy, String... names) throws Exception {
-        group.duties = made -> List.<Agent>of(new AutoCompactor(made, policy));
+        group.duties = made -> AutoCompactor.duty(made, policy).stream().toList();
         group.found(names);
         group.awaitReady();
     }

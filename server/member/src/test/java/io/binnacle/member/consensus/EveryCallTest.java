@@ -172,6 +172,7 @@ class EveryCallTest {
                                 ConfChangeType.UPDATE_NODE,
                                 self.id(),
                                 new Member(self.id(), self.peerUrls(), false, "", List.of()).toJson(),
+                                Leadership.ANY_TERM,
                                 member.clock().nanoTime() + TimeUnit.SECONDS.toNanos(5 + group.random.nextInt(20)),
                                 _ -> call.answers++);
             }

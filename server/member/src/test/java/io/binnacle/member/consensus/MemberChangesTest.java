@@ -126,6 +126,7 @@ class MemberChangesTest {
                         ConfChangeType.REMOVE_NODE,
                         other.id(),
                         null,
+                        Leadership.ANY_TERM,
                         survivor.member().clock().nanoTime() + HOUR_NANOS,
                         caller);
         group.pass(1000);
@@ -160,6 +161,7 @@ class MemberChangesTest {
                         ConfChangeType.UPDATE_NODE,
                         self.id(),
                         new Member(self.id(), self.peerUrls(), false, "", List.of()).toJson(),
+                        Leadership.ANY_TERM,
                         node.member().clock().nanoTime() + patienceNanos,
                         outcomes::add);
     }

@@ -39,12 +39,12 @@ class PendingCallsTest {
 
         assertThat(few.reserve(large)).as("one always may").isTrue();
         assertThat(few.reserve(small)).isFalse();
-        few.add(new Proposal(1, large, 100, _ -> {}));
+        few.add(new Proposal(1, large, 100, Leadership.ANY_TERM, _ -> {}));
         few.take(1);
         for (int at = 0; at < 2; at++) assertThat(few.reserve(small)).isTrue();
         assertThat(few.reserve(small)).isFalse();
-        few.add(new Proposal(2, small, 100, _ -> {}));
-        few.add(new Proposal(3, small, 300, _ -> {}));
+        few.add(new Proposal(2, small, 100, Leadership.ANY_TERM, _ -> {}));
+        few.add(new Proposal(3, small, 300, Leadership.ANY_TERM, _ -> {}));
         few.expire(200, _ -> Refusal.TIMEOUT);
         assertThat(few.bytes()).isEqualTo(40);
         few.refuseAll(Refusal.STOPPED);
@@ -77,6 +77,7 @@ class PendingCallsTest {
                 id,
                 Bytes.EMPTY,
                 deadline,
+                Leadership.ANY_TERM,
                 outcome -> answered.add(
                         id + " " + (outcome instanceof Outcome.Refused(Refusal why) ? why.name() : "done"))));
     }

@@ -23,7 +23,10 @@ class RemovalCrashTest {
             group.network.inOrder();
             group.settle();
 
-            stays.member().raft().proposeConfChange(ConfChangeType.REMOVE_NODE, id, null, Long.MAX_VALUE, _ -> {});
+            stays.member()
+                    .raft()
+                    .proposeConfChange(
+                            ConfChangeType.REMOVE_NODE, id, null, Leadership.ANY_TERM, Long.MAX_VALUE, _ -> {});
             group.until("the removal", () -> witness.membership().member(id) == null);
             stays.crash(true);
             leaves.crash(false);

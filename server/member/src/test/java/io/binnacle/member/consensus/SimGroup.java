@@ -328,7 +328,9 @@ final class SimGroup {
     /** Changes the membership through a member and waits for the outcome. */
     Outcome change(Node through, ConfChangeType type, long id, @Nullable Bytes context) {
         List<Outcome> outcomes = new ArrayList<>();
-        through.member().raft().proposeConfChange(type, id, context, Long.MAX_VALUE, outcomes::add);
+        through.member()
+                .raft()
+                .proposeConfChange(type, id, context, Leadership.ANY_TERM, Long.MAX_VALUE, outcomes::add);
         until("change of the membership", () -> !outcomes.isEmpty());
         return outcomes.getFirst();
     }

@@ -77,7 +77,10 @@ class SoleVoterTest {
         assertThat(alone.read("k").done).as("with a learner beside it").isTrue();
 
         Bytes promotion = Bytes.utf8("{\"id\":" + id + ",\"peerURLs\":null,\"isPromote\":true}");
-        alone.member().raft().proposeConfChange(ConfChangeType.ADD_NODE, id, promotion, Long.MAX_VALUE, outcome -> {});
+        alone.member()
+                .raft()
+                .proposeConfChange(
+                        ConfChangeType.ADD_NODE, id, promotion, Leadership.ANY_TERM, Long.MAX_VALUE, outcome -> {});
         withoutApply(
                 alone, "the other has a vote", () -> !group.describe(joined).learner());
         SimGroup.Put put = joined.put("k", "new");
