@@ -3,10 +3,8 @@ package io.binnacle.wal;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
-import io.binnacle.io.Waker;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +18,7 @@ public final class SegmentPipeline implements Agent {
 
     private final Disk disk;
     private final Path directory;
-    private final long segmentBytes;
+    private final WalConfig config;
     private long made;
     /** Guarded by this. */
     private @Nullable Prepared ready;
@@ -29,26 +27,10 @@ public final class SegmentPipeline implements Agent {
     /** Set when space could not be allocated; retried when a segment is next requested. */
     private boolean gaveUp;
 
-    private Waker waker = () -> {};
-    private Consumer<IOException> trouble = why -> {};
-
-    SegmentPipeline(Disk disk, Path directory, long segmentBytes) {
+    SegmentPipeline(Disk disk, Path directory, WalConfig config) {
         this.disk = disk;
         this.directory = directory;
-        this.segmentBytes = segmentBytes;
-    }
-
-    /** Sets the waker that wakes this agent when the slot is emptied. */
-    public synchronized void wakenBy(Waker next) {
-        waker = next;
-    }
-
-    /**
-     * Sets the listener to notify, on this agent's thread, when a segment cannot be prepared. This alone loses no data:
-     * the log continues in its current segment and retries when it needs the next one.
-     */
-    public synchronized void troubleTo(Consumer<IOException> listener) {
-        trouble = listener;
+        this.config = config;
     }
 
     @Override
@@ -87,7 +69,7 @@ public final class SegmentPipeline implements Agent {
             if (!file.tryLock(DiskFile.Lock.OFD_EXCLUSIVE)) {
                 throw new WalException(WalException.Kind.LOCKED, "lock " + path + ": held by another process");
             }
-            file.allocate(segmentBytes);
+            file.allocate(config.segmentBytes());
             file.datasync();
             whole = true;
             return file;
@@ -101,19 +83,18 @@ public final class SegmentPipeline implements Agent {
     }
 
     private void giveUp(IOException why) {
-        Consumer<IOException> listener;
+
         synchronized (this) {
             gaveUp = true;
-            listener = trouble;
         }
-        listener.accept(why);
+        config.onPipelineError().accept(why);
     }
 
     /** The prepared file, or null if there is none yet; called by the log writer. */
     synchronized @Nullable Prepared take() {
         Prepared taken = ready;
         ready = null;
-        if (taken != null || gaveUp) waker.wake();
+        if (taken != null || gaveUp) config.pipelineWaker().wake();
         gaveUp = false;
         return taken;
     }

@@ -66,7 +66,7 @@ public final class Wal implements AutoCloseable {
         this.config = config;
         this.contents = opened.contents();
         this.metadata = Objects.requireNonNullElse(contents.metadata(), Bytes.EMPTY);
-        this.pipeline = new SegmentPipeline(disk, directory, config.segmentBytes());
+        this.pipeline = new SegmentPipeline(disk, directory, config);
         this.positions = opened.positions();
         this.held = opened.held();
         this.frames = new FrameWriter(Math.min(config.bufferBytes(), 1 << 16), opened.crc());

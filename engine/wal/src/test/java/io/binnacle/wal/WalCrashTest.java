@@ -265,8 +265,8 @@ class WalCrashTest {
     void goesOnInItsSegmentWhileTheDiskHasNoSpaceForTheNext() throws IOException {
         SimDisk disk = disk(new Random(2));
         List<String> said = new ArrayList<>();
-        try (Wal wal = Wal.create(disk, DIRECTORY, METADATA, SMALL)) {
-            wal.pipeline().troubleTo(why -> said.add(String.valueOf(why.getMessage())));
+        WalConfig config = SMALL.withPipeline(() -> {}, why -> said.add(String.valueOf(why.getMessage())));
+        try (Wal wal = Wal.create(disk, DIRECTORY, METADATA, config)) {
             disk.faults(operation -> operation.kind() == DiskOperation.Kind.ALLOCATE ? new DiskFault.NoSpace() : null);
             long index = 0;
             for (long bytes = 0; bytes < SMALL.segmentBytes() * 3 / 2; bytes += 300) {

@@ -124,7 +124,7 @@ final class WholeState {
                     host.clock(),
                     new SplittableRandom(1),
                     RaftLogger.SILENT,
-                    () -> {},
+                    _ -> () -> {},
                     database,
                     WalConfig.DEFAULT,
                     Runnable::run,

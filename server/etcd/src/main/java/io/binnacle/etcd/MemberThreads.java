@@ -1,5 +1,6 @@
 package io.binnacle.etcd;
 
+import io.binnacle.base.Check;
 import io.binnacle.etcd.log.Markers;
 import io.binnacle.io.Agent;
 import io.binnacle.io.AgentGroup;
@@ -7,11 +8,14 @@ import io.binnacle.io.AgentThread;
 import io.binnacle.io.Offload;
 import io.binnacle.io.VirtualThreadOffload;
 import io.binnacle.io.Waker;
-import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.MemberClosed;
-import io.binnacle.wal.WalConfig;
+import io.binnacle.member.consensus.MemberThread;
+import io.binnacle.member.wiring.WiredMember;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -31,51 +35,36 @@ final class MemberThreads {
     private final Consumer<String> fatal;
     private final AtomicBoolean failed = new AtomicBoolean();
     private final List<AgentThread> threads = new ArrayList<>();
-    private final LateWaker coreWaker = new LateWaker();
-    private final LateWaker committerWaker = new LateWaker();
+    private final Map<MemberThread, LateWaker> wakers = new EnumMap<>(MemberThread.class);
     private final Offload offload = new VirtualThreadOffload("offload", thrown -> failed(thrown, "off-loaded work"));
     private boolean running;
 
     MemberThreads(Machine machine, Consumer<String> fatal) {
         this.machine = machine;
         this.fatal = fatal;
+        for (MemberThread thread : MemberThread.values()) wakers.put(thread, new LateWaker());
     }
 
-    Waker core() {
-        return coreWaker;
-    }
-
-    Waker committer() {
-        return committerWaker;
+    Waker waker(MemberThread thread) {
+        return Check.present(wakers.get(thread));
     }
 
     Offload offload() {
         return offload;
     }
 
-    /** Gives an agent a thread of its own, which runs from {@link #start}. */
-    AgentThread thread(Agent agent) {
-        AgentThread thread = new AgentThread(
-                machine.agent(agent), machine.clock(), (failedAgent, why) -> failed(why, failedAgent.name()), 0);
-        threads.add(thread);
-        return thread;
-    }
-
-    /** Starts all threads. The duties share the core thread with consensus and apply. */
-    void start(LocalMember member, List<Agent> duties) {
-        List<Agent> agents = new ArrayList<>(member.agents().onOneThread());
-        agents.addAll(duties);
-        AgentThread core = thread(new AgentGroup("core", agents));
-        coreWaker.target(core);
-        committerWaker.target(thread(member.backend().committer()));
-        member.agents().wakeCompactorBy(thread(member.agents().compactor()));
-        member.agents().segmentPipeline().wakenBy(thread(member.agents().logFiles()));
-        member.agents()
-                .segmentPipeline()
-                .troubleTo(why -> LOG.atWarn()
-                        .addKeyValue("segment-bytes", WalConfig.DEFAULT.segmentBytes())
-                        .addKeyValue("error", why.getMessage())
-                        .log("failed to preallocate space when creating a new WAL"));
+    /** Starts all threads. */
+    void start(WiredMember wired) {
+        wakers.forEach((kind, waker) -> {
+            List<Agent> agents = wired.agents(kind);
+            Agent agent = agents.size() == 1
+                    ? agents.getFirst()
+                    : new AgentGroup(kind.name().toLowerCase(Locale.ROOT), agents);
+            AgentThread thread = new AgentThread(
+                    machine.agent(agent), machine.clock(), (failedAgent, why) -> failed(why, failedAgent.name()), 0);
+            waker.target(thread);
+            threads.add(kind == MemberThread.WATCH ? 0 : threads.size(), thread); // the reader is the first to stop
+        });
         running = true;
         for (AgentThread thread : threads) thread.start();
     }
@@ -97,24 +86,14 @@ final class MemberThreads {
         failed.set(true);
     }
 
-    /** Stops the agents of the member, if one was opened, and returns the names of those that did not stop in time. */
-    List<String> stop(@Nullable LocalMember member) {
+    /** Stops the agents and closes the member, if one was opened. Returns the agents that did not stop in time. */
+    List<String> stop(@Nullable WiredMember wired) {
         List<String> late = AgentThread.end(threads, AGENT_END_NANOS);
         threads.clear();
         // late agents and readers will find the files closed; that is not a member failure
         abandon();
-        if (member != null && !running) closeUnstarted(member);
+        if (wired != null && running) wired.member().close();
+        if (wired != null && !running) wired.closeUnstarted();
         return late;
-    }
-
-    /** Releases the log and runs the agents' other cleanup when they were never started. */
-    private static void closeUnstarted(LocalMember member) {
-        try {
-            new AgentGroup("core", member.agents().onOneThread()).onClose();
-        } catch (Exception failed) {
-            LOG.atWarn()
-                    .addKeyValue("error", String.valueOf(failed.getMessage()))
-                    .log("failed to close the member after a failed start");
-        }
     }
 }

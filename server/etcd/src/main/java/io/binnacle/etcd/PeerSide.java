@@ -2,37 +2,28 @@ package io.binnacle.etcd;
 
 import io.binnacle.base.Check;
 import io.binnacle.etcd.config.ServerConfig;
-import io.binnacle.etcd.http.PlainAnswers;
 import io.binnacle.etcd.metrics.PeerSeries;
 import io.binnacle.etcd.net.Addresses;
 import io.binnacle.etcd.net.CertificateWatch;
 import io.binnacle.etcd.net.ClientListeners;
 import io.binnacle.etcd.net.HostShares;
 import io.binnacle.etcd.net.TlsSide;
-import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Disk;
 import io.binnacle.io.Offload;
 import io.binnacle.member.apply.SemVer;
-import io.binnacle.member.cluster.HttpMembers;
 import io.binnacle.member.cluster.HttpRemoteCluster;
-import io.binnacle.member.cluster.OtherMembers;
-import io.binnacle.member.cluster.PeerHttp;
-import io.binnacle.member.cluster.Reconfiguration;
-import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.guard.AmnesiaGuard;
-import io.binnacle.member.guard.GuardFile;
-import io.binnacle.member.guard.ProgressRoute;
+import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.peer.LocalPeer;
 import io.binnacle.member.peer.PeerLimits;
 import io.binnacle.member.peer.PeerRequests;
 import io.binnacle.member.peer.PeerRoutes;
 import io.binnacle.member.peer.RaftTransport;
 import io.binnacle.member.peer.SnapshotFolder;
-import io.binnacle.member.service.Services;
 import io.binnacle.member.start.StartError;
 import io.binnacle.member.transport.RemoteCluster;
 import io.binnacle.member.transport.Transport;
+import io.binnacle.member.wiring.WiredMember;
 import io.binnacle.rpc.HttpClient;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.HttpRoutes;
@@ -68,6 +59,7 @@ final class PeerSide {
     private final PeerRequests requests;
     private final PeerSeries series = new PeerSeries();
     private @Nullable RaftTransport transport;
+    private @Nullable ClientListeners listeners;
 
     /**
      * Sets up the client for connections to peers.
@@ -124,15 +116,14 @@ final class PeerSide {
         return new HttpRemoteCluster(requests::call);
     }
 
-    /** A client for the other members of this cluster. */
-    OtherMembers others(LocalMember member) {
-        return new HttpMembers(requests::call, member.clusterId());
+    /** Sends requests to the other members of this cluster. */
+    PeerCalls calls() {
+        return requests::call;
     }
 
-    /** Puts the member under guard; the agent must run on the core thread. */
-    Agent guard(LocalMember member, GuardFile file, Machine machine, ClientListeners listeners) throws StartError {
-        var listening = new AmnesiaGuard.Listening(machine.formerPeersNanos(), listeners::hasConnections);
-        return new AmnesiaGuard(member, file, requests::call, offload, listening);
+    /** Whether a peer is connected. Asked by the core thread, which starts after {@link #bind}. */
+    boolean hasConnections() {
+        return Check.present(listeners).hasConnections();
     }
 
     /** How long a peer may stall mid-transfer. */
@@ -141,28 +132,26 @@ final class PeerSide {
     }
 
     /** Binds the peer URLs without accepting connections yet. */
-    ClientListeners bind(LocalMember member, ClientServices services, GuardFile guard, ClientListeners.Binding binding)
-            throws StartError, IOException {
+    ClientListeners bind(WiredMember wired, ClientListeners.Binding binding) throws StartError, IOException {
         Supplier<RpcServer.Builder> port = () -> RpcServer.builder(loops)
                 .limits(shares.peers())
                 .config(RpcConfig.defaults().withBodySilence(silenceNanos()))
-                .http(routes(member, services.shared(), services.changes(), guard));
+                .http(routes(wired.peerRoutes()));
         try {
-            return ClientListeners.bind(config.network().listenPeerUrls(), port, tls, binding, NO_CERTIFICATE);
+            listeners = ClientListeners.bind(config.network().listenPeerUrls(), port, tls, binding, NO_CERTIFICATE);
+            return listeners;
         } catch (StartError refused) {
             LOG.atError().addKeyValue("error", refused.getMessage()).log("creating peer listener failed");
             throw refused;
         }
     }
 
-    /** The peer port's HTTP handler. */
-    private HttpHandler routes(LocalMember member, Services services, Reconfiguration changes, GuardFile guard) {
-        HttpHandler duties = new PeerHttp(member, changes, services::mayAdminister, offload)
-                .routes(new ProgressRoute(member, guard, PlainAnswers::notFound));
+    /** Puts Raft's routes in front of the member's others. */
+    private HttpHandler routes(HttpHandler others) {
         SnapshotFolder folder =
                 new SnapshotFolder(disk, config.directories().dataDir().resolve("member/snap"), offload);
         return new PeerRoutes(Check.present(transport), folder)
-                .addTo(HttpRoutes.builder(duties))
+                .addTo(HttpRoutes.builder(others))
                 .build();
     }
 

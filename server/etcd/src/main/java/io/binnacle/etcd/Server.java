@@ -2,7 +2,6 @@ package io.binnacle.etcd;
 
 import io.binnacle.backend.StoreDamage;
 import io.binnacle.bolt.BoltException;
-import io.binnacle.etcd.config.AuthTokenFlag;
 import io.binnacle.etcd.config.DirectoryFlags;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.discovery.Founders;
@@ -18,7 +17,6 @@ import io.binnacle.etcd.net.LocalAddress;
 import io.binnacle.etcd.net.PortTrial;
 import io.binnacle.etcd.net.TlsSide;
 import io.binnacle.etcd.tracing.Tracing;
-import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Disk;
 import io.binnacle.io.Offload;
@@ -26,17 +24,12 @@ import io.binnacle.io.SystemClock;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.SemVer;
-import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.cluster.CompactionPolicy;
-import io.binnacle.member.cluster.InitialHashCheck;
-import io.binnacle.member.cluster.InitialPeerCheck;
 import io.binnacle.member.cluster.LeadershipHandover;
-import io.binnacle.member.cluster.OtherMembers;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.guard.GuardFile;
 import io.binnacle.member.start.DataDirectory;
 import io.binnacle.member.start.StartError;
-import io.binnacle.rpc.RpcMethod;
+import io.binnacle.member.wiring.WiredMember;
 import io.binnacle.rpc.netty.RpcLoops;
 import io.binnacle.rpc.netty.RpcServer;
 import java.io.IOException;
@@ -68,8 +61,8 @@ public final class Server implements AutoCloseable {
     private final CertificateWatch certificates = new CertificateWatch();
     private final RpcLoops loops;
     private final HostShares shares;
+    private final WiredMember wired;
     private final LocalMember member;
-    private final LeadershipHandover handover;
     private final ClientSide clients;
     private final ClientListeners peers;
     private final @Nullable Tracing tracing;
@@ -104,32 +97,25 @@ public final class Server implements AutoCloseable {
             CompactionPolicy compaction = config.ops().autoCompaction();
             StartLine.log(config, restarted, founders, from == null ? "" : from.getHostAddress(), compaction);
             PeerSide peerSide = new PeerSide(config, peerTls, from, loops, shares, machine, disk, offload);
-            MemberWiring wiring = new MemberWiring(config, disk, clock, threads);
-            TokenScheme tokens = AuthTokenFlag.read(config.auth().token(), secrets);
-            StartNotes.early(config);
-            this.member = wiring.open(founders, restarted, peerSide);
-            StartNotes.late(config, tokens);
-            wiring.configure(member);
-            member.agents().onRemoved(afterRemoval);
-            this.handover = new LeadershipHandover(member);
-            OtherMembers others = peerSide.others(member);
-            ClientServices services =
-                    ClientServices.of(config, member, others, tokens, loops.loops(), offload, secrets);
-            List<RpcMethod> methods = tracing == null ? services.methods() : tracing.follow(services.methods());
-            this.clients =
-                    new ClientSide(config, loops, shares, member, metrics(services, peerSide.series()), clientTls);
-            clients.bind(methods, commandLine, offload, this::bind);
-            GuardFile guardFile = new GuardFile(disk, member);
-            this.peers = peerSide.bind(member, services, guardFile, this::bind);
-            Agent guard = peerSide.guard(member, guardFile, machine, peers);
-            services.watchWaker().target(threads.thread(services.watches().catchUp()));
-            meetPeers(others, guardFile, restarted);
-            threads.start(member, wiring.duties(member, guard, others, compaction));
+            this.wired = new MemberFactory(config, disk, machine, threads, loops, peerSide)
+                    .open(founders, restarted, compaction, secrets, afterRemoval);
+            this.member = wired.member();
+
+            this.clients = new ClientSide(config, loops, shares, member, metrics(peerSide.series()), clientTls);
+            clients.bind(
+                    tracing == null ? wired.methods() : tracing.follow(wired.methods()),
+                    commandLine,
+                    offload,
+                    this::bind);
+            this.peers = peerSide.bind(wired, this::bind);
+            meetPeers(restarted);
+
+            threads.start(wired);
             BootDefragmentation.begin(member, config.storage().bootstrapDefragMegabytes());
-            sayOfPeers("serving peer traffic");
+            logPeers("serving peer traffic");
             clientTls.announce();
             clients.serveMetrics(offload, this::bind);
-            sayServing();
+            logServing();
             member.publish();
             done = true;
         } finally {
@@ -176,29 +162,20 @@ public final class Server implements AutoCloseable {
     }
 
     /** Members that start together request each other's hashes, so each must serve its peers before its checks. */
-    private void meetPeers(OtherMembers others, GuardFile guardFile, boolean restarted)
-            throws StartError, InterruptedException {
+    private void meetPeers(boolean restarted) throws StartError, InterruptedException {
         peers.encrypt();
         peers.serveQuietly();
-        InitialPeerCheck.run(member, others, config.cluster().enableV2());
-        boolean asked = restarted && config.gates().initialCorruptCheck();
-        if (asked || !guardFile.damage().isEmpty()) InitialHashCheck.run(member, others, guardFile);
+        wired.checkWithPeers(
+                config.cluster().enableV2(), restarted && config.gates().initialCorruptCheck());
     }
 
-    private Metrics metrics(ClientServices services, PeerSeries peerSeries) {
-        Metrics metrics = new Metrics(config, member);
-        metrics.add(unexpected);
-        metrics.add(certificates);
-        metrics.add(peerSeries);
-        metrics.add(new LimitSeries(shares, new SystemClock())
-                .ofMember(shares.peers().connections(), services.watches().hub().watcherBytes()));
-        metrics.promotions(services.changes());
-        metrics.serving(services.watches().hub(), services.shared().clients());
-        metrics.files(disk, peerSeries);
-        return metrics;
+    private Metrics metrics(PeerSeries peerSeries) {
+        var limits = new LimitSeries(shares, new SystemClock())
+                .ofMember(shares.peers().connections(), wired.watches().watcherBytes());
+        return new Metrics(config, wired, disk, peerSeries, List.of(unexpected, certificates, limits));
     }
 
-    private void sayServing() {
+    private void logServing() {
         SemVer cluster = member.membership().clusterVersion();
         LoggingEventBuilder starting = LOG.atInfo()
                 .addKeyValue("local-member-id", Member.hex(member.id()))
@@ -255,10 +232,10 @@ public final class Server implements AutoCloseable {
                     .completeOnTimeout(null, 2 * graceNanos, TimeUnit.NANOSECONDS)
                     .join();
         }
-        if (handsOver) handover.run();
-        sayOfPeers("stopping serving peer traffic");
+        if (handsOver) new LeadershipHandover(member).run();
+        logPeers("stopping serving peer traffic");
         release();
-        sayOfPeers("stopped serving peer traffic");
+        logPeers("stopped serving peer traffic");
         LOG.atInfo()
                 .addKeyValue("name", config.name())
                 .addKeyValue("data-dir", config.directories().dataDir().toString())
@@ -275,7 +252,7 @@ public final class Server implements AutoCloseable {
         release();
     }
 
-    private void sayOfPeers(String line) {
+    private void logPeers(String line) {
         for (String url : config.network().listenPeerUrls()) {
             LOG.atInfo()
                     .addKeyValue("address", url.substring(url.indexOf("://") + 3))
@@ -290,8 +267,7 @@ public final class Server implements AutoCloseable {
         listeners.clear();
         certificates.close();
         if (tracing != null) tracing.close();
-        List<String> late = threads.stop(member);
-        if (member != null) member.close();
+        List<String> late = threads.stop(wired);
         loops.close(); // last: the components above may still respond to calls
         if (!late.isEmpty()) throw new IllegalStateException("agents did not finish their turns: " + late);
     }

@@ -148,7 +148,8 @@ class ArrowsTest {
                         "consensus",
                         "start",
                         "[cluster|guard]",
-                        "service")
+                        "service",
+                        "wiring")
                 .map(name -> "io.binnacle.member." + name + "..")
                 .toList();
         for (int floor = 0; floor < packages.size() - 1; floor++) {

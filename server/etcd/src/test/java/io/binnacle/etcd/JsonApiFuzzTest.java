@@ -13,36 +13,25 @@ import io.binnacle.etcd.http.AccessControl;
 import io.binnacle.etcd.http.ClientHttp;
 import io.binnacle.etcd.http.DebugVars;
 import io.binnacle.etcd.http.HttpPaths;
+import io.binnacle.etcd.metrics.MeteredDisk;
 import io.binnacle.etcd.metrics.Metrics;
+import io.binnacle.etcd.metrics.PeerSeries;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
 import io.binnacle.jsonapi.JsonApi;
-import io.binnacle.member.auth.Passwords;
-import io.binnacle.member.auth.TokenScheme;
-import io.binnacle.member.cluster.HttpMembers;
-import io.binnacle.member.cluster.LeaderCalls;
-import io.binnacle.member.cluster.LeaderLeases;
-import io.binnacle.member.cluster.OtherMembers;
-import io.binnacle.member.cluster.Reconfiguration;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.SimMember;
-import io.binnacle.member.peer.PeerAnswer;
-import io.binnacle.member.service.Identities;
-import io.binnacle.member.service.Services;
-import io.binnacle.member.service.WatchService;
+import io.binnacle.member.wiring.WiredMember;
 import io.binnacle.rpc.FakeExchange;
 import io.binnacle.rpc.HttpBody;
 import io.binnacle.rpc.Metadata;
-import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.RpcObserver;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Any HTTP request to a client port gets a response, rejections include a body, and the member keeps running. */
@@ -120,31 +109,19 @@ class JsonApiFuzzTest {
     JsonApiFuzzTest() throws Exception {
         SimDisk disk = new SimDisk(new Random(SEED));
         disk.createDirectories(Path.of("/d"));
-        member = sim.start(disk, SimMember.setup(10_000));
-        OtherMembers none = new HttpMembers(
-                (urls, method, path, headers, body, timeout, then) -> then.accept(new PeerAnswer.Failed("nobody")),
-                member.clusterId());
-        LeaderCalls leader = new LeaderCalls(member, none);
-        SecureRandom secrets = new SecureRandom();
-        Services services =
-                new Services(member, new Identities(member, new TokenScheme.Simple(secrets), false), 1 << 16, 128);
-        WatchService watches = new WatchService(
-                services, List.of(FakeExchange.INLINE), 1_000_000_000, () -> {}, new SplittableRandom(SEED));
-        member.agents().changeListener(watches);
-        sim.add(watches.catchUp());
+        WiredMember wired = sim.startWired(disk, List.of(FakeExchange.INLINE));
+        member = wired.member();
         ServerConfig config = ServerConfig.of(Flags.parse(EtcdFlags.all(), List.of()));
-        List<RpcMethod> methods = ClientServices.methods(
-                config,
-                services,
-                watches,
-                Runnable::run,
-                new Passwords(Runnable::run, secrets, 4, 2),
-                new Reconfiguration(member, leader, true),
-                new LeaderLeases(member, leader));
-        JsonApi gateway = new JsonApi(methods, RpcObserver.NONE, 1, 1 << 17, 0);
+        JsonApi gateway = new JsonApi(wired.methods(), RpcObserver.NONE, 1, 1 << 17, 0);
         http = ClientHttp.clientPort(
                 member,
-                new Metrics(config, member),
+                new Metrics(
+                        config,
+                        wired,
+                        new MeteredDisk(
+                                disk, member.clock(), config.directories().walDir()),
+                        new PeerSeries(),
+                        List.of()),
                 Runnable::run,
                 new AccessControl(config.http(), () -> false),
                 new DebugVars(member, List.of("etcd")),

@@ -5,6 +5,7 @@ import io.binnacle.io.DiskFile;
 import io.binnacle.io.sim.PowerLost;
 import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimDisk;
+import io.binnacle.member.cluster.CompactionPolicy;
 import io.binnacle.member.consensus.MemberSetup;
 import io.binnacle.member.start.StartError;
 import io.binnacle.rpc.Code;
@@ -31,6 +32,7 @@ public final class Host {
     private SimDisk disk;
     private @Nullable Life life;
     private @Nullable Bounds bounds;
+    private CompactionPolicy compaction = new CompactionPolicy.Off();
     private long pausedUntilNanos;
     private int lives;
     private boolean joined;
@@ -95,6 +97,15 @@ public final class Host {
     @Nullable
     Bounds bounds() {
         return bounds;
+    }
+
+    /** Sets the auto-compaction of all processes subsequently started on this host. */
+    public void compaction(CompactionPolicy ofAll) {
+        compaction = ofAll;
+    }
+
+    CompactionPolicy compaction() {
+        return compaction;
     }
 
     /** Whether its member joined an existing cluster, and so may have been a learner. */

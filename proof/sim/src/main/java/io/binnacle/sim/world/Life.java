@@ -8,34 +8,16 @@ import io.binnacle.io.ReadAhead;
 import io.binnacle.io.Waker;
 import io.binnacle.io.sim.PowerLost;
 import io.binnacle.member.auth.TokenScheme;
-import io.binnacle.member.cluster.HashMonitor;
-import io.binnacle.member.cluster.HttpMembers;
-import io.binnacle.member.cluster.LeaderCalls;
-import io.binnacle.member.cluster.LeaderLeases;
-import io.binnacle.member.cluster.MembershipLog;
-import io.binnacle.member.cluster.OtherMembers;
-import io.binnacle.member.cluster.PeerHttp;
-import io.binnacle.member.cluster.Reconfiguration;
-import io.binnacle.member.cluster.VersionMonitor;
-import io.binnacle.member.consensus.ApplyLoop;
 import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.MemberListener;
 import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.consensus.MemberThread;
 import io.binnacle.member.consensus.MemberWorld;
 import io.binnacle.member.guard.AmnesiaGuard;
-import io.binnacle.member.guard.GuardFile;
-import io.binnacle.member.guard.ProgressRoute;
-import io.binnacle.member.service.ClusterService;
-import io.binnacle.member.service.ElectionService;
-import io.binnacle.member.service.HealthService;
-import io.binnacle.member.service.Identities;
-import io.binnacle.member.service.KvService;
-import io.binnacle.member.service.LeaseService;
-import io.binnacle.member.service.LockService;
-import io.binnacle.member.service.MaintenanceService;
-import io.binnacle.member.service.Services;
-import io.binnacle.member.service.WatchService;
-import io.binnacle.member.start.MemberStart;
 import io.binnacle.member.start.StartError;
+import io.binnacle.member.wiring.MemberHost;
+import io.binnacle.member.wiring.MemberSettings;
+import io.binnacle.member.wiring.WiredMember;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.mvcc.watch.WatchHub;
 import io.binnacle.mvcc.watch.WatchLimits;
@@ -48,7 +30,9 @@ import io.binnacle.rpc.Status;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -73,6 +57,10 @@ public final class Life {
     /** The interval between rounds of version and hash checks. */
     private static final long CHECK_NANOS = 5_000_000_000L;
 
+    private static final long SLOW_CALL_NANOS = 300_000_000L;
+    /** The minimum. Members identify users by their {@link User} certificate, so no salt reaches a trace. */
+    private static final int PASSWORD_COST = 4;
+
     private static final long OFFLOAD_NANOS_MAX = 3_000_000;
     private static final int SEGMENT_BYTES_MIN = 16 << 10;
     private static final int LOG_BUFFER_BYTES = 64 << 10;
@@ -85,17 +73,16 @@ public final class Life {
     private final LifeWatcher watcher;
     private final SplittableRandom random;
     private final Bounds bounds;
+    private final WiredMember wired;
     private final LocalMember member;
     private final HttpHandler peerRoutes;
     private final List<Seat> seats = new ArrayList<>();
+    private final Map<MemberThread, Seat> threads = new EnumMap<>(MemberThread.class);
     private final List<Agent> agents = new ArrayList<>();
     private final List<SimLoop> loops = new ArrayList<>();
     private final List<Seat> loopSeats = new ArrayList<>();
     private final Map<String, RpcMethod> methods = new HashMap<>();
     private final Set<SimCall> calls = new LinkedHashSet<>();
-    private @Nullable WatchHub hub;
-    private @Nullable Seat core;
-    private @Nullable Seat committer;
     private @Nullable Seat running;
     private @Nullable Throwable failure;
     private boolean inside;
@@ -111,10 +98,11 @@ public final class Life {
         this.host = host;
         this.watcher = watcher;
         this.random = random;
-        Waker coreWaker = () -> wake(core);
+
         Bounds given = host.bounds();
         this.bounds = given == null ? Bounds.draw(random) : given;
-        BackendConfig backend = BackendConfig.defaults(() -> wake(committer), coreWaker, this::failed)
+        BackendConfig backend = BackendConfig.defaults(
+                        waker(MemberThread.COMMITTER), waker(MemberThread.CORE), this::failed)
                 .withBytes(bounds.uncommittedBytes(), 64 << 10, 128 << 10)
                 .withFile(0, false);
         MemberWorld around = new MemberWorld(
@@ -122,7 +110,7 @@ public final class Life {
                 host.clock(),
                 random.split(),
                 RaftLogger.SILENT,
-                coreWaker,
+                this::waker,
                 backend,
                 logConfig(random),
                 this::offload,
@@ -130,9 +118,50 @@ public final class Life {
                 (id, cluster) -> net.transport(this, id),
                 net.remote(),
                 bounds.member());
-        this.member = new MemberStart(setup, around).start();
-        member.agents().onRemoved(() -> failed(new Removed()));
-        this.peerRoutes = serve(net);
+        for (int index = 0; index < LOOPS; index++) loops.add(new SimLoop(world, this, index, LOOPS));
+        TokenScheme tokens = new TokenScheme.Simple(random.split());
+        var listening = new AmnesiaGuard.Listening(AmnesiaGuard.LISTEN_NANOS, () -> false);
+        MemberHost lent = new MemberHost(
+                around, loops, net.calls(this), listening, random.split(), new SecureRandom(), new Listener());
+        this.wired = new WiredMember(settings(setup, tokens), lent);
+        this.member = wired.member();
+        this.peerRoutes = wired.peerRoutes();
+        for (RpcMethod method : wired.methods()) methods.put(method.path(), method);
+        for (MemberThread thread : MemberThread.values()) threads.put(thread, seat(wired.agents(thread)));
+        for (SimLoop loop : loops) loopSeats.add(seat(List.of(loop)));
+    }
+
+    private MemberSettings settings(MemberSetup setup, TokenScheme tokens) {
+        WatchLimits watchLimits = random.nextInt(3) == 0 ? WatchLimits.defaults(REQUEST_BYTES_MAX) : TIGHT;
+        return new MemberSettings(
+                setup,
+                new MemberSettings.Calls(
+                        REQUEST_BYTES_MAX,
+                        SLOW_CALL_NANOS,
+                        TXN_OPS_MAX,
+                        WATCH_PROGRESS_NANOS,
+                        watchLimits,
+                        bounds.loopKeys(),
+                        false),
+                new MemberSettings.Auth(tokens, PASSWORD_COST, true, 1),
+                new MemberSettings.Duties(CHECK_NANOS, true, CHECK_NANOS, host.compaction(), CHECK_NANOS));
+    }
+
+    private final class Listener implements MemberListener {
+        @Override
+        public void removed() {
+            failed(new Removed());
+        }
+
+        @Override
+        public void changed(List<EventBatch> batches) {
+            watcher.changed(Life.this, batches);
+        }
+
+        @Override
+        public void withinEntry() {
+            meanwhile();
+        }
     }
 
     /** Most logs get segments small enough that new ones are created and old ones deleted. */
@@ -176,69 +205,6 @@ public final class Life {
         if (ending()) throw new Ended();
     }
 
-    private HttpHandler serve(PeerNet net) throws StartError, IOException {
-        for (int index = 0; index < LOOPS; index++) loops.add(new SimLoop(world, this, index, LOOPS));
-        Identities identities = new Identities(member, new TokenScheme.Simple(random.split()), true);
-        Services services = new Services(member, identities, REQUEST_BYTES_MAX, TXN_OPS_MAX);
-        Seat[] watch = new Seat[1];
-        WatchService watches = new WatchService(
-                services,
-                loops,
-                WATCH_PROGRESS_NANOS,
-                () -> wake(watch[0]),
-                random.split(),
-                random.nextInt(3) == 0 ? WatchLimits.defaults(REQUEST_BYTES_MAX) : TIGHT);
-        member.agents().changeListener(new ApplyLoop.ChangeListener() {
-            @Override
-            public void changed(List<EventBatch> batches) {
-                watcher.changed(Life.this, batches);
-                watches.changed(batches);
-            }
-
-            @Override
-            public void replaced() {
-                watches.replaced();
-            }
-        });
-        hub = watches.hub();
-        List<RpcMethod> offered = new ArrayList<>(new KvService(services, this::offload, bounds.loopKeys()).methods());
-        offered.addAll(watches.methods());
-        OtherMembers others = new HttpMembers(net.calls(this), member.clusterId());
-        LeaderCalls leader = new LeaderCalls(member, others);
-        Reconfiguration changes = new Reconfiguration(member, leader, true);
-        offered.addAll(new LeaseService(services, new LeaderLeases(member, leader)).methods());
-        List<RpcMethod> inner = List.copyOf(offered);
-        offered.addAll(new LockService(services, inner).methods());
-        offered.addAll(new ElectionService(services, inner).methods());
-        offered.addAll(new ClusterService(services, changes).methods());
-        offered.addAll(new MaintenanceService(services, this::offload).methods());
-        offered.addAll(new HealthService(services).methods());
-        offered.addAll(Users.methods(services, this::offload));
-        for (RpcMethod method : offered) methods.put(method.path(), method);
-        GuardFile guardFile = new GuardFile(host.disk(), member);
-        var listening = new AmnesiaGuard.Listening(AmnesiaGuard.LISTEN_NANOS, () -> false);
-        seatAgents(new AmnesiaGuard(member, guardFile, net.calls(this), this::offload, listening), others);
-        watch[0] = seat(List.of(watches.catchUp()));
-        for (SimLoop loop : loops) loopSeats.add(seat(List.of(loop)));
-        HttpHandler notFound = exchange -> exchange.respond(404, Metadata.EMPTY, Bytes.EMPTY);
-        return new PeerHttp(member, changes, services::mayAdminister, this::offload)
-                .routes(new ProgressRoute(member, guardFile, notFound));
-    }
-
-    private void seatAgents(Agent guard, OtherMembers others) {
-        List<Agent> together = new ArrayList<>(member.agents().onOneThread(this::meanwhile));
-        together.add(guard);
-        together.add(new MembershipLog(member));
-        together.add(new VersionMonitor(member, others, CHECK_NANOS));
-        together.add(new HashMonitor(member, others, this::offload, CHECK_NANOS, CHECK_NANOS));
-        core = seat(together);
-        committer = seat(List.of(member.backend().committer()));
-        Seat compactor = seat(List.of(member.agents().compactor()));
-        member.agents().wakeCompactorBy(compactor);
-        Seat segments = seat(List.of(member.agents().logFiles()));
-        member.agents().segmentPipeline().wakenBy(segments);
-    }
-
     /** Delivers a small request to the peer port. The caller times out if no response is sent. */
     void peerRequest(String method, String path, Metadata headers, Bytes body, SimExchange.Answer answer) {
         if (ended) return;
@@ -253,8 +219,11 @@ public final class Life {
         return seat;
     }
 
-    private static void wake(@Nullable Seat seat) {
-        if (seat != null) seat.wake();
+    private Waker waker(MemberThread thread) {
+        return () -> {
+            Seat seat = threads.get(thread);
+            if (seat != null) seat.wake();
+        };
     }
 
     /** All agents in this process. */
@@ -279,7 +248,7 @@ public final class Life {
 
     /** What the process currently holds on behalf of clients and peers, counted by kind. Empty when it is idle. */
     public Map<String, Integer> held() {
-        WatchHub watches = Check.present(hub);
+        WatchHub watches = wired.watches();
         Map<String, Integer> held = new TreeMap<>();
         held.put("calls", calls.size());
         held.put("items queued in the core", member.waiting());

@@ -8,10 +8,10 @@ import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.cluster.PeerHttp;
 import io.binnacle.member.cluster.Reconfiguration;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.service.ClientRequests;
-import io.binnacle.mvcc.watch.WatchHub;
+import io.binnacle.member.wiring.WiredMember;
 import io.binnacle.rpc.RpcObserver;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -46,7 +46,10 @@ public final class Metrics {
         volatile boolean good;
     }
 
-    public Metrics(ServerConfig config, LocalMember member) {
+    /** Takes the sources of all series. {@code others} are those of the process's remaining parts. */
+    public Metrics(
+            ServerConfig config, WiredMember wired, MeteredDisk disk, PeerSeries peers, List<Series.Family> others) {
+        LocalMember member = wired.member();
         rpc = new RpcSeries(config.http().extensiveMetrics());
         ClusterSeries.consensus(series, member);
         series.read(
@@ -90,6 +93,12 @@ public final class Metrics {
         never();
         ProcessSeries.add(series);
         scrapes();
+        series.family(peers);
+        others.forEach(series::family);
+        promotions(wired.changes());
+        StoreSeries.watchers(series, wired.watches());
+        RequestSeries.clients(series, wired.clients());
+        files(disk, peers);
     }
 
     /** Metrics that the etcd server exposes but never updates. Dashboards and etcd's tests expect the names. */
@@ -156,8 +165,7 @@ public final class Metrics {
         });
     }
 
-    /** Registers the promotion outcome counters. Call before the first scrape. */
-    public void promotions(Reconfiguration changes) {
+    private void promotions(Reconfiguration changes) {
         series.read(
                 "etcd_server_learner_promote_successes",
                 "counter",
@@ -180,24 +188,12 @@ public final class Metrics {
         });
     }
 
-    /** Registers a metric family. Call before the first scrape. */
-    public void add(Series.Family family) {
-        series.family(family);
-    }
-
     /** The observer that the transport reports to. */
     public RpcObserver rpc() {
         return rpc;
     }
 
-    /** Registers the watcher and client metrics. Call before the first scrape. */
-    public void serving(WatchHub watches, ClientRequests clients) {
-        StoreSeries.watchers(series, watches);
-        RequestSeries.clients(series, clients);
-    }
-
-    /** Registers the file metrics. Call before the first scrape. */
-    public void files(MeteredDisk disk, PeerSeries peers) {
+    private void files(MeteredDisk disk, PeerSeries peers) {
         disk.addTo(series);
         series.histogram(
                 "etcd_snap_db_save_total_duration_seconds",

@@ -7,21 +7,17 @@ import io.binnacle.base.Bytes;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.flags.EtcdFlags;
 import io.binnacle.etcd.flags.Flags;
+import io.binnacle.etcd.metrics.MeteredDisk;
 import io.binnacle.etcd.metrics.Metrics;
+import io.binnacle.etcd.metrics.PeerSeries;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
 import io.binnacle.jsonapi.JsonApi;
 import io.binnacle.jsonapi.JsonMethods;
 import io.binnacle.member.apply.Identity;
-import io.binnacle.member.cluster.HttpMembers;
-import io.binnacle.member.cluster.LeaderCalls;
-import io.binnacle.member.cluster.OtherMembers;
-import io.binnacle.member.cluster.PeerHttp;
-import io.binnacle.member.cluster.Reconfiguration;
-import io.binnacle.member.cluster.VersionMonitor;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.SimMember;
-import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.member.wiring.WiredMember;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.RpcObserver;
 import java.nio.file.Path;
@@ -30,29 +26,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 
 /** The HTTP handlers for one simulated member's ports. Its gRPC services reject every call. */
 final class HttpListeners {
 
     private final SimMember sim = new SimMember(new Random(1), new SimTime());
+    private final SimDisk disk = new SimDisk(new Random(2));
+    private final WiredMember wired;
     private final LocalMember member;
     private final Map<String, HttpHandler> listeners = new TreeMap<>();
 
     HttpListeners() throws Exception {
-        SimDisk disk = new SimDisk(new Random(2));
+
         disk.createDirectories(Path.of("/d"));
-        member = sim.start(disk, SimMember.setup(10_000));
+        wired = sim.startWired(disk, List.of());
+        member = wired.member();
         listeners.put("client", client(List.of("--enable-pprof")));
-        listeners.put(
-                "metrics", ClientHttp.metricsPort(member, new Metrics(configOf(List.of()), member), Runnable::run));
-        OtherMembers none = new HttpMembers(
-                (urls, method, path, headers, body, timeout, then) -> then.accept(new PeerAnswer.Failed("nobody")),
-                member.clusterId());
-        Reconfiguration changes = new Reconfiguration(member, new LeaderCalls(member, none), true);
-        listeners.put(
-                "peer", new PeerHttp(member, changes, token -> null, Runnable::run).routes(PlainAnswers::notFound));
-        sim.add(new VersionMonitor(member, none, TimeUnit.SECONDS.toNanos(5)));
+        listeners.put("metrics", ClientHttp.metricsPort(member, metrics(configOf(List.of())), Runnable::run));
+        listeners.put("peer", wired.peerRoutes());
         sim.run(() -> member.membership().clusterVersion() != null
                 && member.database().storageVersion().minor() == 7);
     }
@@ -79,11 +70,20 @@ final class HttpListeners {
         if (config.http().pprof()) mounts.add(new Profiles(List.of("etcd"), Runnable::run).mount());
         return ClientHttp.clientPort(
                 member,
-                new Metrics(config, member),
+                metrics(config),
                 Runnable::run,
                 new AccessControl(config.http(), () -> true),
                 new DebugVars(member, List.of("etcd", "--name=m1")),
                 mounts);
+    }
+
+    private Metrics metrics(ServerConfig config) {
+        return new Metrics(
+                config,
+                wired,
+                new MeteredDisk(disk, member.clock(), config.directories().walDir()),
+                new PeerSeries(),
+                List.of());
     }
 
     private static ServerConfig configOf(List<String> flags) throws Exception {

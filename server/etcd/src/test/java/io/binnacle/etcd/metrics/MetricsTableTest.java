@@ -14,18 +14,10 @@ import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.SemVer;
-import io.binnacle.member.auth.TokenScheme;
-import io.binnacle.member.cluster.HttpMembers;
-import io.binnacle.member.cluster.LeaderCalls;
 import io.binnacle.member.cluster.Reconfiguration;
-import io.binnacle.member.cluster.VersionMonitor;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.SimMember;
-import io.binnacle.member.peer.PeerAnswer;
-import io.binnacle.member.service.ClientRequests;
-import io.binnacle.member.service.Identities;
-import io.binnacle.member.service.Services;
-import io.binnacle.member.service.WatchService;
+import io.binnacle.member.wiring.WiredMember;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.FakeExchange;
@@ -39,8 +31,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -159,28 +149,23 @@ class MetricsTableTest {
         disk.createDirectories(Path.of("/d"));
         SimMember life = new SimMember(new Random(2), new SimTime());
         ServerConfig config = ServerConfig.of(Flags.parse(EtcdFlags.all(), List.of("--metrics=" + kind)));
-        LocalMember member = life.start(disk, SimMember.setup(10_000));
-        HttpMembers none = new HttpMembers(
-                (urls, method, path, headers, body, timeout, then) -> then.accept(new PeerAnswer.Failed("nobody")),
-                member.clusterId());
-        life.add(new VersionMonitor(member, none, TimeUnit.SECONDS.toNanos(5)));
+        WiredMember wired = life.startWired(disk, List.of());
+        LocalMember member = wired.member();
         life.run(() -> member.membership().clusterVersion() != null);
         assertThat(member.membership().clusterVersion()).isEqualTo(new SemVer(3, 7, 0));
 
-        Metrics metrics = new Metrics(config, member);
-        Reconfiguration changes = new Reconfiguration(member, new LeaderCalls(member, none), true);
-        metrics.promotions(changes);
+        Reconfiguration changes = wired.changes();
         changes.promote(new FakeExchange("GET", "/", Metadata.EMPTY).loop(), 1, null, Long.MAX_VALUE, result -> {});
         life.run(() -> !changes.refusedPromotions().isEmpty());
         PeerSeries peers = new PeerSeries();
         peersSpeak(peers, member.id());
-        metrics.add(peers);
-        metrics.files(new MeteredDisk(disk, member.clock(), config.directories().walDir()), peers);
-        Services services = new Services(member, new Identities(member, new TokenScheme.None(), false), 1 << 20, 128);
-        WatchService watches = new WatchService(services, List.of(), 1, () -> {}, new SplittableRandom(1));
-        ClientRequests clients = services.clients();
-        clients.count(Bytes.utf8("3.7"), false);
-        metrics.serving(watches.hub(), clients);
+        Metrics metrics = new Metrics(
+                config,
+                wired,
+                new MeteredDisk(disk, member.clock(), config.directories().walDir()),
+                peers,
+                List.of());
+        wired.clients().count(Bytes.utf8("3.7"), false);
         metrics.checked("readyz", "non_learner", false);
         metrics.checked("readyz", "non_learner", true);
         happen(life, member);

@@ -54,7 +54,7 @@ public final class AuthStore {
     }
 
     /** Loads the auth state from the backend. */
-    public static AuthStore restore(Backend backend) {
+    public static AuthStore restore(Backend backend, long tokenTtlNanos) {
         boolean enabled = Objects.equals(Records.get(backend, Bucket.AUTH, ENABLED_KEY), ON);
         Bytes revision = Records.get(backend, Bucket.AUTH, REVISION_KEY);
         NavigableMap<String, User> users = new TreeMap<>();
@@ -69,7 +69,7 @@ public final class AuthStore {
             throw Stored.damaged("auth", REVISION_KEY, new IOException(revision.length() + " bytes instead of 8"));
         }
         long at = revision == null ? 0 : revision.longAt(0);
-        SimpleTokens tokens = new SimpleTokens();
+        SimpleTokens tokens = new SimpleTokens(tokenTtlNanos);
         AuthStore store = new AuthStore(backend, tokens, new AuthView(enabled, at, users, roles, tokens));
         // written on first start, as in etcd
         if (at == 0) store.writeRevision(new AuthView(enabled, 1, users, roles, tokens));

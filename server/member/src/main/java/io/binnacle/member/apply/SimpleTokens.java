@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimpleTokens {
 
-    private static final long TTL_DEFAULT_NANOS = TimeUnit.SECONDS.toNanos(300);
     private static final long SWEEP_NANOS = TimeUnit.SECONDS.toNanos(1);
     /**
      * Beyond this many tokens, an older one is evicted. Each costs a password check, so only an attack reaches this
@@ -34,15 +33,13 @@ public final class SimpleTokens {
     }
 
     private final ConcurrentHashMap<String, Login> byToken = new ConcurrentHashMap<>();
-    private volatile long ttlNanos = TTL_DEFAULT_NANOS;
+    private final long ttlNanos;
     /** Apply agent only. */
     private long sweptNanos;
 
-    SimpleTokens() {}
-
-    /** Sets how long an unused token stays valid. Call before the agents run. */
-    public void ttlNanos(long nanos) {
-        ttlNanos = nanos;
+    /** An unused token stays valid for {@code ttlNanos}. */
+    SimpleTokens(long ttlNanos) {
+        this.ttlNanos = ttlNanos;
     }
 
     /** Creates the token for a login. */

@@ -110,7 +110,7 @@ public final class PeerHttp {
     }
 
     /** Sends a plain-text error in the format of Go's HTTP library. */
-    static void error(HttpExchange exchange, int status, String text) {
+    public static void error(HttpExchange exchange, int status, String text) {
         exchange.respond(
                 status,
                 Metadata.of("Content-Type", "text/plain; charset=utf-8", "X-Content-Type-Options", "nosniff"),

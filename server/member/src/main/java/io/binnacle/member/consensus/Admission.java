@@ -10,6 +10,7 @@ import io.binnacle.raft.core.RaftNode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,8 @@ public final class Admission {
         void logLost(long leader, long index);
     }
 
-    private static final Policy TRUSTING = new Policy() {
+    /** Admits everything. */
+    public static final Policy TRUSTING = new Policy() {
         @Override
         public boolean admits(long sender) {
             return true;
@@ -59,22 +61,17 @@ public final class Admission {
     private final Peers peers;
     private final Waker waker;
     private final boolean hadSnapshot;
+    private final Supplier<Policy> policy;
     /** The last short message of each sender that is not admitted. A lost vote request costs an election timeout. */
     private final Map<Long, Message> held = new LinkedHashMap<>();
 
-    private Policy policy = TRUSTING;
-
-    Admission(RaftNode raft, PeerInbox inbox, Peers peers, Waker waker, boolean hadSnapshot) {
+    Admission(RaftNode raft, PeerInbox inbox, Peers peers, Waker waker, boolean hadSnapshot, Supplier<Policy> policy) {
         this.raft = raft;
         this.inbox = inbox;
         this.peers = peers;
         this.waker = waker;
         this.hadSnapshot = hadSnapshot;
-    }
-
-    /** Replaces the policy that admits everything. Call before the agents run. */
-    public void policy(Policy next) {
-        policy = next;
+        this.policy = policy;
     }
 
     /** Acts on a policy that has become more permissive. */
@@ -119,7 +116,7 @@ public final class Admission {
     /** Passes a peer's message to the core, if the policy allows. */
     void step(Message message) {
         if (isUsurper(message.from())) return;
-        if (!policy.admits(message.from())) {
+        if (!policy.get().admits(message.from())) {
             boolean isShort = message.entries().isEmpty() && message.snapshot() == null;
             if (isShort && held.size() < HELD_MAX) held.put(message.from(), message);
             return;
@@ -128,8 +125,8 @@ public final class Admission {
             case VOTE, PRE_VOTE, TIMEOUT_NOW -> true;
             default -> false;
         };
-        if (electoral && !policy.elects()) return;
-        if (raft.step(message) == StepResult.LOG_LOST) policy.logLost(message.from(), message.commit());
+        if (electoral && !policy.get().elects()) return;
+        if (raft.step(message) == StepResult.LOG_LOST) policy.get().logLost(message.from(), message.commit());
     }
 
     /** Nobody joins a sole voter's cluster without its consent, so a sender that it does not know is no member. */
@@ -139,12 +136,12 @@ public final class Admission {
 
     /** Advances the core's clock. A member that may not campaign has no use for it. */
     void tick() {
-        if (policy.elects()) raft.tick();
+        if (policy.get().elects()) raft.tick();
     }
 
     /** A sole voter need not wait for an election timeout. */
     void campaignIfAlone() {
         boolean idle = raft.role() == Role.FOLLOWER && raft.leader() == NodeId.NONE;
-        if (idle && raft.isSoleVoter() && policy.elects()) raft.campaign();
+        if (idle && raft.isSoleVoter() && policy.get().elects()) raft.campaign();
     }
 }

@@ -5,7 +5,6 @@ import io.binnacle.backend.Checkpoint;
 import io.binnacle.base.Check;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
-import io.binnacle.io.Waker;
 import io.binnacle.member.apply.ApplyEvents;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.SemVer;
@@ -13,12 +12,12 @@ import io.binnacle.mvcc.EventBatch;
 import io.binnacle.mvcc.MvccStore;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.confchange.ConfChange;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
 import org.jctools.queues.varhandle.SpscVarHandleArrayQueue;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The agent that applies committed entries in log order, publishes the resulting state and only then responds to
@@ -33,29 +32,6 @@ public final class ApplyLoop implements Agent, ApplyEvents {
     static final int BATCHES_MAX = 64;
 
     private static final int TASKS_MAX = 1 << 16;
-
-    /** A listener, such as the watch subsystem. Called by this agent once per batch, after the state is published. */
-    public interface ChangeListener {
-
-        /** A listener that ignores all changes. */
-        ChangeListener NONE = new ChangeListener() {
-            @Override
-            public void changed(List<EventBatch> batches) {
-                // no listener
-            }
-
-            @Override
-            public void replaced() {
-                // no listener
-            }
-        };
-
-        /** Called when these changes become readable. Must not block. */
-        void changed(List<EventBatch> batches);
-
-        /** Called when a newer state becomes readable without events for the changes that led to it. Must not block. */
-        void replaced();
-    }
 
     /** The state machine's position between two entries. */
     record Position(long index, long term, Membership.State members) {}
@@ -73,12 +49,22 @@ public final class ApplyLoop implements Agent, ApplyEvents {
 
         /** The cluster version has changed. */
         void clusterVersionChanged(SemVer version);
+
+        /** Runs the work that shares this thread and cannot wait for a large entry to end. */
+        void turnWithinEntry() throws IOException;
+
+        /** The compactor has something to scan. */
+        void wakeCompactor();
     }
 
     private final Backend backend;
     private final StateMachine machine;
     private final Replies replies;
     private final SnapshotInstall install;
+    private final Snapshots snapshots;
+    private final LeaseKeeper leaseKeeper;
+    private final Upwards upwards;
+    private final MemberListener listener;
     private final Clock clock;
     private final Queue<Message> batches = new SpscVarHandleArrayQueue<>(BATCHES_MAX);
     private final Queue<Runnable> tasks = new MpscVarHandleArrayQueue<>(TASKS_MAX);
@@ -86,11 +72,6 @@ public final class ApplyLoop implements Agent, ApplyEvents {
 
     private final List<EventBatch> changes = new ArrayList<>();
 
-    private ApplyLoop.@Nullable Upwards upwards;
-    private ChangeListener listener = ChangeListener.NONE;
-    private Waker compactorWaker = () -> {};
-    private @Nullable Snapshots snapshots;
-    private @Nullable LeaseKeeper leaseKeeper;
     private boolean dirty = true;
     /** The file state counter behind the published view, or an earlier value. */
     private long fileStates;
@@ -106,40 +87,26 @@ public final class ApplyLoop implements Agent, ApplyEvents {
             StateMachine.Rules rules,
             SnapshotInstall install,
             Replies replies,
+            Snapshots snapshots,
+            LeaseKeeper leaseKeeper,
+            Upwards upwards,
+            MemberListener listener,
             Clock clock) {
         this.backend = backend;
         this.install = install;
         this.replies = replies;
+        this.snapshots = snapshots;
+        this.leaseKeeper = leaseKeeper;
+        this.upwards = upwards;
+        this.listener = listener;
         this.clock = clock;
-        this.machine = new StateMachine(backend, replica, from, rules, replies, this, clock);
+        this.machine = new StateMachine(backend, replica, from, rules, replies, this, clock, upwards::turnWithinEntry);
         this.published = machine.capture();
-    }
-
-    /** Sets the work that shares this thread and cannot wait for a large entry to end. Call before the loop runs. */
-    void duringLargeEntry(StateMachine.Turn others) {
-        machine.duringLargeEntry(others);
-    }
-
-    /** Wires up the loop. Call before it runs. */
-    void connect(Upwards up, Snapshots withSnapshots, LeaseKeeper withLeases) {
-        this.upwards = up;
-        this.snapshots = withSnapshots;
-        this.leaseKeeper = withLeases;
-    }
-
-    /** Sets the change listener. Call before the loop runs. */
-    public void listener(ChangeListener withChanges) {
-        this.listener = withChanges;
     }
 
     /** The latest state. Thread-safe; acquire its key-value view before reading it. */
     public Published published() {
         return published;
-    }
-
-    /** Sets the waker for the store's compactor, if it has its own thread. Call before the loop runs. */
-    void compactorWaker(Waker waker) {
-        this.compactorWaker = waker;
     }
 
     /** The current position. Call only from a task run by {@link #execute}. */
@@ -199,7 +166,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
      * agent only.
      */
     boolean snapshotPending() {
-        if (snapshots == null) return false;
+
         snapshots.maybeTrigger(position());
         return snapshots.pending();
     }
@@ -244,22 +211,22 @@ public final class ApplyLoop implements Agent, ApplyEvents {
             backend.maintained();
             dirty = true;
         }
-        if (leaseKeeper != null) work += leaseKeeper.doWork(machine.appliedTerm());
+        work += leaseKeeper.doWork(machine.appliedTerm());
         // otherwise an idle member would pin an old state's pages
         if (backend.fileStates() != fileStates) dirty = true;
         if (dirty) publish(maintained > 0);
         answerAll();
         replies.compactions().commit();
-        if (batch != null && upwards != null) {
+        if (batch != null) {
             upwards.applied(batch, machine.takeChanges(), replies.takeChangeAnswers());
-            if (snapshots != null) snapshots.maybeTrigger(position());
+            snapshots.maybeTrigger(position());
         }
         return work + maintained;
     }
 
     @Override
     public long nextDeadlineNanos() {
-        return leaseKeeper == null || install.underWay() ? Long.MAX_VALUE : leaseKeeper.nextDeadlineNanos();
+        return install.underWay() ? Long.MAX_VALUE : leaseKeeper.nextDeadlineNanos();
     }
 
     /** Switches to the received database. Readers see the change atomically. */
@@ -271,9 +238,9 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         old.leases().demote(); // callers waiting on its leases will retry
         listener.replaced();
         replies.compactions().replaced();
-        if (snapshots != null) snapshots.taken(machine.appliedIndex());
+        snapshots.taken(machine.appliedIndex());
         answerAll();
-        if (upwards != null) upwards.applied(result.batch(), List.of(), replies.takeChangeAnswers());
+        upwards.applied(result.batch(), List.of(), replies.takeChangeAnswers());
     }
 
     private void publish(boolean sliced) {
@@ -284,7 +251,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         boolean begun = before.kv().compactRevision() < published.kv().compactRevision();
         before.kv().release();
         // it reads the view that was just published
-        if ((begun || sliced) && machine.store().scanDue()) compactorWaker.wake();
+        if ((begun || sliced) && machine.store().scanDue()) upwards.wakeCompactor();
         if (!changes.isEmpty()) {
             listener.changed(List.copyOf(changes));
             changes.clear();
@@ -303,17 +270,17 @@ public final class ApplyLoop implements Agent, ApplyEvents {
 
     @Override
     public void quotaExceeded() {
-        if (upwards != null) upwards.quotaExceeded();
+        upwards.quotaExceeded();
     }
 
     @Override
     public void snapshotNeeded() {
-        if (snapshots != null) snapshots.force();
+        snapshots.force();
     }
 
     @Override
     public void clusterVersionChanged(SemVer version) {
-        if (upwards != null) upwards.clusterVersionChanged(version);
+        upwards.clusterVersionChanged(version);
     }
 
     /**

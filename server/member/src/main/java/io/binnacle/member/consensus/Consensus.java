@@ -20,6 +20,7 @@ import io.binnacle.raft.core.RaftNode;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.function.Supplier;
 import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
 
 /**
@@ -105,7 +106,8 @@ public final class Consensus implements Agent {
             Waker waker,
             MemberSetup setup,
             RequestEnds ends,
-            MemberLimits limits) {
+            MemberLimits limits,
+            Supplier<Admission.Policy> policy) {
         this.raft = raft;
         this.log = log;
         this.logWriter = logWriter;
@@ -115,7 +117,7 @@ public final class Consensus implements Agent {
         this.reads = new ReadBarriers(raft, clock, ends.counts(), setup.timing().requestTimeoutNanos());
         this.heartbeats = new HeartbeatWatch(clock, setup.timing().tickNanos(), ends.counts());
         this.fromPeers = fromPeers;
-        this.admission = new Admission(raft, fromPeers, peers, waker, log.firstIndex() > 1);
+        this.admission = new Admission(raft, fromPeers, peers, waker, log.firstIndex() > 1, policy);
         this.peers = peers;
         this.transport = transport;
         this.kept = new KeptLog(raft, log, clock, setup.log(), limits.catchupBytes());

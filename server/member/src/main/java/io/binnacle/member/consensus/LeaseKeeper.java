@@ -1,10 +1,14 @@
 package io.binnacle.member.consensus;
 
+import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.base.Bytes;
 import io.binnacle.io.Clock;
+import io.binnacle.member.apply.AuthView;
+import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Leases;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /**
  * Expires leases while this member is the leader. Promoted on the first entry of its own term and demoted when it loses
@@ -16,34 +20,24 @@ final class LeaseKeeper {
     /** Maximum leases expired per period, which is 1000 per second. */
     private static final int EXPIRED_MAX = 500;
 
-    /** Proposes revoking a lease. Valid only for the leader of this term, since the next leader may have renewed it. */
-    @FunctionalInterface
-    interface Revocation {
-        void propose(long leaseId, long term);
-    }
-
-    private final Supplier<Leases> all;
+    private final LocalMember member;
     private final Clock clock;
-    private final Consensus consensus;
-    private final Revocation revocation;
     private final long electionNanos;
+
     private long primaryTerm = -1;
     private long nextNanos;
 
-    /** Failed revocations are retried. */
-    LeaseKeeper(Supplier<Leases> all, Clock clock, Consensus consensus, Revocation revocation, long electionNanos) {
-        this.all = all;
+    LeaseKeeper(LocalMember member, Clock clock, long electionNanos) {
+        this.member = member;
         this.clock = clock;
-        this.consensus = consensus;
-        this.revocation = revocation;
         this.electionNanos = electionNanos;
         this.nextNanos = clock.nanoTime();
     }
 
     /** Runs one duty cycle; {@code appliedTerm} is the term of the last applied entry. */
     int doWork(long appliedTerm) {
-        Leadership now = consensus.leadership();
-        Leases leases = all.get();
+        Leadership now = member.consensus().leadership();
+        Leases leases = member.leases();
         if (leases.primary() && (!now.local() || now.term() != primaryTerm)) leases.demote();
         if (!leases.primary() && now.local() && now.term() == appliedTerm) {
             primaryTerm = appliedTerm;
@@ -53,10 +47,20 @@ final class LeaseKeeper {
         if (nanos - nextNanos < 0) return 0;
         nextNanos = nanos + PERIOD_NANOS;
         // another leader may have renewed leases that expired here
-        if (!leases.primary() || !consensus.leadsSurely()) return 0;
+        if (!leases.primary() || !member.consensus().leadsSurely()) return 0;
         List<Long> expired = leases.takeExpired(EXPIRED_MAX, nanos);
-        for (Long id : expired) revocation.propose(id, now.term());
+        for (Long id : expired) revoke(id, now.term());
         return expired.size();
+    }
+
+    /** Valid only for the leader of this term, since the next may have renewed the lease. A failure is retried. */
+    private void revoke(long leaseId, long term) {
+        Bytes request =
+                Bytes.of(LeaseRevokeRequest.newBuilder().setID(leaseId).build().toByteArray());
+        AuthView auth = member.published().auth();
+        member.counts().leasesExpired.increment();
+        Identity root = auth.enabled() ? new Identity(AuthView.ROOT, auth.revision()) : Identity.NONE;
+        member.proposals().proposeAsLeader(Kind.LEASE_REVOKE, request, root, term, outcome -> {});
     }
 
     long nextDeadlineNanos() {

@@ -2,7 +2,6 @@ package io.binnacle.member.consensus;
 
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmType;
-import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.kv.ResponseHeader;
 import io.binnacle.api.membershippb.Attributes;
@@ -13,7 +12,6 @@ import io.binnacle.io.Clock;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Waker;
 import io.binnacle.member.apply.Alarms;
-import io.binnacle.member.apply.AuthView;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Leases;
 import io.binnacle.member.apply.Member;
@@ -21,12 +19,9 @@ import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
-import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.logging.SlowRequests;
 import io.binnacle.mvcc.MvccStore;
-import io.binnacle.raft.Message;
-import io.binnacle.raft.confchange.ConfChange;
-import java.util.List;
+import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -54,18 +49,20 @@ public final class LocalMember {
     private final CountDownLatch ready = new CountDownLatch(1);
     private volatile boolean closed;
 
-    LocalMember(long id, long clusterId, MemberSetup setup, MemberParts parts, Waker waker) {
+    /** Builds the parts of a member, which they may keep but cannot use until its agents run. */
+    @FunctionalInterface
+    interface Assembly {
+        MemberParts parts(LocalMember member) throws IOException;
+    }
+
+    LocalMember(long id, long clusterId, MemberSetup setup, Waker waker, Assembly assembly) throws IOException {
         this.id = id;
         this.clusterId = clusterId;
         this.setup = setup;
-        this.parts = parts;
         this.waker = waker;
+        this.parts = assembly.parts(this);
         this.proposals = new Proposals(
-                parts.consensus(),
-                new RequestIds(id, parts.clock().wallMillis()),
-                parts.clock(),
-                waker,
-                setup.timing().requestTimeoutNanos());
+                parts.consensus(), new RequestIds(id, parts.clock().wallMillis()), parts.clock(), waker, setup);
         this.publication = new Publication(this);
         this.agents = new MemberAgents(parts, publication, waker);
         this.raft = new RaftControl(parts.consensus(), proposals, parts.transport(), waker);
@@ -77,14 +74,6 @@ public final class LocalMember {
                 setup.timing().requestTimeoutNanos());
         this.database =
                 new MemberDatabase(parts, setup.storage().dataDir().resolve(DataLayout.DATABASE), applying, this::hold);
-        parts.logWriter().connect(parts.consensus());
-        LeaseKeeper keeper = new LeaseKeeper(
-                this::leases,
-                parts.clock(),
-                parts.consensus(),
-                this::revokeExpired,
-                setup.timing().electionNanos());
-        parts.apply().connect(new FromApply(), parts.snapshots(), keeper);
     }
 
     /** The member id, unsigned. */
@@ -105,6 +94,10 @@ public final class LocalMember {
     /** The consensus agent, for its publicly readable state. */
     public Consensus consensus() {
         return parts.consensus();
+    }
+
+    MemberParts parts() {
+        return parts;
     }
 
     /** The agents, for the code that runs them. */
@@ -255,36 +248,6 @@ public final class LocalMember {
         closed = true;
         parts.install().reached(Long.MAX_VALUE);
         parts.backend().close();
-    }
-
-    private void revokeExpired(long leaseId, long term) {
-        Bytes request =
-                Bytes.of(LeaseRevokeRequest.newBuilder().setID(leaseId).build().toByteArray());
-        AuthView auth = published().auth();
-        counts().leasesExpired.increment();
-        Identity root = auth.enabled() ? new Identity(AuthView.ROOT, auth.revision()) : Identity.NONE;
-        proposals.proposeAsLeader(Kind.LEASE_REVOKE, request, root, term, outcome -> {});
-    }
-
-    private final class FromApply implements ApplyLoop.Upwards {
-
-        @Override
-        public void applied(Message batch, List<ConfChange> changes, Runnable then) {
-            if (!changes.isEmpty() || batch.snapshot() != null) {
-                parts.selfRemoval().look(membership());
-            }
-            parts.consensus().applied(batch, changes, then);
-        }
-
-        @Override
-        public void quotaExceeded() {
-            raiseNoSpace(outcome -> {});
-        }
-
-        @Override
-        public void clusterVersionChanged(SemVer version) {
-            LOG.atInfo().addKeyValue("cluster-version", version.majorMinor()).log("enabled capabilities for version");
-        }
     }
 
     /** Raises this member's NOSPACE alarm. */

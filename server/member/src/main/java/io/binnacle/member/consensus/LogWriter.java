@@ -6,7 +6,6 @@ import io.binnacle.api.raftpb.HardState;
 import io.binnacle.api.raftpb.SnapshotMetadata;
 import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.Check;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.member.apply.MemberCounts;
@@ -21,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
 import org.jctools.queues.varhandle.SpscVarHandleArrayQueue;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +49,7 @@ final class LogWriter implements Agent {
     private final Queue<SnapshotTask> snapshots = new MpscVarHandleArrayQueue<>(16);
     private final Queue<ReadTask> reads = new SpscVarHandleArrayQueue<>(READS_MAX);
     private final List<Message> turn = new ArrayList<>();
-    private @Nullable Consensus consensus;
+    private final Supplier<Consensus> consensus;
     private long newestSnapshot;
     /** While a large entry is being applied, writes are deferred until this time. */
     private long restUntilNanos;
@@ -59,7 +59,15 @@ final class LogWriter implements Agent {
     private volatile long commitToSync = -1;
 
     /** Takes the index of the log's latest snapshot, {@code newestSnapshot}, and the capacity of the batch queue. */
-    LogWriter(Wal wal, SnapFiles snapFiles, long newestSnapshot, MemberCounts counts, Clock clock, int batchesMax) {
+    LogWriter(
+            Wal wal,
+            SnapFiles snapFiles,
+            long newestSnapshot,
+            MemberCounts counts,
+            Clock clock,
+            int batchesMax,
+            Supplier<Consensus> consensus) {
+        this.consensus = consensus;
         this.batchesMax = batchesMax;
         this.batches = new SpscVarHandleArrayQueue<>(batchesMax);
         this.wal = wal;
@@ -68,11 +76,6 @@ final class LogWriter implements Agent {
         this.restUntilNanos = clock.nanoTime();
         this.newestSnapshot = newestSnapshot;
         this.snapFiles = snapFiles;
-    }
-
-    /** Sets the agent to notify, on this agent's thread, when a batch is durable. Call before this agent runs. */
-    void connect(Consensus toCore) {
-        this.consensus = toCore;
     }
 
     /** Queues a batch. Returns false if the queue is full. Consensus agent only. */
@@ -127,7 +130,7 @@ final class LogWriter implements Agent {
                 syncs = done;
             }
             if (turn.getLast().commit() == commitToSync) wal.persist();
-            Consensus core = Check.present(consensus);
+            Consensus core = consensus.get();
             for (Message batch : turn) core.stored(batch);
             turn.clear();
         }
@@ -192,7 +195,7 @@ final class LogWriter implements Agent {
         wal.persist();
         write(task.document(), new SnapshotMetadata(members, task.index(), task.term()));
         wal.snapshot(new WalSnapshot(task.index(), task.term(), members));
-        wal.release(Math.min(task.index(), Check.present(consensus).kept().firstIndex()));
+        wal.release(Math.min(task.index(), consensus.get().kept().firstIndex()));
         snapFiles.deleteDatabasesBelow(task.index());
         task.done().run();
     }

@@ -3,7 +3,8 @@ package io.binnacle.member.consensus;
 import io.binnacle.api.raftpb.Entry;
 import io.binnacle.api.raftpb.HardState;
 import io.binnacle.backend.Backend;
-import io.binnacle.base.Check;
+import io.binnacle.io.Agent;
+import io.binnacle.io.AgentGroup;
 import io.binnacle.io.Clock;
 import io.binnacle.io.DataLayout;
 import io.binnacle.member.apply.Member;
@@ -25,7 +26,7 @@ import io.binnacle.wal.SnapFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
 /** Builds a member's state and agents from its open database and log. Each instance is used once. */
 public final class MemberAssembly {
@@ -36,36 +37,35 @@ public final class MemberAssembly {
     private final OpenLog log;
     private final Clock clock;
     private final MemberCounts counts;
-    private final SlowRequests slow;
+    private final MemberListener listener;
+    private final Supplier<Admission.Policy> policy;
     private final PendingCalls pending = new PendingCalls();
-    private final RequestEnds ends;
     private final Quota quota;
     private final SnapFiles snapFiles;
-    private final LogWriter logWriter;
     private final SnapshotInstall install;
     private final SelfRemoval selfRemoval;
 
     /** Takes the open files, which the member will own. */
-    public MemberAssembly(MemberSetup setup, MemberWorld world, Backend backend, OpenLog log, MemberCounts counts) {
+    public MemberAssembly(
+            MemberSetup setup,
+            MemberWorld world,
+            Backend backend,
+            OpenLog log,
+            MemberCounts counts,
+            MemberListener listener,
+            Supplier<Admission.Policy> policy) {
         this.setup = setup;
         this.world = world;
         this.counts = counts;
-        this.slow = new SlowRequests(counts);
+        this.listener = listener;
+        this.policy = policy;
         this.backend = backend;
         this.log = log;
         this.clock = world.clock();
-        this.ends = new RequestEnds(counts, slow, setup.timing().requestTimeoutNanos());
         this.quota = new Quota(backend, setup.storage().quotaBytes());
         this.snapFiles = new SnapFiles(world.disk(), setup.storage().dataDir().resolve(DataLayout.SNAP));
-        this.logWriter = new LogWriter(
-                log.wal(),
-                snapFiles,
-                log.at().index(),
-                counts,
-                clock,
-                world.limits().logBatches());
         this.install = new SnapshotInstall(backend, setup, world, counts);
-        this.selfRemoval = new SelfRemoval(log.memberId(), clock);
+        this.selfRemoval = new SelfRemoval(log.memberId(), clock, listener::removed);
     }
 
     /**
@@ -76,30 +76,56 @@ public final class MemberAssembly {
      * @param commit the log's commit index
      */
     public LocalMember assemble(Replica replica, List<Entry> entries, long commit) throws IOException {
-        Membership.State members = replica.membership().state();
-        Fetching fetching = new Fetching(logWriter);
-        MemoryStorage memory = storage(members, entries, commit, fetching);
-        ApplyLoop.Position from = startPosition(memory, members);
-        StateMachine.Rules rules = new StateMachine.Rules(quota, setup.cluster().learnersMax());
-        ApplyLoop apply = new ApplyLoop(
-                backend, replica, from, rules, install, new Replies(backend, pending, ends, clock), clock);
-        Snapshots snapshots = new Snapshots(
-                backend,
-                logWriter,
+        return new LocalMember(
+                log.memberId(),
+                log.clusterId(),
+                setup,
                 world.coreWaker(),
-                setup.log().snapshotCount(),
-                log.at().index());
+                member -> parts(member, replica, entries, commit));
+    }
+
+    private MemberParts parts(LocalMember member, Replica replica, List<Entry> entries, long commit)
+            throws IOException {
+        CoreLinks links = new CoreLinks(member, listener, world.wakers().apply(MemberThread.COMPACTOR));
+        SlowRequests slow = new SlowRequests(counts, setup.apply().slowNanos(), member::header);
+        RequestEnds ends = new RequestEnds(counts, slow, setup.timing().requestTimeoutNanos());
+        long snapshotIndex = log.at().index();
+        int batchesMax = world.limits().logBatches();
+        LogWriter logWriter =
+                new LogWriter(log.wal(), snapFiles, snapshotIndex, counts, clock, batchesMax, member::consensus);
+
+        Membership.State members = replica.membership().state();
+        MemoryStorage memory = storage(members, entries, commit, links);
+        ApplyLoop.Position from = startPosition(memory, members);
+        Snapshots snapshots =
+                new Snapshots(backend, logWriter, world.coreWaker(), setup.log().snapshotCount(), snapshotIndex);
         if (isLeavingItsRelease(members, backend)) snapshots.force();
+        StateMachine.Rules rules = new StateMachine.Rules(quota, setup.cluster().learnersMax());
+        Replies replies = new Replies(backend, pending, ends, clock);
+        LeaseKeeper leases = new LeaseKeeper(member, clock, setup.timing().electionNanos());
+        ApplyLoop apply = new ApplyLoop(
+                backend, replica, from, rules, install, replies, snapshots, leases, links, listener, clock);
 
         RaftNode raft = raftNode(memory, from.index());
         Transport transport = world.transports().open(log.memberId(), log.clusterId());
-        Consensus consensus = consensus(raft, memory, apply, transport);
-        fetching.consensus = consensus;
-        MemberParts parts = parts(apply, consensus, snapshots, transport);
-        LocalMember member = new LocalMember(log.memberId(), log.clusterId(), setup, parts, world.coreWaker());
+        Consensus consensus = consensus(raft, memory, logWriter, apply, transport, ends);
         // a bootstrapping member must first apply its own addition
         if (!log.founded()) consensus.execute(consensus.admission()::campaignIfAlone);
-        return member;
+        Agent compactor = new ReplicaCompactor(apply, clock, world.coreWaker());
+        return new MemberParts(
+                clock,
+                backend,
+                quota,
+                apply,
+                logWriter,
+                consensus,
+                transport,
+                selfRemoval,
+                compactor,
+                logFiles(),
+                counts,
+                slow,
+                install);
     }
 
     /** Skips the entries that are already in the database, up to the log's commit index. */
@@ -126,7 +152,13 @@ public final class MemberAssembly {
         return raft;
     }
 
-    private Consensus consensus(RaftNode raft, MemoryStorage memory, ApplyLoop apply, Transport transport) {
+    private Consensus consensus(
+            RaftNode raft,
+            MemoryStorage memory,
+            LogWriter logWriter,
+            ApplyLoop apply,
+            Transport transport,
+            RequestEnds ends) {
         PeerInbox fromPeers = new PeerInbox(
                 log.memberId(),
                 id -> apply.published().membership().removed().contains(id),
@@ -149,7 +181,8 @@ public final class MemberAssembly {
                 world.coreWaker(),
                 setup,
                 ends,
-                world.limits());
+                world.limits(),
+                policy);
     }
 
     private List<Member> knownMembers(Membership.State stored) {
@@ -162,7 +195,7 @@ public final class MemberAssembly {
         return known;
     }
 
-    private MemberParts parts(ApplyLoop apply, Consensus consensus, Snapshots snapshots, Transport transport) {
+    private Agent logFiles() {
         LogPurge purge = new LogPurge(
                 clock,
                 setup.log().walDir(),
@@ -170,22 +203,7 @@ public final class MemberAssembly {
                 snapFiles,
                 setup.log().snapshotsMax(),
                 setup.log().walsMax());
-        return new MemberParts(
-                clock,
-                backend,
-                quota,
-                apply,
-                logWriter,
-                consensus,
-                snapshots,
-                transport,
-                selfRemoval,
-                new ReplicaCompactor(apply, clock, world.coreWaker()),
-                log.wal().pipeline(),
-                purge,
-                counts,
-                slow,
-                install);
+        return new AgentGroup("wal-files", List.of(log.wal().pipeline(), purge));
     }
 
     /**
@@ -199,9 +217,10 @@ public final class MemberAssembly {
                 && members.clusterVersion().isBelow(stored);
     }
 
-    private MemoryStorage storage(Membership.State members, List<Entry> entries, long logCommit, Fetching fetching)
+    private MemoryStorage storage(
+            Membership.State members, List<Entry> entries, long logCommit, MemoryStorage.Fetcher fetcher)
             throws IOException {
-        MemoryStorage storage = new MemoryStorage(Integer.MAX_VALUE, setup.log().logBytesMax(), fetching);
+        MemoryStorage storage = new MemoryStorage(Integer.MAX_VALUE, setup.log().logBytesMax(), fetcher);
         HardState saved = log.wal().contents().state();
         long commit = logCommit;
         SnapshotMeta meta = new SnapshotMeta(
@@ -219,23 +238,5 @@ public final class MemberAssembly {
         }
         if (saved != null) storage.setHardState(new io.binnacle.raft.HardState(saved.term(), saved.vote(), commit));
         return storage;
-    }
-
-    /** Reads entries back through the log writer. If a read cannot be queued, the core retries. */
-    private static final class Fetching implements MemoryStorage.Fetcher {
-        private final LogWriter logWriter;
-        private @Nullable Consensus consensus;
-
-        Fetching(LogWriter logWriter) {
-            this.logWriter = logWriter;
-        }
-
-        @Override
-        public void fetch(long low, long high, long maxBytes) {
-            Consensus to = Check.present(consensus);
-            if (!logWriter.offer(new LogWriter.ReadTask(low, high, maxBytes, entries -> to.fetched(low, entries)))) {
-                to.notFetched(low);
-            }
-        }
     }
 }

@@ -7,7 +7,6 @@ import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.apply.Quota;
 import io.binnacle.member.logging.SlowRequests;
 import io.binnacle.member.transport.Transport;
-import io.binnacle.wal.SegmentPipeline;
 
 /** The components that {@link MemberAssembly} builds for {@link LocalMember}. */
 record MemberParts(
@@ -17,12 +16,11 @@ record MemberParts(
         ApplyLoop apply,
         LogWriter logWriter,
         Consensus consensus,
-        Snapshots snapshots,
+
         Transport transport,
         SelfRemoval selfRemoval,
         Agent compactor,
-        SegmentPipeline segmentPipeline,
-        LogPurge purge,
+        Agent logFiles,
         MemberCounts counts,
         SlowRequests slow,
         SnapshotInstall install) {}

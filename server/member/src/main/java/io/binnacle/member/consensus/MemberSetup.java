@@ -8,7 +8,13 @@ import java.util.Map;
  * A member's configuration, one record per concern. Adjacent components never have the same type, so swapping two
  * neighbouring arguments is a compile error. Durations and sizes carry their unit in the name.
  */
-public record MemberSetup(Attributes attributes, Cluster cluster, Timing timing, Log log, Storage storage) {
+public record MemberSetup(
+        Attributes attributes, Cluster cluster, Timing timing, Log log, Storage storage, Apply apply) {
+
+    /** Applies entries with etcd's default settings. */
+    public MemberSetup(Attributes attributes, Cluster cluster, Timing timing, Log log, Storage storage) {
+        this(attributes, cluster, timing, log, storage, new Apply(100_000_000L, false, 300_000_000_000L));
+    }
 
     /** What the member publishes about itself once it has started. */
     public record Attributes(String name, List<String> advertiseClientUrls) {}
@@ -61,4 +67,13 @@ public record MemberSetup(Attributes attributes, Cluster cluster, Timing timing,
      * @param compactionBatch revisions that a compaction scans between two pauses
      */
     public record Storage(Path dataDir, long quotaBytes, int compactionBatch, long compactionPauseNanos) {}
+
+    /**
+     * How entries are admitted and applied.
+     *
+     * @param slowNanos a request that takes longer is logged
+     * @param favoursRevocations whether lease revocations are accepted at up to twice the usual apply lag
+     * @param tokenTtlNanos how long an unused simple token stays valid
+     */
+    public record Apply(long slowNanos, boolean favoursRevocations, long tokenTtlNanos) {}
 }

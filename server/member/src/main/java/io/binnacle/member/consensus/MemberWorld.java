@@ -10,13 +10,14 @@ import io.binnacle.member.transport.RemoteCluster;
 import io.binnacle.member.transport.TransportFactory;
 import io.binnacle.raft.RaftLogger;
 import io.binnacle.wal.WalConfig;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
  * A member's environment, real or simulated.
  *
  * @param random randomizes election timeouts
- * @param coreWaker wakes every thread that runs a core agent
+ * @param wakers the waker of each thread; it may be used before the thread exists
  * @param backend database configuration
  * @param log WAL configuration
  * @param offload runs full scans of a received database
@@ -30,7 +31,7 @@ public record MemberWorld(
         Clock clock,
         RandomGenerator random,
         RaftLogger raftLogger,
-        Waker coreWaker,
+        Function<MemberThread, Waker> wakers,
         BackendConfig backend,
         WalConfig log,
         Offload offload,
@@ -45,7 +46,7 @@ public record MemberWorld(
             Clock clock,
             RandomGenerator random,
             RaftLogger raftLogger,
-            Waker coreWaker,
+            Function<MemberThread, Waker> wakers,
             BackendConfig backend,
             WalConfig log,
             Offload offload,
@@ -57,7 +58,7 @@ public record MemberWorld(
                 clock,
                 random,
                 raftLogger,
-                coreWaker,
+                wakers,
                 backend,
                 log,
                 offload,
@@ -65,5 +66,9 @@ public record MemberWorld(
                 transports,
                 remote,
                 MemberLimits.DEFAULT);
+    }
+
+    Waker coreWaker() {
+        return wakers.apply(MemberThread.CORE);
     }
 }

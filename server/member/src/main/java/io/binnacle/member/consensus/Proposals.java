@@ -20,23 +20,15 @@ public final class Proposals {
     private final Clock clock;
     private final Waker waker;
     private final long timeoutNanos;
-    /** Set before the first proposal. */
-    private boolean revocationsFavoured;
+    private final boolean revocationsFavoured;
 
-    Proposals(Consensus consensus, RequestIds ids, Clock clock, Waker waker, long timeoutNanos) {
+    Proposals(Consensus consensus, RequestIds ids, Clock clock, Waker waker, MemberSetup setup) {
         this.consensus = consensus;
         this.ids = ids;
         this.clock = clock;
         this.waker = waker;
-        this.timeoutNanos = timeoutNanos;
-    }
-
-    /**
-     * Sets whether lease revocations are accepted at up to twice the normal apply lag limit (gate PriorityRequest).
-     * Call before the first request.
-     */
-    public void favourRevocations(boolean favoured) {
-        revocationsFavoured = favoured;
+        this.timeoutNanos = setup.timing().requestTimeoutNanos();
+        this.revocationsFavoured = setup.apply().favoursRevocations();
     }
 
     /** A new request id. */

@@ -46,7 +46,7 @@ public record Replica(MvccStore store, Leases leases, AuthStore auth, Alarms ala
         return new Replica(
                 store,
                 leases,
-                AuthStore.restore(backend),
+                AuthStore.restore(backend, setup.apply().tokenTtlNanos()),
                 Alarms.restore(backend, counts),
                 Membership.restore(backend));
     }

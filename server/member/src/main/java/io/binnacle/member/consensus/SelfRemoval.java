@@ -19,20 +19,16 @@ final class SelfRemoval implements Agent {
 
     private final long self;
     private final Clock clock;
-    private Runnable listener = () -> {};
-    private boolean told;
+    private final Runnable listener;
+    private boolean reported;
     private volatile boolean refused;
     private volatile boolean removed;
     private volatile long endNanos;
 
-    SelfRemoval(long self, Clock clock) {
+    SelfRemoval(long self, Clock clock, Runnable listener) {
         this.self = self;
         this.clock = clock;
-    }
-
-    /** Sets the callback that stops the member. */
-    void listener(Runnable ends) {
-        this.listener = ends;
+        this.listener = listener;
     }
 
     /**
@@ -61,8 +57,8 @@ final class SelfRemoval implements Agent {
     @Override
     public int doWork() {
         if (refused && !removed) begin();
-        if (told || !removed || clock.nanoTime() - endNanos < 0) return 0;
-        told = true;
+        if (reported || !removed || clock.nanoTime() - endNanos < 0) return 0;
+        reported = true;
         LOG.atWarn()
                 .addKeyValue("local-member-id", Member.hex(self))
                 .addKeyValue("error", "the member has been permanently removed from the cluster")
@@ -74,6 +70,6 @@ final class SelfRemoval implements Agent {
 
     @Override
     public long nextDeadlineNanos() {
-        return removed && !told ? endNanos : Long.MAX_VALUE;
+        return removed && !reported ? endNanos : Long.MAX_VALUE;
     }
 }

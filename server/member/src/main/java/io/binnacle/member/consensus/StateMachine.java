@@ -39,6 +39,7 @@ final class StateMachine {
     private final Replies replies;
     private final ApplyEvents events;
     private final Clock clock;
+    private final Turn turn;
     private final List<ConfChange> appliedChanges = new ArrayList<>();
     /** Entries up to this index were applied to the database by an earlier run. */
     private long appliedBefore;
@@ -49,7 +50,6 @@ final class StateMachine {
     private ConfChanges confChanges;
     private long appliedIndex;
     private long appliedTerm;
-    private Turn turn = () -> {};
 
     StateMachine(
             Backend backend,
@@ -58,12 +58,14 @@ final class StateMachine {
             Rules rules,
             Replies replies,
             ApplyEvents events,
-            Clock clock) {
+            Clock clock,
+            Turn turn) {
         this.backend = backend;
         this.rules = rules;
         this.replies = replies;
         this.events = events;
         this.clock = clock;
+        this.turn = turn;
         load(replica, from.index(), from.term());
     }
 
@@ -92,10 +94,6 @@ final class StateMachine {
         next.auth().keepLogins(old.auth());
         load(next, snapshot.index(), snapshot.term());
         return old;
-    }
-
-    void duringLargeEntry(Turn others) {
-        turn = others;
     }
 
     MvccStore store() {

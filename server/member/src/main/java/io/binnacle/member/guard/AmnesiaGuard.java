@@ -54,7 +54,7 @@ public final class AmnesiaGuard implements Agent, Admission.Policy {
     private volatile boolean saving;
 
     /**
-     * Puts the member under guard. Call before its agents run, and run this one with them.
+     * Creates the guard, which is both an agent of the member and the policy of its {@link Admission}.
      *
      * @throws StartError if an earlier run found that the member has lost its memory
      */
@@ -78,7 +78,6 @@ public final class AmnesiaGuard implements Agent, Admission.Policy {
         if (alone && admission.isEmpty()) file.foundedAlone(true);
         this.dueNanos = member.clock().nanoTime();
         this.saveNanos = dueNanos;
-        admission.policy(this);
     }
 
     @Override

@@ -25,7 +25,6 @@ import org.slf4j.spi.LoggingEventBuilder;
 public final class SlowRequests {
 
     private static final Logger LOG = LoggerFactory.getLogger(SlowRequests.class);
-    private static final long LIMIT_NANOS_DEFAULT = 100_000_000;
     private static final int HEADER_FIELD = 1;
     private static final int REVISION_FIELD = 3;
     private static final int KVS_FIELD = 2;
@@ -34,22 +33,14 @@ public final class SlowRequests {
     private static final String CLIENT_PREFIX = "etcdserver: ";
 
     private final MemberCounts counts;
-    private volatile long limitNanos = LIMIT_NANOS_DEFAULT;
-    private volatile Supplier<ResponseHeader> headers = () -> new ResponseHeader(0, 0, 0, 0);
+    private final long limitNanos;
+    private final Supplier<ResponseHeader> headers;
 
-    /** Records into the given metrics. */
-    public SlowRequests(MemberCounts counts) {
+    /** Logs requests that take longer than {@code limitNanos}. {@code headers} gives the current response header. */
+    public SlowRequests(MemberCounts counts, long limitNanos, Supplier<ResponseHeader> headers) {
         this.counts = counts;
-    }
-
-    /**
-     * Sets the slow request threshold, the client-visible rejection messages and the source of the current response
-     * header.
-     */
-    public void configure(long tooLongNanos, Supplier<ResponseHeader> answerHeaders) {
-        limitNanos = tooLongNanos;
-
-        headers = answerHeaders;
+        this.limitNanos = limitNanos;
+        this.headers = headers;
     }
 
     /** Records an applied entry. */

@@ -21,10 +21,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /** Logs slow unary calls, or all unary calls at debug level. Safe to use from any event loop. */
-public final class CallEnds {
+final class CallEnds {
 
     private static final Logger LOG = LoggerFactory.getLogger(CallEnds.class);
-    private static final long LIMIT_NANOS_DEFAULT = TimeUnit.MILLISECONDS.toNanos(300);
     private static final DateTimeFormatter TIMESTAMP =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSSXX").withZone(ZoneId.systemDefault());
     private static final int RANGE_COUNT_FIELD = 4;
@@ -36,21 +35,17 @@ public final class CallEnds {
     private static final Content NOT_LOOKED_AT = new Content(-1, -1, -1, -1, "");
 
     private final Clock clock;
-    private volatile long limitNanos = LIMIT_NANOS_DEFAULT;
+    private final long limitNanos;
 
-    /** {@code clock} supplies wall-clock time. */
-    CallEnds(Clock clock) {
+    /** {@code clock} supplies wall-clock time. A call is slow if it takes longer than {@code limitNanos}. */
+    CallEnds(Clock clock, long limitNanos) {
         this.clock = clock;
+        this.limitNanos = limitNanos;
     }
 
     /** The logged summary of a call's messages. */
     private record Content(
             long requestCount, long requestBytes, long responseCount, long responseBytes, String request) {}
-
-    /** Sets the slow-call threshold. */
-    public void limitNanos(long nanos) {
-        limitNanos = nanos;
-    }
 
     void ended(UnaryCall call, Status status, long nanos) {
         boolean slow = nanos > limitNanos;

@@ -51,12 +51,15 @@ public final class KvService {
     /** Maximum size of a message sent to clients, as in etcd. */
     private static final int MESSAGE_BYTES_MAX = Integer.MAX_VALUE;
 
+    /** Reading this many keys blocks an event loop for about a millisecond. */
+    public static final int LOOP_KEYS_MAX = 10_000;
+
     private final Services services;
     private final LongReads longReads;
 
     /** Creates the service for a member. Large reads run off the event loops. */
     public KvService(Services services, Offload offload) {
-        this(services, offload, LongReads.LOOP_KEYS_MAX);
+        this(services, offload, LOOP_KEYS_MAX);
     }
 
     /** Creates the service with a custom limit on the number of keys read on an event loop. */

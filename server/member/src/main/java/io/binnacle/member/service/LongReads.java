@@ -16,9 +16,6 @@ import java.util.function.Function;
  */
 record LongReads(Offload offload, int loopKeysMax) {
 
-    /** Reading this many keys blocks an event loop for about a millisecond. */
-    static final int LOOP_KEYS_MAX = 10_000;
-
     /** Whether a read of about this many keys should run on its event loop. */
     boolean onLoop(long keys) {
         return keys <= loopKeysMax;

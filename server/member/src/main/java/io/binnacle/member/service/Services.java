@@ -44,19 +44,19 @@ public final class Services {
 
     private record Standing(Membership.@Nullable State state, boolean learner) {}
 
-    /** Takes the member, the means of identifying callers, and the request limits. */
-    public Services(LocalMember member, Identities identities, int maxRequestBytes, int maxTxnOps) {
+    /** Takes the member, how to identify callers, and the limits. Calls over {@code slowNanos} are logged. */
+    public Services(LocalMember member, Identities identities, int maxRequestBytes, int maxTxnOps, long slowNanos) {
         this.member = member;
         this.identities = identities;
         this.maxRequestBytes = maxRequestBytes;
         this.maxTxnOps = maxTxnOps;
         this.standing = new Standing(null, false);
         this.strangers = new Strangers(member);
-        this.ends = new CallEnds(member.clock());
+        this.ends = new CallEnds(member.clock(), slowNanos);
     }
 
     /** The logger for completed calls. */
-    public CallEnds ends() {
+    CallEnds ends() {
         return ends;
     }
 

@@ -1,11 +1,8 @@
 package io.binnacle.member.service;
 
 import io.binnacle.api.kv.ResponseHeader;
-import io.binnacle.io.Agent;
 import io.binnacle.io.Waker;
-import io.binnacle.member.consensus.ApplyLoop;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.mvcc.EventBatch;
 import io.binnacle.mvcc.MvccView;
 import io.binnacle.mvcc.watch.WatchHub;
 import io.binnacle.mvcc.watch.WatchLimits;
@@ -22,7 +19,7 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /** etcd's Watch service: connects watch streams to the watch shards of their loops. */
-public final class WatchService implements ApplyLoop.ChangeListener {
+public final class WatchService {
 
     private final Services services;
     private final WatchHub hub;
@@ -46,25 +43,9 @@ public final class WatchService implements ApplyLoop.ChangeListener {
      *
      * @param loops all event loops that may run calls
      * @param progressNanos interval between a watcher's progress notifications
-     * @param catchUpWaker wakes the {@link #catchUp} agent
+     * @param catchUpWaker wakes the {@link WatchHub#catchUp} agent
      * @param random source of per-stream jitter
      */
-    public WatchService(
-            Services services,
-            List<? extends Loop> loops,
-            long progressNanos,
-            Waker catchUpWaker,
-            SplittableRandom random) {
-        this(
-                services,
-                loops,
-                progressNanos,
-                catchUpWaker,
-                random,
-                WatchLimits.defaults(services.maxRequestBytes() + Services.GRPC_OVERHEAD_BYTES));
-    }
-
-    /** Creates the service with custom limits. */
     public WatchService(
             Services services,
             List<? extends Loop> loops,
@@ -94,27 +75,7 @@ public final class WatchService implements ApplyLoop.ChangeListener {
         return List.of(new RpcMethod("etcdserverpb.Watch", "Watch", CallKind.BIDI, this::start));
     }
 
-    /** Publishes newly readable changes. Called by the apply agent once per published state; never blocks. */
-    @Override
-    public void changed(List<EventBatch> batches) {
-        hub.publish(batches);
-    }
-
-    /**
-     * Called by the apply agent when a received snapshot replaces the store, so that watchers catch up from it. Never
-     * blocks.
-     */
-    @Override
-    public void replaced() {
-        hub.replaced();
-    }
-
-    /** The agent that reads missed events for lagging watchers. */
-    public Agent catchUp() {
-        return hub.catchUp();
-    }
-
-    /** The underlying watch hub, for metrics and store replacement. */
+    /** The hub, to which the member publishes its changes. */
     public WatchHub hub() {
         return hub;
     }

@@ -14,15 +14,19 @@ import io.binnacle.io.Disk;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.consensus.Admission;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.MemberAssembly;
+import io.binnacle.member.consensus.MemberListener;
 import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.consensus.MemberThread;
 import io.binnacle.member.consensus.MemberWorld;
 import io.binnacle.member.consensus.OpenLog;
 import io.binnacle.member.consensus.Replica;
 import io.binnacle.member.consensus.StorageVersion;
 import io.binnacle.mvcc.StoredKeys;
 import io.binnacle.wal.Wal;
+import io.binnacle.wal.WalConfig;
 import io.binnacle.wal.WalContents;
 import io.binnacle.wal.WalException;
 import io.binnacle.wal.WalReading;
@@ -30,6 +34,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,16 +51,26 @@ public final class MemberStart {
 
     private final MemberSetup setup;
     private final MemberWorld world;
+    private final MemberListener listener;
+    private final Supplier<Admission.Policy> policy;
     private final Disk disk;
     private final Clock clock;
     private final DataDirectory directory;
     private final ClusterBootstrap bootstrap;
     private @Nullable Wal wal;
 
-    /** Takes the member's configuration and environment. */
+    /** For a member that nobody listens to, and that trusts its peers. */
     public MemberStart(MemberSetup setup, MemberWorld world) {
+        this(setup, world, MemberListener.NONE, () -> Admission.TRUSTING);
+    }
+
+    /** Takes the member's configuration and environment. {@code policy} is not asked before {@link #start} returns. */
+    public MemberStart(
+            MemberSetup setup, MemberWorld world, MemberListener listener, Supplier<Admission.Policy> policy) {
         this.setup = setup;
         this.world = world;
+        this.listener = listener;
+        this.policy = policy;
         this.disk = world.disk();
         this.clock = world.clock();
         this.directory =
@@ -96,7 +111,7 @@ public final class MemberStart {
 
     private LocalMember assemble(Backend backend, OpenLog log) throws StartError, IOException {
         MemberCounts counts = new MemberCounts();
-        MemberAssembly assembly = new MemberAssembly(setup, world, backend, log, counts);
+        MemberAssembly assembly = new MemberAssembly(setup, world, backend, log, counts, listener, policy);
         Replica replica = restoreReplica(backend, log, counts);
         if (!setup.cluster().forceNewCluster() || log.founded()) {
             WalContents contents = log.wal().contents();
@@ -224,7 +239,7 @@ public final class MemberStart {
      */
     private Wal openLog(WalSnapshot at, Path database, long consistentIndex) throws StartError, IOException {
         try {
-            return Wal.open(disk, directory.wal(), at, consistentIndex, world.log());
+            return Wal.open(disk, directory.wal(), at, consistentIndex, logConfig());
         } catch (WalException refused) {
             if (refused.kind() != WalException.Kind.ENTRIES_MISSING) throw refused;
             if (setup.cluster().forceNewCluster()) { // etcd's message, which its tools and users' alerts match on
@@ -240,6 +255,16 @@ public final class MemberStart {
                             + "to repair it; or " + wayOut(database),
                     refused);
         }
+    }
+
+    private WalConfig logConfig() {
+        return world.log()
+                .withPipeline(
+                        world.wakers().apply(MemberThread.LOG_FILES),
+                        why -> LOG.atWarn()
+                                .addKeyValue("segment-bytes", world.log().segmentBytes())
+                                .addKeyValue("error", why.getMessage())
+                                .log("failed to preallocate space when creating a new WAL"));
     }
 
     /** Recovery advice for a database that has no usable log. */
@@ -282,7 +307,7 @@ public final class MemberStart {
                 .setNodeID(decision.memberId())
                 .setClusterID(decision.clusterId())
                 .build();
-        Wal wal = opened(Wal.create(disk, directory.wal(), Bytes.of(ids.toByteArray()), world.log()));
+        Wal wal = opened(Wal.create(disk, directory.wal(), Bytes.of(ids.toByteArray()), logConfig()));
         logStarting(decision);
         return new OpenLog(
                 wal, NO_SNAPSHOT, decision.memberId(), decision.clusterId(), decision.founders(), decision.known());

@@ -57,7 +57,7 @@ final class AppliedState implements ApplyEvents {
         this.backend = backend;
         this.leases = Leases.restore(backend, TTL_SECONDS_MIN, new MemberCounts());
         this.store = MvccStore.restore(backend, new MvccConfig(1000, 0), (key, lease) -> leases.attach(lease, key));
-        this.auth = AuthStore.restore(backend);
+        this.auth = AuthStore.restore(backend, Long.MAX_VALUE);
         this.alarms = Alarms.restore(backend, new MemberCounts());
         this.membership = Membership.restore(backend);
         this.confChanges = new ConfChanges(membership, backend, 1);

@@ -291,7 +291,7 @@ class OddValuesTest {
                         .build());
         other.put(Bucket.AUTH, Bytes.utf8("authEnabled"), Bytes.of(new byte[] {1}));
         other.entryApplied(9, 1);
-        AuthStore now = AuthStore.restore(other);
+        AuthStore now = AuthStore.restore(other, Long.MAX_VALUE);
 
         now.keepLogins(state.auth);
 

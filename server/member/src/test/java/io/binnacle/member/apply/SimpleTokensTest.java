@@ -11,7 +11,7 @@ class SimpleTokensTest {
 
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-    private final SimpleTokens tokens = new SimpleTokens();
+    private final SimpleTokens tokens = new SimpleTokens(10 * SECOND);
 
     @Test
     void aTokenIsItsPrefixAndTheIndexOfItsEntry() {
@@ -25,7 +25,7 @@ class SimpleTokensTest {
 
     @Test
     void everyUseGivesATokenItsWholeLifeAgain() {
-        tokens.ttlNanos(10 * SECOND);
+
         String token = tokens.assign("p", 1, "alice", 0);
 
         assertThat(tokens.userOf(token, 9 * SECOND)).isEqualTo("alice");
@@ -35,7 +35,7 @@ class SimpleTokensTest {
 
     @Test
     void anUnusedTokenIsGoneEvenIfTheClockIsAskedAsOfBefore() {
-        tokens.ttlNanos(10 * SECOND);
+
         String old = tokens.assign("p", 1, "alice", 0);
 
         tokens.assign("p", 2, "bob", 11 * SECOND); // triggers a sweep

@@ -26,21 +26,17 @@ import io.binnacle.member.transport.TransportFactory;
 import io.binnacle.raft.RaftLogger;
 import io.binnacle.wal.WalConfig;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The core agents work on one thread or on three, and only take turns within an entry if they share a thread. */
+/** The core agents share a thread, and take turns even within a large entry. */
 @Timeout(120)
 class AgentPlacementTest {
 
@@ -54,14 +50,12 @@ class AgentPlacementTest {
     /** Consensus reads the clock in every cycle, which reveals where it is called from. */
     private static final class ObservingClock implements Clock {
         private final Clock real = new SystemClock();
-        private final Set<String> consensusThreads = ConcurrentHashMap.newKeySet();
         private volatile boolean consensusWithinEntry;
 
         @Override
         public long nanoTime() {
-            if (calledFrom(Consensus.class, "doWork")) {
-                consensusThreads.add(Thread.currentThread().getName());
-                if (calledFrom(ApplyLoop.class, "doWork")) consensusWithinEntry = true;
+            if (calledFrom(Consensus.class, "doWork") && calledFrom(ApplyLoop.class, "doWork")) {
+                consensusWithinEntry = true;
             }
             return real.nanoTime();
         }
@@ -80,16 +74,8 @@ class AgentPlacementTest {
     }
 
     @Test
-    void onSeparateThreadsApplyNeverRunsConsensus(@TempDir Path data) throws Exception {
-        writeAndDelete(data, MemberAgents::onSeparateThreads);
-
-        assertThat(clock.consensusThreads).containsExactly("consensus");
-        assertThat(clock.consensusWithinEntry).isFalse();
-    }
-
-    @Test
-    void onOneThreadConsensusRunsWithinALargeEntry(@TempDir Path data) throws Exception {
-        writeAndDelete(data, agents -> List.of(new AgentGroup("core", agents.onOneThread())));
+    void consensusRunsWithinALargeEntry(@TempDir Path data) throws Exception {
+        writeAndDelete(data);
 
         assertThat(clock.consensusWithinEntry).isTrue();
     }
@@ -101,7 +87,7 @@ class AgentPlacementTest {
         SimDisk disk = new SimDisk(new Random(1));
         disk.createDirectories(Path.of("/d"));
         LocalMember member = sim.start(disk, SimMember.setup(10_000));
-        Agent logWriter = member.agents().onSeparateThreads().get(1);
+        Agent logWriter = member.agents().core().get(1);
         int batches = MemberLimits.DEFAULT.logBatches() * 3 / 4;
         Runnable queueBatches = () -> {
             for (int key = 0; key < batches; key++) {
@@ -123,10 +109,11 @@ class AgentPlacementTest {
         assertThat(outcomes).hasOnlyElementsOfType(Outcome.Done.class);
     }
 
-    private void writeAndDelete(Path data, Function<MemberAgents, List<Agent>> placement) throws Exception {
+    private void writeAndDelete(Path data) throws Exception {
         LocalMember member = open(data);
-        List<Agent> agents = new ArrayList<>(List.of(member.backend().committer()));
-        agents.addAll(placement.apply(member.agents()));
+        List<Agent> agents = List.of(
+                member.backend().committer(),
+                new AgentGroup("core", member.agents().core()));
         for (Agent agent : agents) threads.add(new AgentThread(agent, clock, (_, why) -> failures.add(why), 0));
         threads.forEach(AgentThread::start);
         try {
@@ -168,7 +155,7 @@ class AgentPlacementTest {
                 clock,
                 new Random(1),
                 RaftLogger.SILENT,
-                all,
+                _ -> all,
                 BackendConfig.defaults(all, all, failures::add),
                 new WalConfig(1 << 20, 64 << 10),
                 Runnable::run,

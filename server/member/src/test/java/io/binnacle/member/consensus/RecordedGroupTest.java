@@ -185,7 +185,7 @@ class RecordedGroupTest {
                                 clock,
                                 new Random(2),
                                 RaftLogger.SILENT,
-                                () -> handles.forEach(SimScheduler.Handle::wake),
+                                _ -> () -> handles.forEach(SimScheduler.Handle::wake),
                                 backend,
                                 WalConfig.DEFAULT,
                                 Runnable::run,
@@ -195,7 +195,7 @@ class RecordedGroupTest {
                 .start();
         agents.clear();
         agents.addAll(List.of(
-                new AgentGroup("core", member.agents().onOneThread()),
+                new AgentGroup("core", member.agents().core()),
                 member.backend().committer(),
                 member.agents().compactor()));
         for (Agent agent : agents) handles.add(scheduler.add(agent, clock));
@@ -208,7 +208,6 @@ class RecordedGroupTest {
         running.forEach(SimScheduler.Handle::remove);
         running.clear();
         for (Agent agent : agents) agent.onClose();
-        member.agents().segmentPipeline().onClose();
         member.close();
     }
 }

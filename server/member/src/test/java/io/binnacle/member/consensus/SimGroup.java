@@ -27,7 +27,6 @@ import io.binnacle.member.start.MemberStart;
 import io.binnacle.member.start.StartError;
 import io.binnacle.member.transport.RemoteCluster;
 import io.binnacle.member.transport.TransportInbox;
-import io.binnacle.mvcc.EventBatch;
 import io.binnacle.mvcc.HashAnswer;
 import io.binnacle.mvcc.KvExecutor;
 import io.binnacle.raft.RaftLogger;
@@ -85,22 +84,13 @@ final class SimGroup {
         return text.toString();
     }
 
-    /** A waker whose target is set later. */
-    private static final class Late implements Waker {
-        @Nullable
-        Waker target;
-
-        @Override
-        public void wake() {
-            if (target != null) target.wake();
-        }
-    }
-
     /** One member's disk and the process running on it. */
     final class Node {
         final String name;
         final SimDisk disk = new SimDisk(new Random(random.nextLong()));
+        /** In the order of {@link MemberThread}. */
         final List<SimScheduler.Handle> handles = new ArrayList<>();
+
         MemberSetup setup;
 
         @Nullable
@@ -129,10 +119,15 @@ final class SimGroup {
 
         void start(RemoteCluster remote) throws StartError, IOException {
             SimClock clock = new SimClock(time, 1_700_000_000_000L + time.nanos() / 1_000_000);
-            Late core = new Late();
-            Late committer = new Late();
+            Function<MemberThread, Waker> wakers = thread -> () -> {
+                if (thread.ordinal() < handles.size()) {
+                    handles.get(thread.ordinal()).wake();
+                }
+            };
             BackendConfig backend = BackendConfig.defaults(
-                            committer, core, why -> failures.add(name + ": " + stack(why)))
+                            wakers.apply(MemberThread.COMMITTER),
+                            wakers.apply(MemberThread.CORE),
+                            why -> failures.add(name + ": " + stack(why)))
                     .withBytes(1 << 20, 2 << 10, 4 << 10)
                     .withFile(0, false);
             MemberWorld world = new MemberWorld(
@@ -140,7 +135,7 @@ final class SimGroup {
                     clock,
                     new Random(random.nextLong()),
                     RaftLogger.SILENT,
-                    core,
+                    wakers,
                     backend,
                     log,
                     scheduler.offload(TimeUnit.MILLISECONDS.toNanos(20)),
@@ -149,21 +144,20 @@ final class SimGroup {
                             id, new ArrayList<>(), clock::nanoTime, inbox -> network.up(id, port(inbox))),
                     remote,
                     limits);
-            LocalMember made = new MemberStart(setup, world).start();
-            member = made;
-            made.agents().onRemoved(() -> removed = true);
-            made.agents().changeListener(new ApplyLoop.ChangeListener() {
+            MemberListener listener = new MemberListener() {
                 @Override
-                public void changed(List<EventBatch> batches) {
-                    // only replacements are counted
+                public void removed() {
+                    removed = true;
                 }
 
                 @Override
                 public void replaced() {
                     replaced++;
                 }
-            });
-            List<Agent> agentsOfCore = new ArrayList<>(made.agents().onOneThread());
+            };
+            LocalMember made = new MemberStart(setup, world, listener, () -> Admission.TRUSTING).start();
+            member = made;
+            List<Agent> agentsOfCore = new ArrayList<>(made.agents().core());
             agentsOfCore.addAll(duties.apply(made));
             Agent together = new AgentGroup("core " + name, agentsOfCore);
             agents = List.of(
@@ -172,10 +166,6 @@ final class SimGroup {
                     made.agents().compactor(),
                     made.agents().logFiles());
             for (Agent agent : agents) handles.add(scheduler.add(agent, clock));
-            core.target = handles.get(0);
-            committer.target = handles.get(1);
-            made.agents().wakeCompactorBy(handles.get(2));
-            made.agents().segmentPipeline().wakenBy(handles.get(3));
             made.publish();
         }
 

@@ -6,18 +6,30 @@ import io.binnacle.io.ReadAhead;
 import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
+import io.binnacle.member.auth.TokenScheme;
+import io.binnacle.member.cluster.CompactionPolicy;
+import io.binnacle.member.cluster.PeerCalls;
+import io.binnacle.member.guard.AmnesiaGuard;
+import io.binnacle.member.peer.PeerAnswer;
 import io.binnacle.member.start.MemberStart;
 import io.binnacle.member.start.StartError;
 import io.binnacle.member.transport.RemoteCluster;
 import io.binnacle.member.transport.TransportFactory;
+import io.binnacle.member.wiring.MemberHost;
+import io.binnacle.member.wiring.MemberSettings;
+import io.binnacle.member.wiring.WiredMember;
+import io.binnacle.mvcc.watch.WatchLimits;
 import io.binnacle.raft.RaftLogger;
+import io.binnacle.rpc.Loop;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -66,27 +78,52 @@ public final class SimMember {
         return made;
     }
 
-    /** Opens the member from its directory without running any agent. */
-    LocalMember open(SimDisk disk, MemberSetup setup) throws StartError, IOException {
+    /** Starts a member with all its services and duties, and lets it run until it has published itself. */
+    public WiredMember startWired(SimDisk disk, List<Loop> loops) throws StartError, IOException, Failed {
+        SecureRandom secrets = new SecureRandom();
+        long second = TimeUnit.SECONDS.toNanos(1);
+        MemberSettings settings = new MemberSettings(
+                setup(10_000),
+                new MemberSettings.Calls(1 << 16, second, 128, second, WatchLimits.defaults(1 << 20), 10_000, false),
+                new MemberSettings.Auth(new TokenScheme.Simple(secrets), 4, false, 2),
+                new MemberSettings.Duties(5 * second, true, 0, new CompactionPolicy.Off(), 0));
+        PeerCalls nobody = (_, _, _, _, _, _, then) -> then.accept(new PeerAnswer.Failed("nobody"));
+        var listening = new AmnesiaGuard.Listening(0, () -> false);
+        WiredMember wired = new WiredMember(
+                settings,
+                new MemberHost(
+                        world(disk), loops, nobody, listening, new SplittableRandom(1), secrets, MemberListener.NONE));
+        member = wired.member();
+        for (MemberThread thread : MemberThread.values()) agents.addAll(wired.agents(thread));
+        wired.member().publish();
+        run(wired.member()::isReady);
+        return wired;
+    }
+
+    private MemberWorld world(SimDisk disk) {
         SimClock clock = new SimClock(time, 1_700_000_000_000L + time.nanos() / 1_000_000);
         BackendConfig backend = BackendConfig.defaults(() -> {}, () -> {}, fatal::add)
                 .withBytes(1 << 20, 2 << 10, 4 << 10)
                 .withFile(0, false);
-        MemberWorld world = new MemberWorld(
+        return new MemberWorld(
                 disk,
                 clock,
                 random,
                 RaftLogger.SILENT,
-                () -> {},
+                _ -> () -> {},
                 backend,
                 WalConfig.DEFAULT,
                 Runnable::run,
                 ReadAhead.BY_TURNS,
                 TransportFactory.NONE,
                 RemoteCluster.NONE);
-        LocalMember made = new MemberStart(setup, world).start();
+    }
+
+    /** Opens the member from its directory without running any agent. */
+    LocalMember open(SimDisk disk, MemberSetup setup) throws StartError, IOException {
+        LocalMember made = new MemberStart(setup, world(disk)).start();
         member = made;
-        agents.addAll(made.agents().onOneThread());
+        agents.addAll(made.agents().core());
         agents.addAll(List.of(
                 made.backend().committer(),
                 made.agents().compactor(),

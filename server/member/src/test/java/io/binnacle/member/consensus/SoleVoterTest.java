@@ -96,7 +96,7 @@ class SoleVoterTest {
     /** Runs everything except one member's apply loop, and leaves that member's core stalled. */
     private void withoutApply(SimGroup.Node node, String what, BooleanSupplier done) {
         node.handles.getFirst().stall(true);
-        List<Agent> agents = node.member().agents().onOneThread();
+        List<Agent> agents = node.member().agents().core();
         group.until(what, () -> {
             try {
                 agents.get(0).doWork();

@@ -42,7 +42,11 @@ class LargeRangeTest {
         disk.createDirectories(Path.of("/d"));
         LocalMember member = sim.start(disk, SimMember.setup(10_000));
         Services services = new Services(
-                member, new Identities(member, new TokenScheme.Simple(new SecureRandom()), false), 4 << 20, KEYS);
+                member,
+                new Identities(member, new TokenScheme.Simple(new SecureRandom()), false),
+                4 << 20,
+                KEYS,
+                Long.MAX_VALUE);
         List<RpcMethod> methods = new ArrayList<>(JsonMethods.refusing());
         methods.addAll(new KvService(services, aside::add).methods());
         gateway = new JsonApi(methods, RpcObserver.NONE, 1, 4 << 20, 0);

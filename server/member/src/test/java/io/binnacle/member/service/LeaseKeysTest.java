@@ -52,7 +52,11 @@ class LeaseKeysTest {
         disk.createDirectories(Path.of("/d"));
         member = sim.start(disk, SimMember.setup(10_000));
         Services services = new Services(
-                member, new Identities(member, new TokenScheme.Simple(new SecureRandom()), false), 4 << 20, 128);
+                member,
+                new Identities(member, new TokenScheme.Simple(new SecureRandom()), false),
+                4 << 20,
+                128,
+                Long.MAX_VALUE);
         OtherMembers nobody = new HttpMembers(
                 (urls, method, path, headers, body, timeout, then) ->
                         then.accept(new PeerAnswer.Failed("there is nobody")),

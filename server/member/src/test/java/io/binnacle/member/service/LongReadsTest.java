@@ -53,7 +53,11 @@ class LongReadsTest {
         disk.createDirectories(Path.of("/d"));
         member = sim.start(disk, SimMember.setup(10_000));
         Services services = new Services(
-                member, new Identities(member, new TokenScheme.Simple(new SecureRandom()), false), 4 << 20, 20_000);
+                member,
+                new Identities(member, new TokenScheme.Simple(new SecureRandom()), false),
+                4 << 20,
+                20_000,
+                Long.MAX_VALUE);
         methods.addAll(new KvService(services, aside::add).methods());
         methods.addAll(new MaintenanceService(services, aside::add).methods());
         for (int key = 0; key < LARGE_KEYS; key++) put("large" + key, new byte[1 << 20]);

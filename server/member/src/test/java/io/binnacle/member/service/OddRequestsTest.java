@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.kv.Put;
 import io.binnacle.api.kv.Range;
-import io.binnacle.api.kv.ResponseHeader;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.api.wire.DeepMessages;
@@ -14,6 +13,7 @@ import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
 import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.MemberSetup;
 import io.binnacle.member.consensus.SimMember;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcMethod;
@@ -37,12 +37,19 @@ class OddRequestsTest {
     OddRequestsTest() throws Exception {
 
         disk.createDirectories(Path.of("/d"));
-        LocalMember member = sim.start(disk, SimMember.setup(10_000));
+        MemberSetup usual = SimMember.setup(10_000);
+        var everyRequestIsSlow = new MemberSetup.Apply(-1, false, Long.MAX_VALUE);
+        LocalMember member = sim.start(
+                disk,
+                new MemberSetup(
+                        usual.attributes(),
+                        usual.cluster(),
+                        usual.timing(),
+                        usual.log(),
+                        usual.storage(),
+                        everyRequestIsSlow));
         Services services = new Services(
-                member, new Identities(member, new TokenScheme.Simple(new SecureRandom()), false), 4 << 20, 128);
-        // every request is slow
-        member.slow().configure(-1, () -> new ResponseHeader(1, 1, 1, 1));
-        services.ends().limitNanos(-1);
+                member, new Identities(member, new TokenScheme.Simple(new SecureRandom()), false), 4 << 20, 128, -1);
         methods = new KvService(services, Runnable::run).methods();
     }
 

@@ -56,7 +56,11 @@ class StrangersTest {
         member = sim.start(disk, SimMember.setup(10_000, REQUEST_BYTES_MAX));
         SecureRandom secrets = new SecureRandom();
         Services services = new Services(
-                member, new Identities(member, new TokenScheme.Simple(secrets), false), REQUEST_BYTES_MAX, 128);
+                member,
+                new Identities(member, new TokenScheme.Simple(secrets), false),
+                REQUEST_BYTES_MAX,
+                128,
+                Long.MAX_VALUE);
         Passwords passwords = new Passwords(
                 job -> {
                     passwordJobs++;

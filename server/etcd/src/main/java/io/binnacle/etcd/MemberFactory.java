@@ -1,38 +1,40 @@
 package io.binnacle.etcd;
 
 import io.binnacle.backend.BackendConfig;
+import io.binnacle.etcd.config.AuthTokenFlag;
+import io.binnacle.etcd.config.CheckFlags;
+import io.binnacle.etcd.config.GrpcFlags;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.discovery.Founders;
-import io.binnacle.io.Agent;
-import io.binnacle.io.Clock;
 import io.binnacle.io.Disk;
 import io.binnacle.io.ThreadReadAhead;
-import io.binnacle.member.apply.SemVer;
-import io.binnacle.member.cluster.AutoCompactor;
+import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.cluster.CompactionPolicy;
-import io.binnacle.member.cluster.HashMonitor;
-import io.binnacle.member.cluster.MembershipLog;
-import io.binnacle.member.cluster.OtherMembers;
-import io.binnacle.member.cluster.VersionMonitor;
-import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.consensus.MemberThread;
 import io.binnacle.member.consensus.MemberWorld;
-import io.binnacle.member.start.MemberStart;
+import io.binnacle.member.guard.AmnesiaGuard;
+import io.binnacle.member.service.KvService;
+import io.binnacle.member.service.Services;
 import io.binnacle.member.start.StartError;
+import io.binnacle.member.wiring.MemberHost;
+import io.binnacle.member.wiring.MemberSettings;
+import io.binnacle.member.wiring.WiredMember;
+import io.binnacle.mvcc.watch.WatchLimits;
 import io.binnacle.raft.RaftLogger;
+import io.binnacle.rpc.netty.RpcLoops;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
+import java.security.SecureRandom;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Turns the configuration into a member and its background duties. Confined to the startup thread. */
-final class MemberWiring {
+/** Turns the configuration into a member's settings, and this process into its host. Confined to the startup thread. */
+final class MemberFactory {
 
-    private static final Logger LOG = LoggerFactory.getLogger(MemberWiring.class);
+    private static final Logger LOG = LoggerFactory.getLogger(MemberFactory.class);
     /** Maximum size of the in-memory Raft log. */
     private static final long LOG_BYTES_MAX =
             Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 8);
@@ -41,24 +43,40 @@ final class MemberWiring {
 
     private final ServerConfig config;
     private final Disk disk;
-    private final Clock clock;
+    private final Machine machine;
     private final MemberThreads threads;
+    private final RpcLoops loops;
+    private final PeerSide peerSide;
 
-    MemberWiring(ServerConfig config, Disk disk, Clock clock, MemberThreads threads) {
+    MemberFactory(
+            ServerConfig config, Disk disk, Machine machine, MemberThreads threads, RpcLoops loops, PeerSide peerSide) {
         this.config = config;
         this.disk = disk;
-        this.clock = clock;
+        this.machine = machine;
         this.threads = threads;
+        this.loops = loops;
+        this.peerSide = peerSide;
     }
 
     /** Opens the member's files, or creates them. The caller must close the member. */
-    LocalMember open(Founders founders, boolean restarted, PeerSide peerSide)
+    WiredMember open(
+            Founders founders,
+            boolean restarted,
+            CompactionPolicy compaction,
+            SecureRandom secrets,
+            Runnable afterRemoval)
             throws StartError, IOException, InterruptedException {
+        TokenScheme tokens = AuthTokenFlag.read(config.auth().token(), secrets);
+        StartNotes.early(config);
         try {
             if (config.cluster().learnersMax() < 0) {
                 throw new StartError("membership: too many learner members in cluster");
             }
-            return new MemberStart(setup(founders.discovered(config, restarted)), world(peerSide)).start();
+            MemberSettings settings = new MemberSettings(
+                    setup(founders.discovered(config, restarted)), calls(), auth(tokens), duties(compaction));
+            WiredMember wired = new WiredMember(settings, host(secrets, afterRemoval));
+            StartNotes.late(config, tokens);
+            return wired;
         } catch (StartError refused) {
             if (refused.file().isEmpty()) {
                 LOG.atError().addKeyValue("error", refused.getMessage()).log("bootstrap failed");
@@ -67,37 +85,53 @@ final class MemberWiring {
         }
     }
 
-    /** Checks the opened member and applies the settings that are not part of its setup. */
-    void configure(LocalMember member) throws StartError {
-        checkVersion(member);
-        member.proposals().favourRevocations(config.gates().isOn("PriorityRequest"));
-        member.slow().configure(config.ops().warningApplyNanos(), member::header);
-        member.published().auth().tokens().ttlNanos(config.auth().tokenTtlNanos());
+    private MemberSettings.Calls calls() {
+        GrpcFlags grpc = config.grpc();
+        return new MemberSettings.Calls(
+                grpc.maxRequestBytes(),
+                config.ops().warningUnaryNanos(),
+                grpc.maxTxnOps(),
+                grpc.progressNanos(),
+                WatchLimits.defaults(grpc.maxRequestBytes() + Services.GRPC_OVERHEAD_BYTES),
+                KvService.LOOP_KEYS_MAX,
+                config.gates().isOn("StopGRPCServiceOnDefrag"));
     }
 
-    /** The agents that look after the cluster in the background. */
-    List<Agent> duties(LocalMember member, Agent guard, OtherMembers others, CompactionPolicy compaction) {
-        List<Agent> duties = new ArrayList<>(List.of(
-                guard,
-                new MembershipLog(member),
-                new VersionMonitor(member, others, config.checks().downgradeCheckNanos()),
-                new HashMonitor(
-                        member,
-                        others,
-                        threads.offload(),
-                        config.checks().corruptCheckNanos(),
-                        config.gates().compactHashCheck() ? config.checks().compactHashCheckNanos() : 0)));
-        AutoCompactor.duty(member, compaction).ifPresent(duties::add);
-        return duties;
+    private MemberSettings.Auth auth(TokenScheme tokens) {
+        int hashersMax = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+        return new MemberSettings.Auth(
+                tokens, config.auth().bcryptCost(), config.clientTls().clientCertAuth(), hashersMax);
     }
 
-    private MemberWorld world(PeerSide peerSide) {
+    private MemberSettings.Duties duties(CompactionPolicy compaction) {
+        CheckFlags checks = config.checks();
+        return new MemberSettings.Duties(
+                checks.downgradeCheckNanos(),
+                config.cluster().strictReconfigCheck(),
+                checks.corruptCheckNanos(),
+                compaction,
+                config.gates().compactHashCheck() ? checks.compactHashCheckNanos() : 0);
+    }
+
+    private MemberHost host(SecureRandom secrets, Runnable afterRemoval) {
+        var listening = new AmnesiaGuard.Listening(machine.formerPeersNanos(), peerSide::hasConnections);
+        return new MemberHost(
+                world(),
+                loops.loops(),
+                peerSide.calls(),
+                listening,
+                new SplittableRandom(),
+                secrets,
+                afterRemoval::run);
+    }
+
+    private MemberWorld world() {
         return new MemberWorld(
                 disk,
-                clock,
+                machine.clock(),
                 new SplittableRandom(),
                 raftLogger(),
-                threads.core(),
+                threads::waker,
                 backendConfig(),
                 WalConfig.DEFAULT,
                 threads.offload(),
@@ -107,7 +141,10 @@ final class MemberWiring {
     }
 
     private BackendConfig backendConfig() {
-        return BackendConfig.defaults(threads.committer(), threads.core(), why -> threads.failed(why, "the database"))
+        return BackendConfig.defaults(
+                        threads.waker(MemberThread.COMMITTER),
+                        threads.waker(MemberThread.CORE),
+                        why -> threads.failed(why, "the database"))
                 .withSealNanos(config.storage().backendBatchIntervalNanos())
                 .withSealWrites(
                         config.storage().backendBatchLimit() > 0
@@ -142,15 +179,11 @@ final class MemberWiring {
                         config.directories().dataDir(),
                         config.storage().quotaBytes(),
                         config.storage().compactionBatchLimit(),
-                        config.storage().compactionSleepNanos()));
-    }
-
-    /** The cluster may have agreed on a newer version than this binary supports. */
-    private static void checkVersion(LocalMember member) throws StartError {
-        SemVer cluster = member.membership().clusterVersion();
-        if (cluster == null || !SemVer.SERVER.isBelow(cluster)) return;
-        throw new StartError("invalid downgrade; server version " + SemVer.SERVER.minorOnly()
-                + " is lower than determined cluster version " + cluster.majorMinor());
+                        config.storage().compactionSleepNanos()),
+                new MemberSetup.Apply(
+                        config.ops().warningApplyNanos(),
+                        config.gates().isOn("PriorityRequest"),
+                        config.auth().tokenTtlNanos()));
     }
 
     private static RaftLogger raftLogger() {

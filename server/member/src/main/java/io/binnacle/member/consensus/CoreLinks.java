@@ -1,0 +1,69 @@
+package io.binnacle.member.consensus;
+
+import io.binnacle.io.Waker;
+import io.binnacle.member.apply.SemVer;
+import io.binnacle.raft.MemoryStorage;
+import io.binnacle.raft.Message;
+import io.binnacle.raft.confchange.ConfChange;
+import java.io.IOException;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The calls that lead back from one part of a member to a part that is built later. */
+final class CoreLinks implements ApplyLoop.Upwards, MemoryStorage.Fetcher {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LocalMember.class);
+
+    private final LocalMember member;
+    private final MemberListener listener;
+    private final Waker compactor;
+
+    CoreLinks(LocalMember member, MemberListener listener, Waker compactor) {
+        this.member = member;
+        this.listener = listener;
+        this.compactor = compactor;
+    }
+
+    @Override
+    public void applied(Message batch, List<ConfChange> changes, Runnable then) {
+        if (!changes.isEmpty() || batch.snapshot() != null) {
+            member.parts().selfRemoval().look(member.membership());
+        }
+        member.consensus().applied(batch, changes, then);
+    }
+
+    @Override
+    public void quotaExceeded() {
+        member.raiseNoSpace(outcome -> {});
+    }
+
+    @Override
+    public void clusterVersionChanged(SemVer version) {
+        LOG.atInfo().addKeyValue("cluster-version", version.majorMinor()).log("enabled capabilities for version");
+    }
+
+    /**
+     * A leader that sends no heartbeat for an election timeout is deposed. Any work that the turn produces for the
+     * apply loop stays queued until the entry is applied.
+     */
+    @Override
+    public void turnWithinEntry() throws IOException {
+        listener.withinEntry();
+        member.parts().logWriter().turnWithinEntry();
+        member.consensus().doWork();
+    }
+
+    @Override
+    public void wakeCompactor() {
+        compactor.wake();
+    }
+
+    /** Reads entries back through the log writer. If a read cannot be queued, the core retries. */
+    @Override
+    public void fetch(long low, long high, long maxBytes) {
+        Consensus consensus = member.consensus();
+        var read = new LogWriter.ReadTask(low, high, maxBytes, entries -> consensus.fetched(low, entries));
+        if (!member.parts().logWriter().offer(read)) consensus.notFetched(low);
+    }
+}

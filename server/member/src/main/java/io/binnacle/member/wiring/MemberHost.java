@@ -1,0 +1,29 @@
+package io.binnacle.member.wiring;
+
+import io.binnacle.member.cluster.PeerCalls;
+import io.binnacle.member.consensus.MemberListener;
+import io.binnacle.member.consensus.MemberWorld;
+import io.binnacle.member.guard.AmnesiaGuard;
+import io.binnacle.rpc.Loop;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/**
+ * What the server or the simulator lends a member.
+ *
+ * @param world its disk, clock, transport and wakers
+ * @param loops the event loops that run its calls
+ * @param peerCalls sends its HTTP requests to other members
+ * @param listening how it waits for former peers if it is alone
+ * @param jitter spreads the watchers' progress notifications
+ * @param secrets salts passwords
+ */
+public record MemberHost(
+        MemberWorld world,
+        List<? extends Loop> loops,
+        PeerCalls peerCalls,
+        AmnesiaGuard.Listening listening,
+        SplittableRandom jitter,
+        SecureRandom secrets,
+        MemberListener listener) {}

@@ -1,0 +1,252 @@
+package io.binnacle.member.wiring;
+
+import io.binnacle.io.Agent;
+import io.binnacle.io.AgentGroup;
+import io.binnacle.io.Offload;
+import io.binnacle.io.Waker;
+import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.auth.Passwords;
+import io.binnacle.member.cluster.AutoCompactor;
+import io.binnacle.member.cluster.HashMonitor;
+import io.binnacle.member.cluster.HttpMembers;
+import io.binnacle.member.cluster.InitialHashCheck;
+import io.binnacle.member.cluster.InitialPeerCheck;
+import io.binnacle.member.cluster.LeaderCalls;
+import io.binnacle.member.cluster.LeaderLeases;
+import io.binnacle.member.cluster.MembershipLog;
+import io.binnacle.member.cluster.OtherMembers;
+import io.binnacle.member.cluster.PeerHttp;
+import io.binnacle.member.cluster.Reconfiguration;
+import io.binnacle.member.cluster.VersionMonitor;
+import io.binnacle.member.consensus.Admission;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.MemberListener;
+import io.binnacle.member.consensus.MemberThread;
+import io.binnacle.member.consensus.MemberWorld;
+import io.binnacle.member.guard.AmnesiaGuard;
+import io.binnacle.member.guard.GuardFile;
+import io.binnacle.member.guard.ProgressRoute;
+import io.binnacle.member.service.AuthService;
+import io.binnacle.member.service.ClientRequests;
+import io.binnacle.member.service.ClusterService;
+import io.binnacle.member.service.ElectionService;
+import io.binnacle.member.service.HealthService;
+import io.binnacle.member.service.Identities;
+import io.binnacle.member.service.KvService;
+import io.binnacle.member.service.LeaseService;
+import io.binnacle.member.service.LockService;
+import io.binnacle.member.service.Logins;
+import io.binnacle.member.service.MaintenanceService;
+import io.binnacle.member.service.Services;
+import io.binnacle.member.service.WatchService;
+import io.binnacle.member.start.MemberStart;
+import io.binnacle.member.start.StartError;
+import io.binnacle.mvcc.EventBatch;
+import io.binnacle.mvcc.watch.WatchHub;
+import io.binnacle.rpc.HttpHandler;
+import io.binnacle.rpc.RpcMethod;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A member with its services, duties and peer routes. Its host gives each {@link MemberThread} its {@link #agents},
+ * serves {@link #methods} and {@link #peerRoutes}, and calls {@link LocalMember#publish}. Thread-safe.
+ */
+public final class WiredMember {
+
+    private static final Logger LOG = LoggerFactory.getLogger(WiredMember.class);
+
+    private final MemberSettings settings;
+    private final MemberHost host;
+    private final Offload offload;
+    private final LocalMember member;
+    private final OtherMembers others;
+    private final LeaderCalls leader;
+    private final Reconfiguration changes;
+    private final Services services;
+    private final WatchService watches;
+    private final List<RpcMethod> methods;
+    private final GuardFile guardFile;
+    private final AmnesiaGuard guard;
+    private final List<Agent> duties;
+
+    /**
+     * Opens the member's files, or creates them. No agent runs yet.
+     *
+     * @throws StartError if the settings or the directory prevent startup
+     * @throws IOException on a disk error
+     */
+    public WiredMember(MemberSettings settings, MemberHost host) throws StartError, IOException {
+        this.settings = settings;
+        this.host = host;
+        MemberWorld world = host.world();
+        this.offload = world.offload();
+        this.member = new MemberStart(settings.setup(), world, new Listener(), this::policy).start();
+        boolean done = false;
+        try {
+            checkClusterVersion();
+            this.others = new HttpMembers(host.peerCalls(), member.clusterId());
+            this.leader = new LeaderCalls(member, others);
+            this.changes = new Reconfiguration(member, leader, settings.duties().strictReconfiguration());
+
+            MemberSettings.Calls calls = settings.calls();
+            Identities identities = new Identities(
+                    member, settings.auth().tokens(), settings.auth().certificatesName());
+            this.services =
+                    new Services(member, identities, calls.requestBytesMax(), calls.txnOpsMax(), calls.slowNanos());
+            Waker catchUp = world.wakers().apply(MemberThread.WATCH);
+            this.watches = new WatchService(
+                    services, host.loops(), calls.watchProgressNanos(), catchUp, host.jitter(), calls.watchLimits());
+            this.methods = listMethods();
+
+            this.guardFile = new GuardFile(world.disk(), member);
+            this.guard = new AmnesiaGuard(member, guardFile, host.peerCalls(), offload, host.listening());
+            this.duties = listDuties();
+            done = true;
+        } finally {
+            if (!done) closeUnstarted();
+        }
+    }
+
+    private List<RpcMethod> listMethods() {
+        // Locks and elections are clients of these three.
+        List<RpcMethod> inner = new ArrayList<>(
+                new KvService(services, offload, settings.calls().loopKeysMax()).methods());
+        inner.addAll(watches.methods());
+        inner.addAll(new LeaseService(services, new LeaderLeases(member, leader)).methods());
+
+        MemberSettings.Auth auth = settings.auth();
+        Passwords passwords = new Passwords(offload, host.secrets(), auth.bcryptCost(), auth.hashersMax());
+        HealthService health = new HealthService(services);
+        Consumer<Boolean> defragmenting = settings.calls().defragmentationPausesHealth() ? health::pause : _ -> {};
+
+        List<RpcMethod> all = new ArrayList<>(inner);
+        all.addAll(new AuthService(services, passwords, new Logins(services, passwords, offload)).methods());
+        all.addAll(new LockService(services, inner).methods());
+        all.addAll(new ElectionService(services, inner).methods());
+        all.addAll(new ClusterService(services, changes).methods());
+        all.addAll(new MaintenanceService(services, offload, defragmenting).methods());
+        all.addAll(health.methods());
+        return List.copyOf(all);
+    }
+
+    private List<Agent> listDuties() {
+        MemberSettings.Duties wanted = settings.duties();
+        List<Agent> all = new ArrayList<>();
+        all.add(guard);
+        all.add(new MembershipLog(member));
+        all.add(new VersionMonitor(member, others, wanted.downgradeCheckNanos()));
+        all.add(new HashMonitor(member, others, offload, wanted.keysCheckNanos(), wanted.compactionsCheckNanos()));
+        AutoCompactor.duty(member, wanted.compaction()).ifPresent(all::add);
+        return all;
+    }
+
+    /** Creates a handler for the peer port, apart from Raft's own routes, which belong to the transport. */
+    public HttpHandler peerRoutes() {
+        HttpHandler notFound = exchange -> PeerHttp.error(exchange, 404, "404 page not found");
+        return new PeerHttp(member, changes, services::mayAdminister, offload)
+                .routes(new ProgressRoute(member, guardFile, notFound));
+    }
+
+    /** The agents that share a thread, in the order of their turns. */
+    public List<Agent> agents(MemberThread thread) {
+        return switch (thread) {
+            case CORE ->
+                Stream.concat(member.agents().core().stream(), duties.stream()).toList();
+            case COMMITTER -> List.of(member.backend().committer());
+            case COMPACTOR -> List.of(member.agents().compactor());
+            case LOG_FILES -> List.of(member.agents().logFiles());
+            case WATCH -> List.of(watches.hub().catchUp());
+        };
+    }
+
+    /** All gRPC methods served to clients. */
+    public List<RpcMethod> methods() {
+        return methods;
+    }
+
+    /** The member itself. */
+    public LocalMember member() {
+        return member;
+    }
+
+    /** The clients' watchers. */
+    public WatchHub watches() {
+        return watches.hub();
+    }
+
+    /** Request counts by client version. */
+    public ClientRequests clients() {
+        return services.clients();
+    }
+
+    /** Changes the membership. */
+    public Reconfiguration changes() {
+        return changes;
+    }
+
+    /**
+     * Asks the other members whether this one may start, and blocks until they have answered.
+     *
+     * @param compareHashes whether to compare the keys even if no damage is on record
+     * @throws StartError if it may not
+     */
+    public void checkWithPeers(boolean enableV2, boolean compareHashes) throws StartError, InterruptedException {
+        InitialPeerCheck.run(member, others, enableV2);
+        if (compareHashes || !guardFile.damage().isEmpty()) InitialHashCheck.run(member, others, guardFile);
+    }
+
+    /** Closes a member whose agents never ran. A failure is only logged, so that it cannot hide why they did not. */
+    public void closeUnstarted() {
+        try (AutoCloseable _ = member::close) {
+            new AgentGroup("core", member.agents().core()).onClose();
+        } catch (Exception failed) {
+            LOG.atWarn()
+                    .addKeyValue("error", String.valueOf(failed.getMessage()))
+                    .log("failed to close the member after a failed start");
+        }
+    }
+
+    /** The cluster may have agreed on a newer version than this binary supports. */
+    private void checkClusterVersion() throws StartError {
+        SemVer cluster = member.membership().clusterVersion();
+        if (cluster == null || !SemVer.SERVER.isBelow(cluster)) return;
+        throw new StartError("invalid downgrade; server version " + SemVer.SERVER.minorOnly()
+                + " is lower than determined cluster version " + cluster.majorMinor());
+    }
+
+    /** There is no guard only while a failed start closes the core, which then stores and sends nothing. */
+    private Admission.Policy policy() {
+        return guard == null ? Admission.TRUSTING : guard;
+    }
+
+    /** Feeds the watchers, and passes everything on to the host. */
+    private final class Listener implements MemberListener {
+        @Override
+        public void removed() {
+            host.listener().removed();
+        }
+
+        @Override
+        public void changed(List<EventBatch> batches) {
+            host.listener().changed(batches);
+            watches.hub().publish(batches);
+        }
+
+        @Override
+        public void replaced() {
+            host.listener().replaced();
+            watches.hub().replaced();
+        }
+
+        @Override
+        public void withinEntry() {
+            host.listener().withinEntry();
+        }
+    }
+}
