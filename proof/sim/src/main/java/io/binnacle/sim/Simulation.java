@@ -69,6 +69,7 @@ final class Simulation implements Cluster, LifeWatcher {
     private final WireInvariants wire = new WireInvariants();
     private final Loyalty loyalty = new Loyalty();
     private final Workload workload;
+    private final Retention retention;
     private @Nullable Host leader;
     private int leaderChanges;
     private int hostsMade;
@@ -91,6 +92,7 @@ final class Simulation implements Cluster, LifeWatcher {
         this.setups = new Setups(random, members);
         this.leavers = new Leavers(world, links, net, hosts);
         this.workload = new Workload(world, leavers);
+        this.retention = new Retention(world, workload.records());
         if (workload.fillsUp()) setups.quotaBytes(QUOTA_BYTES);
         this.faults = new Faults(world, this, net);
     }
@@ -146,7 +148,7 @@ final class Simulation implements Cluster, LifeWatcher {
         world.runUntil(world.now() + 6 * SECOND); // lets slow and disconnected watchers catch up
         KvHistory history = FinalChecks.check(
                 workload.records(),
-                workload.auditors().getFirst(),
+                retention.completed(workload.auditors().getFirst()),
                 Faults.driftMax(),
                 steadyNanos,
                 setups.electionNanos());
@@ -273,7 +275,7 @@ final class Simulation implements Cluster, LifeWatcher {
         long newest = -1;
         for (Host host : hosts) {
             Life life = host.life();
-            if (life == null || !life.member().isReady()) return false;
+            if (life == null || !life.member().isReady() || !retention.isDone(life)) return false;
             long index = life.member().published().appliedIndex();
             if (applied >= 0 && applied != index) return false;
             applied = index;
@@ -291,7 +293,8 @@ final class Simulation implements Cluster, LifeWatcher {
                             ? "down"
                             : "ready " + life.member().isReady() + ", applied "
                                     + life.member().published().appliedIndex() + ", revision "
-                                    + life.member().published().kv().revision() + ", "
+                                    + life.member().published().kv().revision() + " above "
+                                    + life.member().published().kv().compactRevision() + ", "
                                     + life.member().consensus().leadership()));
         }
         return states + ", leases live " + workload.records().leasesLive() + ", watched " + workload.knownRevision();
@@ -330,6 +333,7 @@ final class Simulation implements Cluster, LifeWatcher {
     public Host newHost() {
         try {
             Host host = new Host(world, ++hostsMade, net, this);
+            host.compaction(retention.policy());
             faults.know(host);
             return host;
         } catch (IOException failed) {
@@ -376,6 +380,7 @@ final class Simulation implements Cluster, LifeWatcher {
     @Override
     public void started(Life life) {
         world.note("started host " + life.host().number());
+        retention.look(life);
         if (!endToEnd) faults.started(life.host());
     }
 
@@ -389,6 +394,7 @@ final class Simulation implements Cluster, LifeWatcher {
 
     @Override
     public void changed(Life life, List<EventBatch> batches) {
+        retention.changed(batches);
         if (!endToEnd) invariants.changed(life, batches);
     }
 
@@ -406,6 +412,7 @@ final class Simulation implements Cluster, LifeWatcher {
 
     @Override
     public void turned(Life life) {
+        retention.look(life);
         if (!invariants.look(life, !endToEnd)) return;
         leaderChanges++;
         if (!endToEnd) Leavers.judge(life);

@@ -95,7 +95,8 @@ public final class Records {
         stopping = true;
     }
 
-    void add(Operation operation) {
+    /** Records an operation on keys. */
+    public void add(Operation operation) {
         operations.add(operation);
     }
 
