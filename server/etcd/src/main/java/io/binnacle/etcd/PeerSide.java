@@ -23,6 +23,7 @@ import io.binnacle.member.peer.SnapshotFolder;
 import io.binnacle.member.start.StartError;
 import io.binnacle.member.transport.RemoteCluster;
 import io.binnacle.member.transport.Transport;
+import io.binnacle.member.transport.TransportInbox;
 import io.binnacle.member.wiring.WiredMember;
 import io.binnacle.rpc.HttpClient;
 import io.binnacle.rpc.HttpHandler;
@@ -92,10 +93,11 @@ final class PeerSide {
     }
 
     /** Creates the Raft transport. Call once, when the member's identity is known. */
-    Transport open(long memberId, long clusterId) {
+    Transport open(long memberId, long clusterId, TransportInbox inbox) {
         series.local(memberId);
         RaftTransport made = new RaftTransport(
                 new LocalPeer(memberId, clusterId, config.network().advertisePeerUrls(), SemVer.SERVER),
+                inbox,
                 List.copyOf(loops.loops()),
                 http,
                 clock,

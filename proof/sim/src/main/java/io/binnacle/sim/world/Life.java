@@ -115,7 +115,7 @@ public final class Life {
                 logConfig(random),
                 this::offload,
                 ReadAhead.BY_TURNS,
-                (id, cluster) -> net.transport(this, id),
+                (id, _, inbox) -> net.transport(this, id, inbox),
                 net.remote(),
                 bounds.member());
         for (int index = 0; index < LOOPS; index++) loops.add(new SimLoop(world, this, index, LOOPS));

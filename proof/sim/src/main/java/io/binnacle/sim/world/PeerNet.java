@@ -263,8 +263,10 @@ public final class PeerNet {
     }
 
     /** The transport of a process. */
-    Transport transport(Life life, long self) {
-        return new OneTransport(life, self);
+    Transport transport(Life life, long self, TransportInbox inbox) {
+        OneTransport made = new OneTransport(life, self, inbox);
+        up(self, life, inbox, made);
+        return made;
     }
 
     private final class OneTransport implements Transport {
@@ -272,17 +274,12 @@ public final class PeerNet {
         private final long self;
         private final TreeSet<Long> known = new TreeSet<>();
         private final Map<Long, List<String>> dialled = new TreeMap<>();
-        private @Nullable TransportInbox inbox;
+        private final TransportInbox inbox;
 
-        OneTransport(Life life, long self) {
+        OneTransport(Life life, long self, TransportInbox inbox) {
+            this.inbox = inbox;
             this.life = life;
             this.self = self;
-        }
-
-        @Override
-        public void connect(TransportInbox to) {
-            inbox = to;
-            up(self, life, to, this);
         }
 
         @Override
@@ -299,7 +296,7 @@ public final class PeerNet {
                     ? null
                     : way(life.host().number(), receiver.life().host().number());
             if (way == null || way.cut) {
-                if (random.nextInt(3) == 0) later(() -> tell().unreachable(message.to()));
+                if (random.nextInt(3) == 0) later(() -> inbox.unreachable(message.to()));
                 return;
             }
             if (random.nextDouble() < loss) return;
@@ -323,7 +320,7 @@ public final class PeerNet {
                 Port receiver = port(to);
                 if (receiver == null || way.cut) return;
                 if (receiver.inbox().removed(self)) {
-                    if (!life.ended()) tell().refusedAsRemoved();
+                    if (!life.ended()) inbox.refusedAsRemoved();
                     return;
                 }
                 world.trace().event(world.now(), 100, bytes.hashCode(), to);
@@ -338,11 +335,6 @@ public final class PeerNet {
             world.after(random.nextLong(DELAY_NANOS_MAX), () -> {
                 if (!life.ended()) task.run();
             });
-        }
-
-        private TransportInbox tell() {
-            if (inbox == null) throw new IllegalStateException("the transport is not connected");
-            return inbox;
         }
 
         @Override
@@ -367,7 +359,7 @@ public final class PeerNet {
                 database.read(done, piece);
             } catch (IOException failed) {
                 database.close();
-                tell().snapshotSent(message.to(), false);
+                inbox.snapshotSent(message.to(), false);
                 return;
             } catch (BoltException unreadable) {
                 life.failed(unreadable); // a server reads in offloaded work, whose failure stops it
@@ -389,7 +381,7 @@ public final class PeerNet {
                             .receive(database, written -> receiver.inbox().arrived(index, written))
                     : null;
             if (file == null || receiver == null) {
-                later(() -> tell().snapshotSent(message.to(), false));
+                later(() -> inbox.snapshotSent(message.to(), false));
                 return;
             }
             boolean kept = random.nextInt(8) != 0;
@@ -406,7 +398,7 @@ public final class PeerNet {
                 world.note("snapshot " + bytes.length() + " to host "
                         + receiver.life().host().number());
             }
-            later(() -> tell().snapshotSent(message.to(), durable));
+            later(() -> inbox.snapshotSent(message.to(), durable));
         }
 
         @Override

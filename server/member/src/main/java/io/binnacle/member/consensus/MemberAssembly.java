@@ -107,8 +107,14 @@ public final class MemberAssembly {
                 backend, replica, from, rules, install, replies, snapshots, leases, links, listener, clock);
 
         RaftNode raft = raftNode(memory, from.index());
-        Transport transport = world.transports().open(log.memberId(), log.clusterId());
-        Consensus consensus = consensus(raft, memory, logWriter, apply, transport, ends);
+        PeerInbox fromPeers = new PeerInbox(
+                log.memberId(),
+                id -> apply.published().membership().removed().contains(id),
+                world.coreWaker(),
+                selfRemoval::refused,
+                install);
+        Transport transport = world.transports().open(log.memberId(), log.clusterId(), fromPeers);
+        Consensus consensus = consensus(raft, memory, logWriter, apply, fromPeers, transport, ends);
         // a bootstrapping member must first apply its own addition
         if (!log.founded()) consensus.execute(consensus.admission()::campaignIfAlone);
         Agent compactor = new ReplicaCompactor(apply, clock, world.coreWaker());
@@ -157,15 +163,9 @@ public final class MemberAssembly {
             MemoryStorage memory,
             LogWriter logWriter,
             ApplyLoop apply,
+            PeerInbox fromPeers,
             Transport transport,
             RequestEnds ends) {
-        PeerInbox fromPeers = new PeerInbox(
-                log.memberId(),
-                id -> apply.published().membership().removed().contains(id),
-                world.coreWaker(),
-                selfRemoval::refused,
-                install);
-        transport.connect(fromPeers);
         Peers peers = new Peers(
                 log.memberId(), transport, knownMembers(apply.published().membership()));
         return new Consensus(

@@ -1,6 +1,5 @@
 package io.binnacle.member.peer;
 
-import io.binnacle.base.Check;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.transport.TransportInbox;
 import io.binnacle.raft.Entry;
@@ -9,7 +8,6 @@ import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
 import io.binnacle.raft.confchange.MalformedChange;
 import io.binnacle.raft.confchange.MembershipChange;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +17,7 @@ final class Incoming {
     private static final Logger LOG = LoggerFactory.getLogger(Incoming.class);
 
     private final LocalPeer self;
-    private volatile @Nullable TransportInbox inbox;
+    private final TransportInbox inbox;
 
     /** The result of delivering a message. */
     enum Verdict {
@@ -31,17 +29,13 @@ final class Incoming {
         REFUSED
     }
 
-    Incoming(LocalPeer self) {
+    Incoming(LocalPeer self, TransportInbox inbox) {
         this.self = self;
-    }
-
-    void connect(TransportInbox to) {
-        Check.that(inbox == null, "the transport is already connected");
-        inbox = to;
+        this.inbox = inbox;
     }
 
     TransportInbox inbox() {
-        return Check.present(inbox);
+        return inbox;
     }
 
     /** Whether the message is from a removed member, addressed to another member, or malformed. Each is logged. */

@@ -37,6 +37,7 @@ public final class RaftTransport implements Transport {
      * Creates a transport with no peers.
      *
      * @param self this member
+     * @param inbox takes what is received
      * @param loops event loops for connections; the same ones the HTTP client uses
      * @param http opens the connections
      * @param offload reads and writes snapshots off the event loops
@@ -44,19 +45,15 @@ public final class RaftTransport implements Transport {
      */
     public RaftTransport(
             LocalPeer self,
+            TransportInbox inbox,
             List<Loop> loops,
             HttpClient http,
             Clock clock,
             Offload offload,
             PeerEvents events,
             PeerLimits limits) {
-        this.around = new Surroundings(self, http, clock, offload, events, limits, new Incoming(self));
+        this.around = new Surroundings(self, http, clock, offload, events, limits, new Incoming(self, inbox));
         this.loops = List.copyOf(loops);
-    }
-
-    @Override
-    public void connect(TransportInbox inbox) {
-        around.incoming().connect(inbox);
     }
 
     @Override

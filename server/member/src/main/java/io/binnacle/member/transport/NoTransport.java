@@ -7,11 +7,6 @@ import java.util.List;
 final class NoTransport implements Transport {
 
     @Override
-    public void connect(TransportInbox inbox) {
-        // nothing is ever received
-    }
-
-    @Override
     public void send(List<Message> messages) {
         // messages are dropped
     }

@@ -6,12 +6,9 @@ import java.util.List;
 /**
  * Sends messages to the other members. Non-blocking: a message that cannot be queued is dropped, which Raft tolerates,
  * and reported through {@link TransportInbox#unreachable}. Called only by the consensus agent, except for
- * {@link #connect} at startup and the thread-safe {@link #removeAll} and {@link #activeSince}.
+ * the thread-safe {@link #removeAll} and {@link #activeSince}.
  */
 public interface Transport {
-
-    /** Sets the inbox for incoming messages. Call once, before any other method. */
-    void connect(TransportInbox inbox);
 
     /** Sends non-snapshot messages, preserving their order per recipient. Messages to unknown members are dropped. */
     void send(List<Message> messages);

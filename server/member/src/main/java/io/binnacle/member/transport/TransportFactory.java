@@ -5,8 +5,8 @@ package io.binnacle.member.transport;
 public interface TransportFactory {
 
     /** For a member with no peers. */
-    TransportFactory NONE = (memberId, clusterId) -> new NoTransport();
+    TransportFactory NONE = (_, _, _) -> new NoTransport();
 
-    /** Creates the transport for the given member and cluster. It must be connected before use. */
-    Transport open(long memberId, long clusterId);
+    /** Creates the transport for the given member and cluster. It passes what it receives to the inbox. */
+    Transport open(long memberId, long clusterId, TransportInbox inbox);
 }

@@ -140,8 +140,10 @@ final class SimGroup {
                     log,
                     scheduler.offload(TimeUnit.MILLISECONDS.toNanos(20)),
                     ReadAhead.BY_TURNS,
-                    (id, cluster) -> network.transport(
-                            id, new ArrayList<>(), clock::nanoTime, inbox -> network.up(id, port(inbox))),
+                    (id, _, inbox) -> {
+                        network.up(id, port(inbox));
+                        return network.transport(id, new ArrayList<>(), clock::nanoTime);
+                    },
                     remote,
                     limits);
             MemberListener listener = new MemberListener() {

@@ -145,13 +145,8 @@ final class SimNetwork {
     }
 
     /** The transport of one member. */
-    Transport transport(
-            long self, List<Long> reached, java.util.function.LongSupplier nanos, Consumer<TransportInbox> inbox) {
+    Transport transport(long self, List<Long> reached, java.util.function.LongSupplier nanos) {
         return new Transport() {
-            @Override
-            public void connect(TransportInbox to) {
-                inbox.accept(to);
-            }
 
             @Override
             public void send(List<Message> messages) {

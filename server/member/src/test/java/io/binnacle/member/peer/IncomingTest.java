@@ -22,7 +22,7 @@ class IncomingTest implements TransportInbox {
 
     private static final Entry COMMAND = Entry.proposed(Bytes.utf8("command"));
 
-    private final Incoming incoming = new Incoming(new LocalPeer(1, 7, List.of(), SemVer.SERVER));
+    private final Incoming incoming = new Incoming(new LocalPeer(1, 7, List.of(), SemVer.SERVER), this);
 
     static List<Message> malformed() {
         Entry change = new Entry(EntryType.CONF_CHANGE, true, 0, 0, Bytes.utf8("no change"));
@@ -37,13 +37,13 @@ class IncomingTest implements TransportInbox {
     @ParameterizedTest
     @MethodSource("malformed")
     void aMalformedMessageIsRefused(Message message) {
-        incoming.connect(this);
+
         assertThat(incoming.take(message)).isEqualTo(Incoming.Verdict.REFUSED);
     }
 
     @Test
     void anAppendThatFollowsItsIndexIsTaken() {
-        incoming.connect(this);
+
         assertThat(incoming.take(Message.append(1, 2, 3, 3, 4, EntrySlice.of(COMMAND.at(3, 5)), 0)))
                 .isEqualTo(Incoming.Verdict.TAKEN);
     }

@@ -78,8 +78,8 @@ final class TestMember implements AutoCloseable {
         loops = RpcLoops.start(1, "member-" + Long.toHexString(self.id()), failures::add);
         VirtualThreadOffload offload = new VirtualThreadOffload("offload", failures::add);
         NettyHttpClient http = new NettyHttpClient(loops, null);
-        transport = new RaftTransport(self, loops.loops(), http, new SystemClock(), offload, events(), LIMITS);
-        transport.connect(inbox());
+        transport = new RaftTransport(self, inbox(), loops.loops(), http, new SystemClock(), offload, events(), LIMITS);
+
         routes = new PeerRoutes(transport, new SnapshotFolder(new SystemDisk(), folder, disk == null ? offload : disk));
         server = listen(onPort);
         port = server.port();
