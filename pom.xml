@@ -24,6 +24,7 @@
   </developers>
 
   <modules>
+    <module>proof/tally</module>
     <module>lib/base</module>
     <module>lib/io</module>
     <module>lib/api</module>
@@ -61,8 +62,6 @@
   <properties>
     <java.release>25</java.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- The launchers turn this off, because they run Maven itself on the right JDK. -->
-    <maven.compiler.fork>true</maven.compiler.fork>
     <!-- A fixed time makes the jars reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <errorprone.version>2.53.0</errorprone.version>
@@ -391,7 +390,7 @@
               <!-- Off: warnings about automatic modules (protobuf, gRPC), default constructors and absent class folders. -->
               <arg>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-missing-explicit-ctor,-processing,-serial,-path</arg>
               <arg>-Werror</arg>
-              <!-- Each module forks its own javac, which exits before the optimising compiler pays off. -->
+              <!-- If Maven runs on an older JDK, each module forks a javac, which exits before the optimising compiler pays off. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J-Xms512m</arg>

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /** A day of backups at a period of one second, and a million changes. Prints what they cost. */
-@EnabledIfEnvironmentVariable(named = "BINNACLE_FULL", matches = "1")
+@EnabledIfEnvironmentVariable(
+        named = "BINNACLE_FULL",
+        matches = "1",
+        disabledReason = "too long for every commit; needs BINNACLE_FULL=1")
 class ScaleTest extends ArchiveCase {
     private static final int DAY_SECONDS = 86_400;
 

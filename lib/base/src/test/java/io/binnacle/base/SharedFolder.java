@@ -1,7 +1,5 @@
 package io.binnacle.base;
 
-import static org.junit.jupiter.api.Assumptions.abort;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
@@ -30,18 +28,10 @@ public final class SharedFolder {
      * CI.
      */
     public static Path file(String name) {
-        if (!Files.isDirectory(folder())) absent(NAME);
+        if (!Files.isDirectory(folder())) throw Skip.absent(NAME);
         Path file = folder().resolve(name);
-        if (!Files.exists(file)) absent(file.toString());
+        if (!Files.exists(file)) throw Skip.absent(file.toString());
         return file;
-    }
-
-    /** Skips the test for want of this file or program, or fails it in CI. */
-    public static void absent(String what) {
-        String line = "absent: " + what;
-        if ("true".equals(System.getenv("CI"))) throw new AssertionError(line);
-        System.out.println("skipped: " + line);
-        abort(line);
     }
 
     /** The repository root: the nearest enclosing directory that contains {@code .git} or {@code .ci}. */

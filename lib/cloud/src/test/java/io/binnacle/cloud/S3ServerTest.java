@@ -16,7 +16,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.Tag;
 
-@EnabledIfSystemProperty(named = StoreServer.INSTALLED, matches = ".+")
+@EnabledIfSystemProperty(named = StoreServer.INSTALLED, matches = ".+", disabledReason = StoreServer.ABSENT)
 class S3ServerTest extends ServerContract {
     S3ServerTest() {
         super(Provider.S3, "");

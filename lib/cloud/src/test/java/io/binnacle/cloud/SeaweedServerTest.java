@@ -11,7 +11,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** The cases of S3 against SeaweedFS, whose keys are paths in a tree of its own. */
-@EnabledIfSystemProperty(named = StoreServer.INSTALLED, matches = ".+")
+@EnabledIfSystemProperty(named = StoreServer.INSTALLED, matches = ".+", disabledReason = StoreServer.ABSENT)
 final class SeaweedServerTest extends S3ServerTest {
     @Override
     StoreServer start(Path folder) throws Exception {

@@ -16,6 +16,8 @@ final class StoreServer implements AutoCloseable {
     /** The system property that names the folder of the installed servers. */
     static final String INSTALLED = "store.servers";
 
+    static final String ABSENT = "needs a real object store; proof/interop/stores runs them";
+
     final int port;
     final Path folder;
     private final Process process;

@@ -21,7 +21,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-@EnabledIfSystemProperty(named = StoreServer.INSTALLED, matches = ".+")
+@EnabledIfSystemProperty(named = StoreServer.INSTALLED, matches = ".+", disabledReason = StoreServer.ABSENT)
 final class SwiftServerTest extends ServerContract {
     private static final String ACCOUNT = "/v1/AUTH_test";
 

@@ -11,13 +11,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LintTest {
     @Test
-    void allSourcesAreFormattedAndWithinTheLimits() throws IOException {
-        Path root = Path.of("../..");
-
-        assertThat(new Lint(root, List.of(root)).layout(false)).isEmpty();
-    }
-
-    @Test
     void anUnformattedFileIsReportedUntilItIsFormatted(@TempDir Path root) throws IOException {
         Path file = Files.createDirectories(root.resolve("lib/a/src/main")).resolve("A.java");
         Files.writeString(

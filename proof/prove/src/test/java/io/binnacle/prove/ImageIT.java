@@ -124,7 +124,7 @@ final class ImageIT {
         if (ToolRun.of(List.of("unshare", "-rnm", "mount", "-t", "tmpfs", "tmpfs", "/var/lib"))
                         .exit()
                 != 0) {
-            throw new TestAbortedException("skipped: this user may have no network and mounts of their own");
+            throw new TestAbortedException("this user may have no network and mounts of their own");
         }
         assertThat(last("ENTRYPOINT")).as("a program before every command").isEmpty();
         String step = last("RUN")

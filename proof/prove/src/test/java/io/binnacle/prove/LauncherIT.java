@@ -97,9 +97,7 @@ final class LauncherIT {
     @Test
     void aToolSaysTheSameTheSlowWayAndTheQuickWay(@TempDir Path temp) throws Exception {
         Path dist = Repository.root().resolve("tools/etcdctl/target/dist");
-        if (!Files.exists(dist.resolve("complete"))) {
-            throw new TestAbortedException("skipped: etcdctl has not been built");
-        }
+        if (!Files.exists(dist.resolve("complete"))) throw new TestAbortedException("etcdctl has not been built");
         Path copy = temp.resolve("a copy's place"); // a name that a shell must quote
         Files.createDirectories(copy.resolve("tools/etcdctl/target"));
         Directories.copy(Repository.root().resolve("bin"), copy.resolve("bin"));

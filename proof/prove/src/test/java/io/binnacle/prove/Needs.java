@@ -1,6 +1,7 @@
 package io.binnacle.prove;
 
 import io.binnacle.base.SharedFolder;
+import io.binnacle.base.Skip;
 import io.binnacle.prove.cluster.Namespaces;
 import io.binnacle.prove.process.OurServer;
 import io.binnacle.prove.process.RealEtcd;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.opentest4j.TestAbortedException;
 
 /**
  * Test prerequisites. If one is missing, the test is skipped with a one-line message, or fails when {@code CI=true}.
@@ -68,13 +68,13 @@ public final class Needs {
 
     /** This repository's server. Its absence never fails these tests. */
     public static ServerCommand ourServer() {
-        return OurServer.find().orElseThrow(() -> skip("skipped: there is no bin/etcd yet"));
+        return OurServer.find().orElseThrow(() -> Skip.because("there is no bin/etcd yet"));
     }
 
     /** Creates network namespaces. Skips the test, even in CI, if the machine does not allow them. */
     public static Namespaces namespaces(int size) {
         return Namespaces.create(size)
-                .orElseThrow(() -> skip("skipped: no network namespaces here (root and ip are needed)"));
+                .orElseThrow(() -> Skip.because("no network namespaces here (root and ip are needed)"));
     }
 
     /**
@@ -83,7 +83,7 @@ public final class Needs {
      */
     public static void ownNetwork() {
         if (ToolRun.of(List.of("sh", "-c", "unshare -rnm ip link set lo up")).exit() != 0) {
-            throw skip("skipped: no network of a process's own here (unshare and ip are needed)");
+            throw Skip.because("no network of a process's own here (unshare and ip are needed)");
         }
     }
 
@@ -92,29 +92,27 @@ public final class Needs {
      * proof demands nothing extra. They run only if {@code BINNACLE_PROVE_PROOFS=1}.
      */
     public static void proofOfTheProof() {
-        if (!"1".equals(System.getenv("BINNACLE_PROVE_PROOFS"))) throw skip("skipped: BINNACLE_PROVE_PROOFS is not 1");
+        if (!"1".equals(System.getenv("BINNACLE_PROVE_PROOFS"))) {
+            throw Skip.because("checks a proof on real etcd; needs BINNACLE_PROVE_PROOFS=1");
+        }
     }
 
     /** Gates comparisons that take too long for the per-commit check. They run only if {@code BINNACLE_FULL=1}. */
     public static void fullRun() {
-        if (!"1".equals(System.getenv("BINNACLE_FULL"))) throw skip("skipped: BINNACLE_FULL is not 1");
+        if (!"1".equals(System.getenv("BINNACLE_FULL"))) {
+            throw Skip.because("too long for every commit; needs BINNACLE_FULL=1");
+        }
     }
 
     private static Path named(String variable) {
         String named = System.getenv().getOrDefault(variable, "");
-        if (named.isEmpty()) throw skip("skipped: " + variable + " is not set");
+        if (named.isEmpty()) throw Skip.because(variable + " is not set");
         Path path = Repository.root().resolve(named);
         if (!Files.exists(path)) throw new AssertionError(variable + " names " + path + ", which does not exist");
         return path;
     }
 
     private static <T> T present(Optional<T> found, String what) {
-        if (found.isEmpty() && Repository.mustNotSkip()) throw new AssertionError("CI=true and absent: " + what);
-        return found.orElseThrow(() -> skip("skipped: absent: " + what));
-    }
-
-    private static TestAbortedException skip(String why) {
-        System.out.println(why);
-        return new TestAbortedException(why);
+        return found.orElseThrow(() -> Skip.absent(what));
     }
 }

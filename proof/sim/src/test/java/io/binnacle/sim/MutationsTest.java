@@ -20,7 +20,7 @@ class MutationsTest {
     @Test
     void everyMutationStillAppliesToTheSources() throws Exception {
         Path root = Path.of("../..").toRealPath();
-        assumeTrue(Files.exists(root.resolve(".git")), "skipped: not a clone");
+        assumeTrue(Files.exists(root.resolve(".git")), "not a clone");
         try (Stream<Path> files = Files.list(root.resolve("proof/sim/mutations"))) {
             List<Path> patches = files.filter(file -> file.toString().endsWith(".patch"))
                     .sorted()

@@ -2,6 +2,7 @@ package io.binnacle.api.wire;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.SharedFolder;
+import io.binnacle.base.Skip;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -38,8 +39,7 @@ final class GoDecoder {
                     .redirectErrorStream(true)
                     .start();
         } catch (IOException noGo) {
-            SharedFolder.absent("the program go");
-            throw noGo;
+            throw Skip.absent("the program go");
         }
         String output = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (!build.waitFor(10, TimeUnit.MINUTES) || build.exitValue() != 0) {

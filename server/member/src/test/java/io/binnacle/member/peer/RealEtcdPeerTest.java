@@ -7,7 +7,7 @@ import io.binnacle.base.Check;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.MemberIds;
 import io.binnacle.base.Ports;
-import io.binnacle.base.SharedFolder;
+import io.binnacle.base.Skip;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.Entry;
@@ -61,8 +61,7 @@ class RealEtcdPeerTest {
         String named = System.getenv().getOrDefault(variable, "");
         Path programs = named.isEmpty() ? Path.of("../../proof/interop/target", "etcd" + version) : Path.of(named);
         if (!Files.isExecutable(programs.resolve("server"))) {
-            SharedFolder.absent(
-                    "etcd 3." + version.substring(1) + " (run proof/interop/build, or set " + variable + ")");
+            throw Skip.absent("etcd 3." + version.substring(1) + " (run proof/interop/build, or set " + variable + ")");
         }
         return programs;
     }

@@ -1,0 +1,37 @@
+package io.binnacle.base;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.UUID;
+import org.opentest4j.TestAbortedException;
+
+/**
+ * Skips a test and notes why, for the count at the end of the build. Maven's reports alone would miss a class or a
+ * source of arguments that gives up before its tests begin.
+ */
+public final class Skip {
+    private static final Path NOTES = Path.of("target", "skipped", UUID.randomUUID() + ".txt");
+
+    private Skip() {}
+
+    /** The exception that skips the test for this reason, which is one line. */
+    public static synchronized TestAbortedException because(String reason) {
+        System.out.println("skipped: " + reason);
+        try {
+            Files.createDirectories(NOTES.getParent());
+            Files.writeString(NOTES, reason + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+        return new TestAbortedException(reason);
+    }
+
+    /** The exception that skips the test for want of this file or program. With {@code CI=true} the test fails. */
+    public static TestAbortedException absent(String what) {
+        if ("true".equals(System.getenv("CI"))) throw new AssertionError("CI=true and absent: " + what);
+        return because("absent: " + what);
+    }
+}
