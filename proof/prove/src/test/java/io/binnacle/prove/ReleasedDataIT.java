@@ -20,13 +20,17 @@ import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.etcdbrctl.Etcdbrctl;
+import io.binnacle.etcdutl.Etcdutl;
 import io.binnacle.prove.cases.InProcessTool;
 import io.binnacle.prove.cases.RunningTool;
+import io.binnacle.prove.cases.Tool;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +43,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -52,25 +57,43 @@ final class ReleasedDataIT {
 
     private static final Duration READY_MAX = Duration.ofMinutes(2);
 
-    /** The recorded directories, one per release. */
-    static List<Path> releases() throws IOException {
-        try (Stream<Path> found = Files.list(Needs.shared().resolve("golden/released"))) {
-            return found.filter(Files::isDirectory).sorted().toList();
+    /** This part of every release that has it: from the repository, or else from the folder of recorded data. */
+    private static List<Path> recorded(String part) throws IOException {
+        List<Path> homes = new ArrayList<>(List.of(Repository.root().resolve("proof/releases/recorded")));
+        Repository.shared()
+                .map(shared -> shared.resolve("golden/released"))
+                .filter(Files::isDirectory)
+                .ifPresent(homes::add);
+        Map<Path, Path> byRelease = new TreeMap<>();
+        for (Path home : homes) {
+            try (Stream<Path> releases = Files.list(home)) {
+                releases.filter(release -> Files.isDirectory(release.resolve(part)))
+                        .forEach(release -> byRelease.putIfAbsent(release.getFileName(), release.resolve(part)));
+            }
         }
+        return List.copyOf(byRelease.values());
     }
 
-    /** Each store of the releases that could write backups. */
+    static List<Path> members() throws IOException {
+        return recorded("single");
+    }
+
+    static List<Path> clusters() throws IOException {
+        return recorded("three");
+    }
+
+    static List<Path> snapshots() throws IOException {
+        return recorded("snapshot");
+    }
+
     static Stream<Arguments> stores() throws IOException {
-        return releases().stream()
-                .map(release -> release.resolve("backup"))
-                .filter(Files::isDirectory)
+        return recorded("backup").stream()
                 .flatMap(recorded -> Stream.of(Arguments.of(recorded, "plain"), Arguments.of(recorded, "sealed")));
     }
 
     @ParameterizedTest
-    @MethodSource("releases")
-    void aMemberServesWhatItsReleaseStored(Path release, @TempDir Path temp) throws Exception {
-        Path recorded = release.resolve("single");
+    @MethodSource("members")
+    void aMemberServesWhatItsReleaseStored(Path recorded, @TempDir Path temp) throws Exception {
         unpack(recorded.resolve("data.tar.gz"), temp);
         ServerSetup setup = ServerSetup.continuing(temp, "s", "http://localhost:2380", List.of());
 
@@ -83,9 +106,8 @@ final class ReleasedDataIT {
     /** The members find each other at their recorded ports, which are the same in every release. */
     @Execution(ExecutionMode.SAME_THREAD)
     @ParameterizedTest
-    @MethodSource("releases")
-    void aClusterServesWhatItsReleaseStored(Path release, @TempDir Path temp) throws Exception {
-        Path recorded = release.resolve("three");
+    @MethodSource("clusters")
+    void aClusterServesWhatItsReleaseStored(Path recorded, @TempDir Path temp) throws Exception {
         unpack(recorded.resolve("data.tar.gz"), temp);
         List<ServerProcess> servers = new ArrayList<>();
         try {
@@ -98,6 +120,32 @@ final class ReleasedDataIT {
             }
         } finally {
             servers.forEach(ServerProcess::close);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("snapshots")
+    void aReleasesSnapshotHasItsStatusAndRestores(Path recorded, @TempDir Path temp) throws Exception {
+        try (InputStream saved = new GZIPInputStream(Files.newInputStream(recorded.resolve("saved.db.gz")))) {
+            Files.copy(saved, temp.resolve("saved.db"));
+        }
+        JsonNode status =
+                new ObjectMapper().readTree(recorded.resolve("status.json").toFile());
+        Tool etcdutl = new InProcessTool(Etcdutl::run);
+
+        assertThat(new ObjectMapper()
+                        .readTree(run(etcdutl, List.of("snapshot", "status", "saved.db", "-w", "json"), temp)))
+                .isEqualTo(status);
+        run(etcdutl, List.of("snapshot", "restore", "saved.db", "--data-dir=data"), temp);
+
+        ServerSetup setup = ServerSetup.continuing(temp.resolve("data"), "default", "http://localhost:2380", List.of());
+        try (var _ = ServerProcess.start(Needs.ourServer(), setup);
+                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
+            client.awaitReads();
+            RangeResponse all = client.everything();
+            assertThat(all.getHeader().getRevision())
+                    .isEqualTo(status.path("revision").asLong());
+            assertThat(all.getKvsList()).hasSize(status.path("totalKey").asInt());
         }
     }
 
@@ -117,10 +165,7 @@ final class ReleasedDataIT {
                     "--timeline=" + moment.path("timeline").asInt(),
                     "--to-revision=" + revision));
             if (store.equals("sealed")) line.add("--encryption-key-file=test-key");
-            RunningTool restore = new InProcessTool(Etcdbrctl::run).start(line, Map.of(), temp, new byte[0], false);
-            assertThat(restore.await(READY_MAX))
-                    .as(new String(restore.stderr(), StandardCharsets.UTF_8))
-                    .isZero();
+            run(new InProcessTool(Etcdbrctl::run), line, temp);
 
             ServerSetup setup = ServerSetup.recorded(data, List.of());
             try (var _ = ServerProcess.start(Needs.ourServer(), setup);
@@ -128,6 +173,15 @@ final class ReleasedDataIT {
                 assertKeys(moment, client, ReleasedDataIT::withRoundedLease);
             }
         }
+    }
+
+    /** The output of a tool, which must succeed. */
+    private static byte[] run(Tool tool, List<String> line, Path directory) throws Exception {
+        RunningTool running = tool.start(line, Map.of(), directory, new byte[0], false);
+        assertThat(running.await(READY_MAX))
+                .as(new String(running.stderr(), StandardCharsets.UTF_8))
+                .isZero();
+        return running.stdout();
     }
 
     private static ServerSetup ofThree(Path data, int number) {

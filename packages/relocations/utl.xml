@@ -1,0 +1,15 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>io.binnacle</groupId>
+  <artifactId>binnacle-utl</artifactId>
+  <version>0.1.0-SNAPSHOT</version>
+  <packaging>pom</packaging>
+  <name>Binnacle utl, now etcdutl</name>
+  <distributionManagement>
+    <relocation>
+      <artifactId>binnacle-etcdutl</artifactId>
+    </relocation>
+  </distributionManagement>
+</project>
