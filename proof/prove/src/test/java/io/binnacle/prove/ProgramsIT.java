@@ -174,7 +174,7 @@ final class ProgramsIT {
         String build = Pattern.quote(Release.running().version()) + " \\(commit " + commit + "\\)\n";
 
         assertThat(ToolRun.of(List.of(ETCDCTL, "version")).output()).containsPattern("\nBinnacle: " + build);
-        assertThat(ToolRun.of(List.of(Repository.root().resolve("bin/etcd").toString(), "--version"))
+        assertThat(ToolRun.of(List.of("env", "BINNACLE_AOT=off", Repository.root() + "/bin/etcd", "--version"))
                         .output())
                 .containsPattern("\nGit SHA: Binnacle " + build);
     }

@@ -1,5 +1,6 @@
 package io.binnacle.prove.certificates;
 
+import java.util.ArrayList;
 import static io.binnacle.prove.certificates.OpenSsl.P256;
 import static io.binnacle.prove.certificates.SecureMember.SOON;
 import static io.binnacle.prove.certificates.Specimen.Verdict.GOOD;
@@ -8,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.certificates.OpenSsl.Issued;
-import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.Waiting;
@@ -120,8 +120,9 @@ final class CertificateWatchIT {
         String both = old.certificate() + next.certificate();
         Files.writeString(member.folder().resolve("ca.crt"), both);
         int port = ServerSetup.freePort();
-        ProcessBuilder line = new ProcessBuilder(
-                Repository.root() + "/bin/etcd",
+        // With other JVM options than the members', the launcher would first train a class cache of its own.
+        List<String> line = new ArrayList<>(Needs.ourServer().command());
+        line.addAll(List.of(
                 "grpc-proxy",
                 "start",
                 "--listen-addr=127.0.0.1:" + port,
@@ -132,8 +133,8 @@ final class CertificateWatchIT {
                 "--trusted-ca-file=ca.crt",
                 "--cert=tls.crt",
                 "--key=tls.key",
-                "--cacert=ca.crt");
-        Process proxy = line.directory(files.toFile())
+                "--cacert=ca.crt"));
+        Process proxy = new ProcessBuilder(line).directory(files.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(temp.resolve("proxy.log").toFile())
                 .start();
