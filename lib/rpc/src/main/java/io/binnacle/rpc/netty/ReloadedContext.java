@@ -35,12 +35,9 @@ final class ReloadedContext {
     /** A pair and the exact file contents it was parsed from. */
     private record Loaded(Bytes certificate, Bytes key, CertifiedKey pair) {}
 
-    /** The contexts built so far for a pair and CAs. They are common if BoringSSL is likely to do. */
+    /** The contexts built so far for a pair and CAs. */
     private record Built(
-            @Nullable CertifiedKey own,
-            List<X509Certificate> named,
-            boolean common,
-            Map<SslProvider, SslContext> contexts) {}
+            @Nullable CertifiedKey own, List<X509Certificate> named, Map<SslProvider, SslContext> contexts) {}
 
     private final @Nullable Path certificate;
     private final @Nullable Path key;
@@ -61,7 +58,7 @@ final class ReloadedContext {
     /**
      * Returns the context for the files' current contents.
      *
-     * @param preferred the library to use, unless the files call for the JDK
+     * @param preferred the library to use, unless the certificate calls for the JDK
      * @throws GeneralSecurityException if the files are unusable; the message gives the reason, worded as in Go's TLS
      * @throws IOException if a file cannot be read; the message is worded likewise
      */
@@ -71,13 +68,10 @@ final class ReloadedContext {
         List<X509Certificate> named = authorities.named();
         Built known = built;
         if (known == null || known.own != own || known.named != named) {
-            // Whoever gives a CA an uncommon key tends to give one to its certificates too.
-            boolean common = (own == null || TlsLibraries.isCommon(own.chain().getFirst()))
-                    && named.stream().allMatch(TlsLibraries::hasCommonKey);
-            known = new Built(own, named, common, new ConcurrentHashMap<>());
+            known = new Built(own, named, new ConcurrentHashMap<>());
             built = known;
         }
-        SslProvider library = known.common ? preferred : SslProvider.JDK;
+        SslProvider library = own == null || TlsLibraries.canPresent(own.chain().getFirst()) ? preferred : SslProvider.JDK;
         SslContext context = known.contexts.get(library);
         if (context == null) {
             context = maker.make(own, library);

@@ -24,7 +24,7 @@ public final class TlsDialling implements NettyHttpClient.Encryption {
 
     private final TlsDialSettings settings;
     private final AllowedNames names;
-    private final TlsLibraries libraries = new TlsLibraries();
+    private final TlsLibraries libraries = new TlsLibraries(true);
     private final ReloadedContext context;
 
     /**
@@ -50,7 +50,7 @@ public final class TlsDialling implements NettyHttpClient.Encryption {
             throws GeneralSecurityException, IOException {
         String name = target.socketFile() ? "localhost" : target.host();
         String host = settings.serverName().isEmpty() ? name : settings.serverName();
-        return context.now(library(target.toString())).newHandler(allocator, host, target.port());
+        return libraries.prepared(context.now(library(target.toString())).newHandler(allocator, host, target.port()));
     }
 
     @Override

@@ -64,7 +64,7 @@ public final class TlsEncryption implements RpcServer.Encryption {
     private final AddressCheck addresses;
     private final Refusals refusals;
     private final AllowedNames names;
-    private final TlsLibraries libraries = new TlsLibraries();
+    private final TlsLibraries libraries;
     private final ReloadedContext context;
 
     /**
@@ -80,6 +80,7 @@ public final class TlsEncryption implements RpcServer.Encryption {
         this.settings = settings;
         this.addresses = new AddressCheck(Lookups.ADDRESSES, lookups);
         this.refusals = refusals;
+        this.libraries = new TlsLibraries(settings.clientsShown());
         this.names = new AllowedNames(settings.clientHosts(), settings.clientNames());
         this.context = new ReloadedContext(settings.certificate(), settings.key(), settings.authorities(), this::make);
         context.now(libraries.choose(""));
@@ -108,8 +109,7 @@ public final class TlsEncryption implements RpcServer.Encryption {
                 ? remote.getAddress().getHostAddress()
                 : "";
         try {
-            SslHandler handler = context.now(libraries.choose(host))
-                    .newHandler(pipeline.channel().alloc());
+            SslHandler handler = libraries.prepared(context.now(libraries.choose(host)).newHandler(pipeline.channel().alloc()));
             handler.handshakeFuture().addListener(shaken -> {
                 if (settings.clientsShown() && !shaken.isSuccess()) libraries.failed(host, handler, shaken.cause());
             });

@@ -14,12 +14,12 @@ import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Chooses BoringSSL or the JDK for each connection of one endpoint. Unlike etcd, BoringSSL refuses P-521 and Ed25519
- * keys, and certificates whose key usage lacks digitalSignature, and it cannot be configured otherwise.
+ * Chooses BoringSSL or the JDK for each connection of one endpoint. Unlike etcd, BoringSSL refuses a certificate whose
+ * key usage lacks digitalSignature, and it cannot be configured otherwise.
  *
- * <p>The choice precedes the handshake, so the other side's certificate is not yet known. Mostly our own files tell.
- * Failing that, a host whose handshake fails in a way that such a certificate would explain gets the JDK for its next
- * attempts. Once such a certificate has been verified, everybody does. Thread-safe.
+ * <p>The choice precedes the handshake, so the other side's certificate is not yet known. Mostly our own tells. Failing
+ * that, a host whose handshake fails in a way that the JDK may avoid gets the JDK for its next attempts. Once such a
+ * certificate has been verified, everybody does. Thread-safe.
  */
 final class TlsLibraries {
 
@@ -28,43 +28,51 @@ final class TlsLibraries {
     private static final int HOSTS_MAX = 1024;
     /** Longer than gRPC's longest pause between two attempts. */
     private static final long TRIAL_NANOS = TimeUnit.MINUTES.toNanos(3);
-    /** Parts of BoringSSL's errors. Whoever cannot sign as we ask sends no certificate, or gives up with an alert. */
-    private static final List<String> SYMPTOMS = List.of(
-            "key_usage_bit_incorrect",
-            "peer_did_not_return_a_certificate",
-            "alert_handshake_failure",
-            "alert_internal_error",
-            "wrong_signature_type",
-            "bad_ecc_cert");
+    /** Parts of BoringSSL's errors. The last two come from dialling a server on P-521 with TLS 1.2. */
+    private static final List<String> SYMPTOMS =
+            List.of("key_usage_bit_incorrect", "alert_handshake_failure", "bad_ecc_cert");
 
+    private final boolean verifies;
     private final SequencedMap<String, Long> trialsSinceNanos = new LinkedHashMap<>(); // guarded by this
-    private volatile boolean uncommonSeen;
+    private volatile boolean jdkNeeded;
 
-    /** Whether BoringSSL takes this certificate, as ours or as the other side's. */
-    static boolean isCommon(X509Certificate leaf) {
+    /** {@code verifies} tells whether the other side presents a certificate. */
+    TlsLibraries(boolean verifies) {
+        this.verifies = verifies;
+    }
+
+    /** Whether BoringSSL can present this certificate as ours. */
+    static boolean canPresent(X509Certificate leaf) {
+        return maySign(leaf)
+                && switch (leaf.getPublicKey()) {
+                    case ECPublicKey curve -> curve.getParams().getOrder().bitLength() <= CURVE_BITS_MAX;
+                    case RSAPublicKey _ -> true;
+                    default -> false;
+                };
+    }
+
+    private static boolean maySign(X509Certificate leaf) {
         boolean[] usages = leaf.getKeyUsage();
-        return hasCommonKey(leaf) && (usages == null || usages[DIGITAL_SIGNATURE]);
+        return usages == null || usages[DIGITAL_SIGNATURE];
     }
 
-    /** Whether BoringSSL verifies handshakes with this kind of key. */
-    static boolean hasCommonKey(X509Certificate certificate) {
-        return switch (certificate.getPublicKey()) {
-            case ECPublicKey curve -> curve.getParams().getOrder().bitLength() <= CURVE_BITS_MAX;
-            case RSAPublicKey _ -> true;
-            default -> false;
-        };
-    }
-
-    /** The library for the next connection with a host, unless our own files call for the JDK. */
+    /** The library for the next connection with a host, unless our own certificate calls for the JDK. */
     synchronized SslProvider choose(String host) {
         Long since = trialsSinceNanos.get(host);
         boolean onTrial = since != null && System.nanoTime() - since < TRIAL_NANOS;
-        return uncommonSeen || onTrial || !OpenSsl.isAvailable() ? SslProvider.JDK : SslProvider.OPENSSL;
+        boolean usable = verifies ? SignatureSchemes.areSettable() : OpenSsl.isAvailable();
+        return jdkNeeded || onTrial || !usable ? SslProvider.JDK : SslProvider.OPENSSL;
+    }
+
+    /** Lets a new handler accept every kind of key, and returns it. */
+    SslHandler prepared(SslHandler handler) {
+        if (verifies && handler.engine() instanceof ReferenceCountedOpenSslEngine engine) SignatureSchemes.set(engine);
+        return handler;
     }
 
     /** Notes a certificate that has passed verification. */
     void verified(X509Certificate leaf) {
-        if (!isCommon(leaf)) uncommonSeen = true;
+        if (!maySign(leaf)) jdkNeeded = true;
     }
 
     /** Notes a failed handshake, and returns whether the other library might complete it. */
