@@ -1,5 +1,6 @@
 package io.binnacle.etcd;
 
+import io.binnacle.base.pem.LenientCertificateFactory;
 import io.binnacle.base.Release;
 import io.binnacle.base.Threads;
 import io.binnacle.base.command.ShownLine;
@@ -112,6 +113,8 @@ public final class Etcd {
         }
         logArguments(arguments);
         config.network().defaultHost().log();
+        // It loads all security providers, which a start without certificates is spared.
+        if (config.clientTls().filesGiven() || config.peerTls().filesGiven()) LenientCertificateFactory.install();
         return serve(config, arguments, ending, ready);
     }
 

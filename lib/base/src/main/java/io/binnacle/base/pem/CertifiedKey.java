@@ -46,7 +46,7 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
     }
 
     /**
-     * Parses a certificate and key from PEM. The JDK cannot read some that Go can, so those errors name the file.
+     * Parses a certificate and key from PEM. Go can read a few more kinds, so those errors name the file.
      *
      * @throws Mismatch if they do not match
      * @throws GeneralSecurityException if either is unusable

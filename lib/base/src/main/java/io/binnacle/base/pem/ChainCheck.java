@@ -1,5 +1,8 @@
 package io.binnacle.base.pem;
 
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Objects;
 import io.binnacle.base.Bytes;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
@@ -37,22 +40,25 @@ public final class ChainCheck {
     public static final String CLIENT_USAGE = "1.3.6.1.5.5.7.3.2";
 
     private static final String ANY_USAGE = "2.5.29.37.0";
-    private static final String POLICY_CONSTRAINTS = "2.5.29.36";
+    private static final String KEY_ID = "2.5.29.14";
+    private static final String KEY_USAGE = "2.5.29.15";
+    private static final String AUTHORITY_KEY_ID = "2.5.29.35";
+    private static final String EXTENDED_USAGE = "2.5.29.37";
     /** The extensions that may be critical. */
     private static final Set<String> UNDERSTOOD = Set.of(
-            "2.5.29.15", // key usage
+            KEY_USAGE,
+            EXTENDED_USAGE,
             HostNames.ALTERNATIVES,
             "2.5.29.19", // basic constraints
-            NameConstraints.EXTENSION,
             "2.5.29.31", // CRL distribution points
-            "2.5.29.32", // policies
-            "2.5.29.33", // policy mappings
-            POLICY_CONSTRAINTS,
-            "2.5.29.37", // extended key usage
-            "2.5.29.54"); // inhibit any policy
+            NameConstraints.EXTENSION,
+            Policies.EXTENSION,
+            Policies.MAPPINGS,
+            Policies.CONSTRAINTS,
+            Policies.INHIBIT_ANY);
 
     private static final int CERT_SIGN = 5;
-    private static final int RSA_BITS_MIN = 1024;
+    private static final int KEY_ID_FIELD = 0x80;
     private static final int SIGNATURES_MAX = 100;
 
     private final List<X509Certificate> authorities;
@@ -116,11 +122,14 @@ public final class ChainCheck {
         /** Whether this path, leaf first, continues to a CA. */
         boolean extend(List<X509Certificate> path) {
             X509Certificate last = path.getLast();
-            for (X509Certificate issuer : issuers) {
-                if (!issuer.getSubjectX500Principal().equals(last.getIssuerX500Principal())) continue;
-                if (path.contains(issuer)) continue;
-                if (++signatures > SIGNATURES_MAX) return false;
+            List<X509Certificate> candidates = issuers.stream()
+                    .filter(issuer -> issuer.getSubjectX500Principal().equals(last.getIssuerX500Principal()))
+                    .sorted(Comparator.comparing(issuer -> !namesKey(last, issuer)))
+                    .toList();
+            for (X509Certificate issuer : candidates) {
                 boolean trusted = authorities.contains(issuer);
+                if (!trusted && path.stream().anyMatch(link -> sameHolder(link, issuer))) continue;
+                if (++signatures > SIGNATURES_MAX) return false;
                 if (!issued(issuer, trusted, path)) continue;
                 List<X509Certificate> longer = new ArrayList<>(path);
                 longer.add(issuer);
@@ -150,19 +159,38 @@ public final class ChainCheck {
 
         /** Whether a path that ends in a CA meets the constraints of all its certificates. */
         boolean accepts(List<X509Certificate> path) {
-            String barred = path.stream().allMatch(ChainCheck.this::allowsUsage)
-                    ? NameConstraints.violation(path)
-                    : "x509: certificate specifies an incompatible key usage";
-            if (barred.isEmpty()) barred = policyViolation(path, now);
+            String barred = violation(path);
             if (!barred.isEmpty() && ofPath == null) ofPath = rejected(barred);
             return barred.isEmpty();
         }
 
         Flaw flaw() {
             if (ofPath != null) return ofPath;
+            if (signatures > SIGNATURES_MAX) {
+                return rejected("x509: signature check attempts limit reached while verifying certificate chain");
+            }
             if (ofIssuer != null) return ofIssuer;
             return new Flaw("x509: certificate signed by unknown authority" + hint, Kind.UNKNOWN_ISSUER);
         }
+    }
+
+    /** Whether a certificate names this issuer's key. Among many CAs of one name, that one is tried first. */
+    private static boolean namesKey(X509Certificate certificate, X509Certificate issuer) {
+        try {
+            Der.Element id = Der.extensionValue(issuer, KEY_ID);
+            return id != null
+                    && Der.extension(certificate, AUTHORITY_KEY_ID)
+                            .contains(new Der.Element(KEY_ID_FIELD, id.content()));
+        } catch (CertificateParsingException malformed) {
+            return false;
+        }
+    }
+
+    /** Renewals of one certificate may verify each other in any order, but a path gains nothing by a second one. */
+    private static boolean sameHolder(X509Certificate one, X509Certificate other) {
+        return one.getSubjectX500Principal().equals(other.getSubjectX500Principal())
+                && one.getPublicKey().equals(other.getPublicKey())
+                && Arrays.equals(one.getExtensionValue(HostNames.ALTERNATIVES), other.getExtensionValue(HostNames.ALTERNATIVES));
     }
 
     private static Flaw rejected(String text) {
@@ -171,14 +199,9 @@ public final class ChainCheck {
 
     /** What rules out a certificate wherever it stands in a path. */
     private static @Nullable Flaw unusable(X509Certificate certificate, Instant now) {
-        Set<String> critical = certificate.getCriticalExtensionOIDs();
-        if (critical != null && !UNDERSTOOD.containsAll(critical)) {
-            return rejected("x509: unhandled critical extension");
-        }
-        if (certificate.getPublicKey() instanceof RSAPublicKey rsa
-                && rsa.getModulus().bitLength() < RSA_BITS_MIN) {
-            return rejected("x509: " + rsa.getModulus().bitLength() + "-bit RSA keys are insecure");
-        }
+        String flaw = extensionFlaw(certificate);
+        if (flaw.isEmpty()) flaw = Signatures.keyFlaw(certificate.getPublicKey());
+        if (!flaw.isEmpty()) return rejected(flaw);
         boolean early = now.isBefore(certificate.getNotBefore().toInstant());
         if (!early && !now.isAfter(certificate.getNotAfter().toInstant())) return null;
         Date bound = early ? certificate.getNotBefore() : certificate.getNotAfter();
@@ -186,6 +209,25 @@ public final class ChainCheck {
                 "x509: certificate has expired or is not yet valid: current time " + text(now, ZoneId.systemDefault())
                         + (early ? " is before " : " is after ") + text(bound.toInstant(), ZoneOffset.UTC),
                 Kind.UNTIMELY);
+    }
+
+    /** The JDK takes a malformed extension that is not critical for an absent one, which would allow everything. */
+    private static String extensionFlaw(X509Certificate certificate) {
+        Set<String> critical = Objects.requireNonNullElse(certificate.getCriticalExtensionOIDs(), Set.of());
+        try {
+            boolean unknownNames =
+                    !HostNames.checkAlternatives(certificate) && critical.contains(HostNames.ALTERNATIVES);
+            if (unknownNames || !UNDERSTOOD.containsAll(critical)) return "x509: unhandled critical extension";
+            if (certificate.getKeyUsage() == null && certificate.getExtensionValue(KEY_USAGE) != null) {
+                return "x509: invalid key usage";
+            }
+            if (certificate.getExtendedKeyUsage() == null && certificate.getExtensionValue(EXTENDED_USAGE) != null) {
+                return "x509: invalid extended key usages";
+            }
+            return "";
+        } catch (CertificateParsingException malformed) {
+            return "x509: " + malformed.getMessage();
+        }
     }
 
     private static String text(Instant at, ZoneId zone) {
@@ -197,66 +239,31 @@ public final class ChainCheck {
     private static String refusedSignature(X509Certificate certificate, X509Certificate issuer, boolean trusted) {
         // Before version 3, a certificate could not say that it is a CA.
         boolean authority = issuer.getBasicConstraints() >= 0 || (trusted && issuer.getVersion() < 3);
-        boolean[] usages = issuer.getKeyUsage();
-        if (!authority || (usages != null && !usages[CERT_SIGN])) {
-            return "x509: invalid signature: parent certificate cannot sign this kind of certificate";
-        }
-        String broken = brokenAlgorithm(certificate);
-        if (!broken.isEmpty()) return "x509: cannot verify signature: insecure algorithm " + broken;
-        PublicKey key = issuer.getPublicKey();
-        try {
-            certificate.verify(key);
-            return "";
-        } catch (GeneralSecurityException wrong) {
-            return switch (key.getAlgorithm()) {
-                case "RSA" -> "crypto/rsa: verification error";
-                case "EC" -> "x509: ECDSA verification failure";
-                default -> "x509: Ed25519 verification failure";
-            };
-        }
+        return authority && maySign(issuer.getKeyUsage())
+                ? Signatures.flaw(certificate, issuer.getPublicKey())
+                : "x509: invalid signature: parent certificate cannot sign this kind of certificate";
     }
 
-    /** The name of the signature's algorithm if its digest can be forged; otherwise an empty string. */
-    private static String brokenAlgorithm(X509Certificate certificate) {
-        String name = certificate.getSigAlgName();
-        if (name.equals("RSASSA-PSS")) return namesDigest(certificate.getSigAlgParams()) ? "" : "SHA1-RSAPSS";
-        if (name.equals("SHA1withECDSA")) return "ECDSA-SHA1";
-        return name.startsWith("MD") || name.startsWith("SHA1with") ? name.replace("with", "-") : "";
+    /** A key usage that lists nothing restricts nothing. */
+    private static boolean maySign(boolean @Nullable [] usages) {
+        return usages == null || usages[CERT_SIGN] || Arrays.equals(usages, new boolean[usages.length]);
     }
 
-    /** RSA-PSS parameters begin with the digest, unless that is the default, SHA-1 (RFC 4055 §3.1). */
-    private static boolean namesDigest(byte @Nullable [] parameters) {
-        if (parameters == null) return false;
+    /** The constraint that a path breaks, or an empty string. */
+    private String violation(List<X509Certificate> path) {
         try {
-            return Der.read(Bytes.of(parameters)).parts().stream().anyMatch(part -> part.tag() == Der.FIELD);
+            for (X509Certificate link : path) {
+                List<String> usages = link.getExtendedKeyUsage();
+                if (usages != null && !usages.isEmpty() && !usages.contains(usage) && !usages.contains(ANY_USAGE)) {
+                    return "x509: certificate specifies an incompatible key usage";
+                }
+            }
+            if (!Policies.allow(path)) return "x509: no valid chains built: 1 candidate chains with invalid policies";
+            return NameConstraints.allow(path)
+                    ? ""
+                    : "x509: a root or intermediate certificate is not authorized to sign for this name";
         } catch (CertificateParsingException malformed) {
-            return false;
-        }
-    }
-
-    private boolean allowsUsage(X509Certificate certificate) {
-        try {
-            List<String> usages = certificate.getExtendedKeyUsage();
-            return usages == null || usages.isEmpty() || usages.contains(usage) || usages.contains(ANY_USAGE);
-        } catch (CertificateParsingException malformed) {
-            return false;
-        }
-    }
-
-    /** Policies matter only where an intermediate demands them. That is rare, and left to the JDK. */
-    private static String policyViolation(List<X509Certificate> path, Instant now) {
-        List<X509Certificate> below = path.subList(0, path.size() - 1);
-        if (below.stream().allMatch(link -> link.getExtensionValue(POLICY_CONSTRAINTS) == null)) return "";
-        try {
-            PKIXParameters parameters = new PKIXParameters(Set.of(new TrustAnchor(path.getLast(), null)));
-            parameters.setRevocationEnabled(false);
-            parameters.setPolicyQualifiersRejected(false);
-            parameters.setDate(Date.from(now));
-            CertPathValidator.getInstance("PKIX")
-                    .validate(CertificateFactory.getInstance("X.509").generateCertPath(below), parameters);
-            return "";
-        } catch (GeneralSecurityException invalid) {
-            return "x509: no valid chains built: " + invalid.getMessage();
+            return "x509: " + malformed.getMessage();
         }
     }
 }

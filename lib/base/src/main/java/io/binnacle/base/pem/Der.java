@@ -1,5 +1,6 @@
 package io.binnacle.base.pem;
 
+import org.jspecify.annotations.Nullable;
 import io.binnacle.base.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
@@ -59,6 +60,11 @@ public final class Der {
             if (index >= parts.size()) throw malformed();
             return parts.get(index);
         }
+
+        /** The element with its tag and length. */
+        byte[] encoded() {
+            return of(tag, content.toByteArray());
+        }
     }
 
     /** Reads the first element, and ignores what follows it. */
@@ -79,14 +85,21 @@ public final class Der {
         return 2 + more;
     }
 
-    private static CertificateParsingException malformed() {
+    static CertificateParsingException malformed() {
         return new CertificateParsingException("malformed DER");
     }
 
     /** The parts of a certificate's extension; none if it is absent. */
     static List<Element> extension(X509Certificate certificate, String oid) throws CertificateParsingException {
+        Element value = extensionValue(certificate, oid);
+        return value == null ? List.of() : value.parts();
+    }
+
+    /** A certificate's extension; null if it is absent. */
+    static @Nullable Element extensionValue(X509Certificate certificate, String oid)
+            throws CertificateParsingException {
         byte[] octets = certificate.getExtensionValue(oid);
-        return octets == null ? List.of() : read(Bytes.of(octets)).part(0).parts();
+        return octets == null ? null : read(Bytes.of(octets)).part(0);
     }
 
     /** Encodes one element: tag, length, content. */

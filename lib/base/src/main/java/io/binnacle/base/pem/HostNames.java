@@ -1,5 +1,9 @@
 package io.binnacle.base.pem;
 
+import java.util.Set;
+import java.util.Arrays;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import io.binnacle.base.Bytes;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -9,9 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
-import javax.naming.ldap.Rdn;
 import org.jspecify.annotations.Nullable;
 
 /** The names in a certificate (RFC 5280 §4.2.1.6), read as Go reads them. Pure functions. */
@@ -23,6 +24,10 @@ public final class HostNames {
     static final int DNS = 0x82;
     static final int URI = 0x86;
     static final int IP = 0x87;
+    static final Set<Integer> KINDS = Set.of(EMAIL, DNS, URI, IP);
+
+    private static final byte[] COMMON_NAME = Der.oid("2.5.4.3");
+    private static final int BMP_STRING = 30;
 
     private static final int LISTED_MAX = 100;
     private static final Pattern LITERAL = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*");
@@ -57,6 +62,21 @@ public final class HostNames {
         } catch (CertificateParsingException malformed) {
             return List.of(); // not valid for any name
         }
+    }
+
+    /** Fails if the alternative names are malformed. Returns whether any is of a kind that Go knows. */
+    static boolean checkAlternatives(X509Certificate certificate) throws CertificateParsingException {
+        boolean known = false;
+        for (Der.Element name : Der.extension(certificate, ALTERNATIVES)) {
+            if (!KINDS.contains(name.tag())) continue;
+            known = true;
+            int length = name.content().length();
+            boolean valid = name.tag() == IP
+                    ? length == 4 || length == 16
+                    : name.content().toUtf8().chars().allMatch(letter -> letter < 0x80);
+            if (!valid) throw new CertificateParsingException("invalid subject alternative name");
+        }
+        return known;
     }
 
     /** Whether the certificate is valid for a host; a leftmost {@code *} matches any single label. */
@@ -95,7 +115,7 @@ public final class HostNames {
         int dot = wanted.indexOf('.');
         boolean wild =
                 pattern.startsWith("*.") && dot > 0 && wanted.substring(dot).equals(pattern.substring(1));
-        return !wanted.isEmpty() && (wild || pattern.equals(wanted));
+        return !wanted.isEmpty() && (wild || pattern.equals(wanted) || pattern.equals(host.toLowerCase(Locale.ROOT)));
     }
 
     private static boolean hasAlternatives(X509Certificate certificate) {
@@ -143,14 +163,26 @@ public final class HostNames {
     /** The subject's common name: the last if there are several, or empty if there is none. */
     public static String commonName(X509Certificate certificate) {
         try {
-            for (Rdn part : new LdapName(certificate.getSubjectX500Principal().getName())
-                    .getRdns()
-                    .reversed()) {
-                if (part.getType().equalsIgnoreCase("CN")) return String.valueOf(part.getValue());
+            String last = "";
+            Bytes subject = Bytes.of(certificate.getSubjectX500Principal().getEncoded());
+            for (Der.Element set : Der.read(subject).parts()) {
+                for (Der.Element attribute : set.parts()) {
+                    if (Arrays.equals(attribute.part(0).encoded(), COMMON_NAME)) last = string(attribute.part(1));
+                }
             }
-            return "";
-        } catch (InvalidNameException notRfc2253) {
-            throw new IllegalStateException("cannot parse a subject name formatted by the JDK", notRfc2253);
+            return last;
+        } catch (CertificateParsingException malformed) {
+            throw new IllegalStateException("cannot parse a subject name encoded by the JDK", malformed);
         }
+    }
+
+    private static String string(Der.Element value) {
+        Charset charset =
+                switch (value.tag()) {
+                    case Der.UTF8 -> StandardCharsets.UTF_8;
+                    case BMP_STRING -> StandardCharsets.UTF_16BE;
+                    default -> StandardCharsets.ISO_8859_1;
+                };
+        return new String(value.content().toByteArray(), charset);
     }
 }

@@ -10,7 +10,6 @@ import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPublicKey;
@@ -95,8 +94,7 @@ public final class PemFile {
 
     private static X509Certificate certificate(Block block) throws CertificateException {
         try {
-            X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
-                    .generateCertificate(new ByteArrayInputStream(block.der.toByteArray()));
+            X509Certificate certificate = new LenientCertificateFactory().engineGenerateCertificate(new ByteArrayInputStream(block.der.toByteArray()));
             if (certificate.getEncoded().length != block.der.length()) {
                 throw new CertificateException("data follows it, such as OpenSSL's trust settings");
             }

@@ -1,5 +1,6 @@
 package io.binnacle.client.etcd;
 
+import io.binnacle.base.pem.LenientCertificateFactory;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.pem.Authorities;
@@ -58,6 +59,7 @@ public record TlsSettings(boolean configured, String certificate, String key, St
      * @param warn receives a log message and the reason when a rotated file is not taken
      */
     public SSLContext context(Console console, BiConsumer<String, String> warn) throws Unusable {
+        LenientCertificateFactory.install();
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(certificate.isEmpty() ? null : keys(console, warn), trust(console, warn), null);

@@ -1,5 +1,6 @@
 package io.binnacle.rpc.netty;
 
+import java.math.BigInteger;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.pem.CertifiedKey;
 import io.binnacle.base.pem.Der;
@@ -30,9 +31,9 @@ public final class Revocations {
      */
     static String find(Path file, List<X509Certificate> shown) {
         try {
-            Set<Bytes> revoked = serials(CertifiedKey.read(file));
+            Set<BigInteger> revoked = serials(CertifiedKey.read(file));
             for (X509Certificate certificate : shown) {
-                if (!revoked.contains(Bytes.of(certificate.getSerialNumber().toByteArray()))) continue;
+                if (!revoked.contains(certificate.getSerialNumber())) continue;
                 String serial = certificate.getSerialNumber().toString(16); // printed as whole bytes
                 return "transport: certificate serial " + (serial.length() % 2 == 0 ? "" : "0") + serial + " revoked";
             }
@@ -45,13 +46,17 @@ public final class Revocations {
     }
 
     /** The entries are the only SEQUENCE after the time of issue. A certificate has no such time at this depth. */
-    private static Set<Bytes> serials(Bytes der) throws CertificateParsingException {
-        Set<Bytes> serials = new HashSet<>();
+    private static Set<BigInteger> serials(Bytes der) throws CertificateParsingException {
+        Set<BigInteger> serials = new HashSet<>();
         boolean dated = false;
         for (Der.Element field : Der.read(der).part(0).parts()) {
             dated |= field.tag() == Der.UTC_TIME || field.tag() == Der.GENERALIZED_TIME;
             if (!dated || field.tag() != Der.SEQUENCE) continue;
-            for (Der.Element entry : field.parts()) serials.add(entry.part(0).content());
+            for (Der.Element entry : field.parts()) {
+                Bytes serial = entry.part(0).content();
+                if (serial.isEmpty()) throw new CertificateParsingException("empty serial number");
+                serials.add(new BigInteger(serial.toByteArray()));
+            }
         }
         if (!dated) throw new CertificateParsingException("not a revocation list");
         return serials;

@@ -16,21 +16,19 @@ import java.util.function.UnaryOperator;
 
 /** Certificates as people and their tools make them, each with etcd's verdict. All are for 127.0.0.1. */
 final class Specimens {
-    private static final String CA = "basicConstraints=critical,CA:true";
-    private static final String HOST = "subjectAltName=IP:127.0.0.1";
-    private static final String BOTH = HOST + "|extendedKeyUsage=serverAuth,clientAuth";
+    static final String CA = "basicConstraints=critical,CA:true";
+    static final String HOST = "subjectAltName=IP:127.0.0.1";
+    static final String BOTH = HOST + "|extendedKeyUsage=serverAuth,clientAuth";
     private static final String NO_IDS = "|subjectKeyIdentifier=none|authorityKeyIdentifier=none";
-    private static final String P521 = "EC -pkeyopt ec_paramgen_curve:P-521";
-    private static final String PSS = "-sigopt rsa_padding_mode:pss -sigopt rsa_pss_saltlen:";
+    static final String P521 = "EC -pkeyopt ec_paramgen_curve:P-521";
+    static final String PSS = "-sigopt rsa_padding_mode:pss -sigopt rsa_pss_saltlen:";
 
     final OpenSsl openssl;
     final Issued root;
     /** Those that BoringSSL can handle. The first is an ordinary one under {@link #root}. */
     final List<Specimen> common = new ArrayList<>();
-    /** Those that need the JDK's TLS, though their CA does not give that away. */
+    /** Those that need the JDK's TLS. */
     final List<Specimen> uncommon = new ArrayList<>();
-    /** Those whose CA calls for the JDK's TLS. */
-    final List<Specimen> uncommonRoots = new ArrayList<>();
     /** Ordinary certificates in other file formats. */
     final List<Specimen> encodings = new ArrayList<>();
 
@@ -41,6 +39,7 @@ final class Specimens {
         this.root = root(CA);
         usages();
         profiles();
+        emptyNames();
         keys();
         authorities();
         chains();
@@ -50,24 +49,24 @@ final class Specimens {
     }
 
     List<Specimen> all() {
-        return List.of(common, uncommon, uncommonRoots, encodings).stream()
+        return List.of(common, uncommon, encodings).stream()
                 .flatMap(List::stream)
                 .toList();
     }
 
-    private static String rsa(int bits) {
+    static String rsa(int bits) {
         return "RSA -pkeyopt rsa_keygen_bits:" + bits;
     }
 
-    private String name() {
+    String name() {
         return "/CN=n" + names++;
     }
 
-    private Issued root(String extensions) {
+    Issued root(String extensions) {
         return root(P256, extensions);
     }
 
-    private Issued root(String algorithm, String extensions) {
+    Issued root(String algorithm, String extensions) {
         return openssl.issue(name(), openssl.key(algorithm), null, extensions, "");
     }
 
@@ -75,11 +74,11 @@ final class Specimens {
         return under(issuer, BOTH);
     }
 
-    private Issued under(Issued issuer, String extensions) {
+    Issued under(Issued issuer, String extensions) {
         return under(issuer, P256, extensions, "");
     }
 
-    private Issued under(Issued issuer, String algorithm, String extensions, String options) {
+    Issued under(Issued issuer, String algorithm, String extensions, String options) {
         return openssl.issue(name(), openssl.key(algorithm), issuer, extensions, options);
     }
 
@@ -130,8 +129,20 @@ final class Specimens {
         Issued cfssl = root(CA + ",pathlen:2|keyUsage=critical,keyCertSign,cRLSign");
         common.add(of("cfssl", GOOD, cfssl, under(cfssl, usual)));
         leaf(GOOD, "subjectAltName=DER:3008820087047f000001"); // cfssl, with "" among the hosts
-        Issued nameless = openssl.issue("/", openssl.key(P256), root, "subjectAltName=critical,IP:127.0.0.1", "");
-        common.add(of("cert-manager, without a subject", GOOD, root, nameless));
+    }
+
+    /** cert-manager and SPIFFE leave the subject empty, and so the issuer of a self-signed one. */
+    private void emptyNames() {
+        for (String names : List.of("critical,", "", "critical,URI:spiffe://a_b.invalid/etcd,", "critical,URI:etcd,")) {
+            Issued leaf = openssl.issue("/", openssl.key(P256), root, "subjectAltName=" + names + "IP:127.0.0.1", "");
+            common.add(of("no subject, " + names, GOOD, root, leaf));
+        }
+        common.add(of("no name at all", CLIENT_ONLY, root, openssl.issue("/", openssl.key(P256), root, "", "")));
+        Issued nameless = openssl.issue("/", openssl.key(rsa(2048)), null, CA, "");
+        common.add(of("no issuer", GOOD, nameless, under(nameless)));
+        common.add(of("no issuer, RSA-PSS", GOOD, nameless, under(nameless, P256, BOTH, "-md sha256 " + PSS + "digest")));
+        Issued impostor = openssl.issue("/", openssl.key(rsa(1024)), null, CA, "");
+        common.add(of("no issuer, and another key", BAD, nameless, under(impostor)));
     }
 
     private void keys() {
@@ -141,9 +152,9 @@ final class Specimens {
             common.add(of("CA " + key, GOOD, authority, under(authority)));
         }
         for (String key : List.of(P521, "ED25519")) {
-            uncommon.add(of("leaf " + key, GOOD, root, under(root, key, BOTH, "")));
+            common.add(of("leaf " + key, GOOD, root, under(root, key, BOTH, "")));
             Issued authority = root(key, CA);
-            uncommonRoots.add(of("all " + key, GOOD, authority, under(authority, key, BOTH, "")));
+            common.add(of("all " + key, GOOD, authority, under(authority, key, BOTH, "")));
         }
         Issued weak = root(rsa(768), CA);
         common.add(of("CA with 768 bits", BAD, weak, under(weak)));

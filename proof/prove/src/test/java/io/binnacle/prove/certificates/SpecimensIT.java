@@ -66,26 +66,34 @@ final class SpecimensIT {
 
     /** A member with an ordinary certificate that trusts the CAs of all these specimens. */
     private SecureMember trusting(List<Specimen> trusted) throws IOException {
+        return trusting(trusted, plain);
+    }
+
+    private SecureMember trusting(List<Specimen> trusted, Specimen presented) throws IOException {
         String bundle = trusted.stream().map(Specimen::authorities).distinct().collect(Collectors.joining());
-        Specimen own = new Specimen("own", GOOD, bundle, plain.certificate(), plain.key());
+        Specimen own = new Specimen("own", GOOD, bundle, presented.certificate(), presented.key());
         return SecureMember.in(own.writeTo(Files.createTempDirectory(temp, "m")));
     }
 
     private static List<Specimen> everyKind() {
-        return Stream.of(specimens.common, specimens.uncommon, specimens.uncommonRoots)
-                .flatMap(List::stream)
-                .toList();
+        return joined(specimens.common, specimens.uncommon);
+    }
+
+    private static List<Specimen> joined(List<Specimen> first, List<Specimen> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 
     @Test
     void clientsAndPeersAreAdmittedAsByEtcd() throws Exception {
-        admit("etcd", false, everyKind());
-        admit("BoringSSL", true, specimens.common);
-        admit("the JDK", true, everyKind());
+        List<Specimen> edges = new EdgeSpecimens(specimens).all;
+        Issued onP521 = specimens.under(specimens.root, Specimens.P521, Specimens.BOTH, "");
+        admit("etcd", false, plain, joined(everyKind(), edges));
+        admit("BoringSSL", true, plain, joined(specimens.common, edges));
+        admit("the JDK", true, Specimens.of("own", GOOD, specimens.root, onP521), everyKind());
     }
 
-    private void admit(String by, boolean ours, List<Specimen> clients) throws IOException {
-        SecureMember member = trusting(clients);
+    private void admit(String by, boolean ours, Specimen own, List<Specimen> clients) throws IOException {
+        SecureMember member = trusting(clients, own);
         try (ServerProcess process = member.launch(server(ours))) {
             awaitServing(process);
             for (Specimen each : clients) {
@@ -101,7 +109,7 @@ final class SpecimensIT {
     }
 
     @Test
-    void aCertificateThatBoringSslRefusesIsAdmittedAtTheSecondAttemptAndOthersThenAtTheFirst() throws Exception {
+    void aKeyUsageThatBoringSslRefusesIsAdmittedAtTheSecondAttemptAndOthersThenAtTheFirst() throws Exception {
         SecureMember member = trusting(List.of(plain));
         for (Specimen each : specimens.uncommon) {
             try (ServerProcess process = member.launch(server(true))) {

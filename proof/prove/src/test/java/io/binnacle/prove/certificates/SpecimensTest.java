@@ -1,5 +1,10 @@
 package io.binnacle.prove.certificates;
 
+import java.util.ArrayList;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.pem.PemFile;
+import io.binnacle.base.pem.HostNames;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.LongTest;
@@ -22,7 +27,10 @@ final class SpecimensTest {
     @Test
     void everySpecimenGetsItsVerdict(@TempDir Path temp) throws Exception {
         SoftAssertions softly = new SoftAssertions();
-        for (Specimen each : new Specimens(new OpenSsl(temp)).all()) {
+        Specimens usual = new Specimens(new OpenSsl(temp));
+        List<Specimen> all = new ArrayList<>(usual.all());
+        all.addAll(new EdgeSpecimens(usual).all);
+        for (Specimen each : all) {
             each.writeTo(temp);
             List<X509Certificate> trusted =
                     Authorities.in(temp.resolve("ca.crt"), _ -> {}).current();
@@ -39,19 +47,23 @@ final class SpecimensTest {
     }
 
     @Test
+    void namesAreReadAsByGo(@TempDir Path temp) throws Exception {
+        OpenSsl openssl = new OpenSsl(temp);
+        String subject = "/CN=first/O=a+CN=root -multivalue-rdn";
+        Issued issued = openssl.issue(subject, openssl.key(OpenSsl.P256), null, "subjectAltName=DNS:a.invalid.", "");
+        X509Certificate certificate = PemFile.certificates(Bytes.utf8(issued.certificate())).getFirst();
+
+        assertThat(HostNames.commonName(certificate)).isEqualTo("root");
+        assertThat(HostNames.covers(certificate, "A.invalid.")).isTrue();
+        assertThat(HostNames.covers(certificate, "a.invalid")).isFalse();
+    }
+
+    @Test
     void whatOnlyEtcdCanReadIsRefusedWithItsFileAndReason(@TempDir Path temp) throws Exception {
         OpenSsl openssl = new OpenSsl(temp);
         Path certificate = temp.resolve("tls.crt");
         Path key = temp.resolve("tls.key");
         String names = "subjectAltName=critical,IP:127.0.0.1";
-
-        Issued nameless = openssl.issue("/", openssl.key(OpenSsl.P256), null, names, "");
-        Files.writeString(certificate, nameless.certificate());
-        Files.writeString(key, nameless.key());
-        assertThatThrownBy(() -> CertifiedKey.in(certificate, key))
-                .hasMessageContainingAll(certificate.toString(), "Empty issuer");
-        assertThatThrownBy(() -> Authorities.in(certificate, _ -> {}))
-                .hasMessageContainingAll(certificate.toString(), "Empty issuer");
 
         Issued small = openssl.issue("/CN=a", openssl.key("EC -pkeyopt ec_paramgen_curve:P-224"), null, names, "");
         Files.writeString(certificate, small.certificate());

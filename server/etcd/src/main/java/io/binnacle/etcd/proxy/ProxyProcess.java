@@ -1,5 +1,6 @@
 package io.binnacle.etcd.proxy;
 
+import io.binnacle.base.pem.LenientCertificateFactory;
 import io.binnacle.base.Release;
 import io.binnacle.base.Threads;
 import io.binnacle.base.command.FlagValues;
@@ -101,6 +102,7 @@ final class ProxyProcess implements AutoCloseable {
      */
     static ProxyProcess start(FlagValues flags, List<String> commandLine)
             throws StartError, IOException, GeneralSecurityException, ConfigError, InterruptedException {
+        LenientCertificateFactory.install();
         ProxyProcess proxy = new ProxyProcess(flags);
         boolean done = false;
         try {
