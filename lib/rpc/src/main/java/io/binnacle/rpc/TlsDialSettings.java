@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param certificate PEM file with the certificate to present, read on each handshake; null for none
  * @param key PEM file with its private key; null for none
  * @param authorities the CAs trusted to sign server certificates; their owner reloads them
- * @param unchecked whether to accept any certificate
+ * @param insecureSkipVerify whether to accept any certificate
  * @param serverName the name the server's certificate must be valid for; empty for the dialled host
- * @param serverHosts the server's certificate must also be valid for one of these names; empty to allow any
- * @param serverNames the server's certificate must have one of these common names; empty to allow any
+ * @param allowedHostnames the server's certificate must also be valid for one of these names; empty to allow any
+ * @param allowedCommonNames the server's certificate must have one of these common names; empty to allow any
  * @param suites cipher suite names for TLS 1.2; empty for the defaults
  * @param versions {@code TLSv1.2}, {@code TLSv1.3} or both
  */
@@ -22,17 +22,17 @@ public record TlsDialSettings(
         @Nullable Path certificate,
         @Nullable Path key,
         Authorities authorities,
-        boolean unchecked,
+        boolean insecureSkipVerify,
         String serverName,
-        List<String> serverHosts,
-        List<String> serverNames,
+        List<String> allowedHostnames,
+        List<String> allowedCommonNames,
         List<String> suites,
         List<String> versions) {
 
     /** Copies the lists. */
     public TlsDialSettings {
-        serverHosts = List.copyOf(serverHosts);
-        serverNames = List.copyOf(serverNames);
+        allowedHostnames = List.copyOf(allowedHostnames);
+        allowedCommonNames = List.copyOf(allowedCommonNames);
         suites = List.copyOf(suites);
         versions = List.copyOf(versions);
     }

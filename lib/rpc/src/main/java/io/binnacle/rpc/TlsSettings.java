@@ -10,36 +10,36 @@ import org.jspecify.annotations.Nullable;
  *
  * @param certificate PEM file with the server's certificate and the chain to its CA; read on each handshake
  * @param key PEM file with its private key; read on each handshake
- * @param clientsShown whether clients must present a certificate
+ * @param requireClientCertificate whether clients must present a certificate
  * @param authorities the CAs trusted to sign client certificates; their owner reloads them
  * @param revocations DER file listing revoked certificates, read for each connection; null for none
- * @param clientHosts a client's certificate must be valid for one of these names; empty to allow any
- * @param clientNames a client's certificate must have one of these common names; empty to allow any
- * @param addressChecked whether a client certificate that lists any names or addresses must be valid for the client's
- *     source address
+ * @param allowedHostnames a client's certificate must be valid for one of these names; empty to allow any
+ * @param allowedCommonNames a client's certificate must have one of these common names; empty to allow any
+ * @param verifyClientAddress whether a client certificate that lists any names or addresses must be valid for the
+ *     client's source address
  * @param suites cipher suite names for TLS 1.2; empty for the defaults
  * @param versions {@code TLSv1.2}, {@code TLSv1.3} or both
  * @param protocols the ALPN protocols to offer, most preferred first
- * @param plainToo whether connections that do not start with TLS are served in plaintext
+ * @param allowPlaintext whether connections that do not start with TLS are served in plaintext
  */
 public record TlsSettings(
         Path certificate,
         Path key,
-        boolean clientsShown,
+        boolean requireClientCertificate,
         Authorities authorities,
         @Nullable Path revocations,
-        List<String> clientHosts,
-        List<String> clientNames,
-        boolean addressChecked,
+        List<String> allowedHostnames,
+        List<String> allowedCommonNames,
+        boolean verifyClientAddress,
         List<String> suites,
         List<String> versions,
         List<String> protocols,
-        boolean plainToo) {
+        boolean allowPlaintext) {
 
     /** Copies the lists. */
     public TlsSettings {
-        clientHosts = List.copyOf(clientHosts);
-        clientNames = List.copyOf(clientNames);
+        allowedHostnames = List.copyOf(allowedHostnames);
+        allowedCommonNames = List.copyOf(allowedCommonNames);
         suites = List.copyOf(suites);
         versions = List.copyOf(versions);
         protocols = List.copyOf(protocols);

@@ -67,7 +67,7 @@ public final class ChainCheck {
     /** Failure categories, each of which maps to a different TLS alert. */
     public enum Kind {
         /** Expired or not yet valid. */
-        UNTIMELY,
+        EXPIRED,
         /** Signed by an unknown CA. */
         UNKNOWN_ISSUER,
         /** Valid, but its name is not allowed. */
@@ -95,9 +95,9 @@ public final class ChainCheck {
      *
      * @param host the host it must be valid for; null for any
      */
-    public @Nullable Flaw flaw(List<X509Certificate> shown, @Nullable String host) {
-        X509Certificate leaf = shown.getFirst();
-        Search search = new Search(shown);
+    public @Nullable Flaw flaw(List<X509Certificate> presented, @Nullable String host) {
+        X509Certificate leaf = presented.getFirst();
+        Search search = new Search(presented);
         Flaw own = unusable(leaf, search.now);
         if (own != null) return own;
         String mismatch = host == null ? "" : HostNames.mismatch(leaf, host);
@@ -115,8 +115,8 @@ public final class ChainCheck {
         private @Nullable Flaw ofIssuer; // a true issuer that may not be used
         private String hint = ""; // a certificate with the issuer's name
 
-        Search(List<X509Certificate> shown) {
-            shown.stream().skip(1).filter(each -> !authorities.contains(each)).forEach(issuers::add);
+        Search(List<X509Certificate> presented) {
+            presented.stream().skip(1).filter(each -> !authorities.contains(each)).forEach(issuers::add);
         }
 
         /** Whether this path, leaf first, continues to a CA. */
@@ -208,7 +208,7 @@ public final class ChainCheck {
         return new Flaw(
                 "x509: certificate has expired or is not yet valid: current time " + text(now, ZoneId.systemDefault())
                         + (early ? " is before " : " is after ") + text(bound.toInstant(), ZoneOffset.UTC),
-                Kind.UNTIMELY);
+                Kind.EXPIRED);
     }
 
     /** The JDK takes a malformed extension that is not critical for an absent one, which would allow everything. */

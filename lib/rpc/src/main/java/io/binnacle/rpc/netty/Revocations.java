@@ -29,10 +29,10 @@ public final class Revocations {
      * Returns the reason to reject a client with these certificates, or an empty string if none is revoked. An
      * unreadable list rejects every client.
      */
-    static String find(Path file, List<X509Certificate> shown) {
+    static String find(Path file, List<X509Certificate> presented) {
         try {
             Set<BigInteger> revoked = serials(CertifiedKey.read(file));
-            for (X509Certificate certificate : shown) {
+            for (X509Certificate certificate : presented) {
                 if (!revoked.contains(certificate.getSerialNumber())) continue;
                 String serial = certificate.getSerialNumber().toString(16); // printed as whole bytes
                 return "transport: certificate serial " + (serial.length() % 2 == 0 ? "" : "0") + serial + " revoked";

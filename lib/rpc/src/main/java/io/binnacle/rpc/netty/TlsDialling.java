@@ -35,7 +35,7 @@ public final class TlsDialling implements NettyHttpClient.Encryption {
      */
     public TlsDialling(TlsDialSettings settings) throws GeneralSecurityException, IOException {
         this.settings = settings;
-        this.names = new AllowedNames(settings.serverHosts(), settings.serverNames());
+        this.names = new AllowedNames(settings.allowedHostnames(), settings.allowedCommonNames());
         this.context = new ReloadedContext(settings.certificate(), settings.key(), settings.authorities(), this::make);
         if (settings.certificate() != null) context.now(library("")); // plaintext members never need a context
     }
@@ -60,19 +60,19 @@ public final class TlsDialling implements NettyHttpClient.Encryption {
 
     private SslContext make(@Nullable CertifiedKey own, SslProvider library)
             throws GeneralSecurityException, IOException {
-        ChainCheck chains = settings.unchecked()
+        ChainCheck chains = settings.insecureSkipVerify()
                 ? null
                 : new ChainCheck(settings.authorities().current(), ChainCheck.SERVER_USAGE);
         SslContextBuilder builder = SslContextBuilder.forClient()
-                .endpointIdentificationAlgorithm(null) // host names are verified by the judge
+                .endpointIdentificationAlgorithm(null) // host names are verified by the verifier
                 .trustManager(
-                        new ShownCertificates((certificates, host) -> judge(chains, certificates, host), List.of()));
+                        new PeerTrustManager((certificates, host) -> verify(chains, certificates, host), List.of()));
         if (own != null) builder.keyManager(new OwnKey(() -> own));
         return TlsEncryption.build(builder, library, settings.versions(), settings.suites());
     }
 
     /** Accepts any certificate if there is no chain check. */
-    private ChainCheck.@Nullable Flaw judge(
+    private ChainCheck.@Nullable Flaw verify(
             @Nullable ChainCheck chains, List<X509Certificate> certificates, @Nullable String host) {
         if (chains == null) return null;
         ChainCheck.Flaw flaw = chains.flaw(certificates, host);

@@ -54,10 +54,10 @@ public final class TlsEncryption implements RpcServer.Encryption {
          *
          * @param remote the client's address
          * @param serverName the server name the client requested; empty if not sent
-         * @param shown the client's certificates, leaf first; empty if it presented none
+         * @param presented the client's certificates, leaf first; empty if it presented none
          * @param why the reason, worded as in Go's TLS
          */
-        void refused(String remote, String serverName, List<X509Certificate> shown, String why);
+        void refused(String remote, String serverName, List<X509Certificate> presented, String why);
     }
 
     private final TlsSettings settings;
@@ -80,8 +80,8 @@ public final class TlsEncryption implements RpcServer.Encryption {
         this.settings = settings;
         this.addresses = new AddressCheck(Lookups.ADDRESSES, lookups);
         this.refusals = refusals;
-        this.libraries = new TlsLibraries(settings.clientsShown());
-        this.names = new AllowedNames(settings.clientHosts(), settings.clientNames());
+        this.libraries = new TlsLibraries(settings.requireClientCertificate());
+        this.names = new AllowedNames(settings.allowedHostnames(), settings.allowedCommonNames());
         this.context = new ReloadedContext(settings.certificate(), settings.key(), settings.authorities(), this::make);
         context.now(libraries.choose(""));
     }
@@ -93,7 +93,7 @@ public final class TlsEncryption implements RpcServer.Encryption {
 
     @Override
     public void encrypt(ChannelPipeline pipeline) {
-        if (settings.plainToo()) {
+        if (settings.allowPlaintext()) {
             pipeline.addLast(new SchemeSniffer(this::begin));
         } else {
             begin(pipeline);
@@ -110,8 +110,8 @@ public final class TlsEncryption implements RpcServer.Encryption {
                 : "";
         try {
             SslHandler handler = libraries.prepared(context.now(libraries.choose(host)).newHandler(pipeline.channel().alloc()));
-            handler.handshakeFuture().addListener(shaken -> {
-                if (settings.clientsShown() && !shaken.isSuccess()) libraries.failed(host, handler, shaken.cause());
+            handler.handshakeFuture().addListener(handshake -> {
+                if (settings.requireClientCertificate() && !handshake.isSuccess()) libraries.failed(host, handler, handshake.cause());
             });
             handler.setHandshakeTimeoutMillis(HANDSHAKE_MILLIS_MAX);
             pipeline.addFirst(handler);
@@ -119,13 +119,13 @@ public final class TlsEncryption implements RpcServer.Encryption {
             pipeline.addFirst(
                     new InternalErrorAlert(String.valueOf(unusable.getMessage()), why -> guard.unusable(its, why)));
         }
-        pipeline.addFirst(new HelloReader((ctx, hello) -> guard.welcome(ctx, hello)));
+        pipeline.addFirst(new HelloReader((ctx, hello) -> guard.acceptsHello(ctx, hello)));
     }
 
-    private ChainCheck.@Nullable Flaw judge(ChainCheck chains, List<X509Certificate> shown) {
-        ChainCheck.Flaw flaw = chains.flaw(shown, null);
-        if (flaw == null) flaw = names.flaw(shown.getFirst());
-        if (flaw == null) libraries.verified(shown.getFirst());
+    private ChainCheck.@Nullable Flaw verify(ChainCheck chains, List<X509Certificate> presented) {
+        ChainCheck.Flaw flaw = chains.flaw(presented, null);
+        if (flaw == null) flaw = names.flaw(presented.getFirst());
+        if (flaw == null) libraries.verified(presented.getFirst());
         return flaw;
     }
 
@@ -134,10 +134,10 @@ public final class TlsEncryption implements RpcServer.Encryption {
         CertifiedKey own = Check.present(pair);
         Authorities trusted = settings.authorities();
         ChainCheck chains =
-                new ChainCheck(settings.clientsShown() ? trusted.current() : List.of(), ChainCheck.CLIENT_USAGE);
+                new ChainCheck(settings.requireClientCertificate() ? trusted.current() : List.of(), ChainCheck.CLIENT_USAGE);
         SslContextBuilder builder = SslContextBuilder.forServer(own.key(), own.chain())
                 .keyStoreType(PLAIN_STORE)
-                .clientAuth(settings.clientsShown() ? ClientAuth.REQUIRE : ClientAuth.NONE);
+                .clientAuth(settings.requireClientCertificate() ? ClientAuth.REQUIRE : ClientAuth.NONE);
         if (!settings.protocols().isEmpty()) {
             builder.applicationProtocolConfig(new ApplicationProtocolConfig(
                     Protocol.ALPN,
@@ -146,7 +146,7 @@ public final class TlsEncryption implements RpcServer.Encryption {
                     settings.protocols()));
         }
         // Also if no certificate is asked for: without a trust manager, Netty loads all of the JDK's root CAs.
-        builder.trustManager(new ShownCertificates((shown, _) -> judge(chains, shown), trusted.named()));
+        builder.trustManager(new PeerTrustManager((presented, _) -> verify(chains, presented), trusted.named()));
         return build(builder, library, settings.versions(), settings.suites());
     }
 

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * The reason a handshake failed, worded as in Go's TLS because people search logs for those messages.
  *
  * @param text the reason; empty if the client simply disconnected
- * @param shown the client's certificates, if they caused the failure
+ * @param presented the client's certificates, if they caused the failure
  */
-record TlsFailure(String text, List<X509Certificate> shown) {
+record TlsFailure(String text, List<X509Certificate> presented) {
 
     private static final String VERSIONS = "tls: client offered only unsupported versions";
     private static final String REMOTE = "remote error: tls: ";
@@ -64,8 +64,8 @@ record TlsFailure(String text, List<X509Certificate> shown) {
     static TlsFailure ofClient(Throwable failure, ClientHello hello, Channel channel) {
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) { // the reason may be a nested cause
-            if (cause instanceof ShownCertificates.Unaccepted unaccepted) {
-                return new TlsFailure(prefixed(String.valueOf(unaccepted.getMessage())), unaccepted.shown());
+            if (cause instanceof PeerTrustManager.Rejected rejected) {
+                return new TlsFailure(prefixed(String.valueOf(rejected.getMessage())), rejected.presented());
             }
             String text = named(cause, channel);
             if (text != null) return new TlsFailure(text, List.of());
@@ -85,8 +85,8 @@ record TlsFailure(String text, List<X509Certificate> shown) {
     static String ofServer(Throwable failure, Channel channel) {
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) {
-            if (cause instanceof ShownCertificates.Unaccepted unaccepted) {
-                return String.valueOf(unaccepted.getMessage());
+            if (cause instanceof PeerTrustManager.Rejected rejected) {
+                return String.valueOf(rejected.getMessage());
             }
             if (cause instanceof NotSslRecordException notTls) return notTls(notTls);
             if (cause instanceof SslHandshakeTimeoutException) return "net/http: TLS handshake timeout";

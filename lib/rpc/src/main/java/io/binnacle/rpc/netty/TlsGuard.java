@@ -37,7 +37,7 @@ final class TlsGuard extends ChannelInboundHandlerAdapter {
     }
 
     /** Checks the ClientHello and returns whether the handshake may proceed. */
-    boolean welcome(ChannelHandlerContext ctx, ClientHello came) {
+    boolean acceptsHello(ChannelHandlerContext ctx, ClientHello came) {
         // A client that speaks only HTTP/1.1 needs no protocol negotiation.
         boolean unknown = !settings.protocols().isEmpty()
                 && !came.protocols().isEmpty()
@@ -60,10 +60,10 @@ final class TlsGuard extends ChannelInboundHandlerAdapter {
         refuse(ctx, List.of(), why);
     }
 
-    private void refuse(ChannelHandlerContext ctx, List<X509Certificate> shown, String why) {
+    private void refuse(ChannelHandlerContext ctx, List<X509Certificate> presented, String why) {
         if (refused) return;
         refused = true;
-        refusals.refused(Peer.of(ctx.channel()).address(), hello.serverName(), shown, why);
+        refusals.refused(Peer.of(ctx.channel()).address(), hello.serverName(), presented, why);
     }
 
     @Override
@@ -83,50 +83,50 @@ final class TlsGuard extends ChannelInboundHandlerAdapter {
         if (failure.text().isEmpty()) {
             refused = true; // the client disconnected: nothing to report
         } else {
-            refuse(ctx, failure.shown(), failure.text());
+            refuse(ctx, failure.presented(), failure.text());
         }
     }
 
     private void check(ChannelHandlerContext ctx) {
-        List<X509Certificate> shown = Peer.of(ctx.channel()).certificates();
-        if (shown.isEmpty()) return;
-        if (!settings.addressChecked() || !(ctx.channel().remoteAddress() instanceof InetSocketAddress remote)) {
-            checkRevocations(ctx, shown);
+        List<X509Certificate> presented = Peer.of(ctx.channel()).certificates();
+        if (presented.isEmpty()) return;
+        if (!settings.verifyClientAddress() || !(ctx.channel().remoteAddress() instanceof InetSocketAddress remote)) {
+            checkRevocations(ctx, presented);
             return;
         }
-        CompletableFuture<String> flaw = addresses.flaw(shown.getFirst(), remote.getAddress());
+        CompletableFuture<String> flaw = addresses.flaw(presented.getFirst(), remote.getAddress());
         if (flaw.isDone()) {
-            addressChecked(ctx, shown, flaw.join());
+            addressChecked(ctx, presented, flaw.join());
         } else {
             waiting = true;
             ctx.channel().config().setAutoRead(false);
-            flaw.thenAccept(why -> ctx.executor().execute(() -> lookedUp(ctx, shown, why)));
+            flaw.thenAccept(why -> ctx.executor().execute(() -> lookedUp(ctx, presented, why)));
         }
     }
 
-    private void lookedUp(ChannelHandlerContext ctx, List<X509Certificate> shown, String flaw) {
+    private void lookedUp(ChannelHandlerContext ctx, List<X509Certificate> presented, String flaw) {
         waiting = false;
-        addressChecked(ctx, shown, flaw);
+        addressChecked(ctx, presented, flaw);
         for (Object message = held.poll(); message != null; message = held.poll()) channelRead(ctx, message);
         ctx.fireChannelReadComplete();
         ctx.channel().config().setAutoRead(true);
     }
 
-    private void addressChecked(ChannelHandlerContext ctx, List<X509Certificate> shown, String flaw) {
+    private void addressChecked(ChannelHandlerContext ctx, List<X509Certificate> presented, String flaw) {
         if (flaw.isEmpty()) {
-            checkRevocations(ctx, shown);
+            checkRevocations(ctx, presented);
         } else {
-            refuse(ctx, shown, flaw);
+            refuse(ctx, presented, flaw);
             ctx.close();
         }
     }
 
-    private void checkRevocations(ChannelHandlerContext ctx, List<X509Certificate> shown) {
+    private void checkRevocations(ChannelHandlerContext ctx, List<X509Certificate> presented) {
         Path list = settings.revocations();
         if (list == null) return;
-        String why = Revocations.find(list, shown);
+        String why = Revocations.find(list, presented);
         if (why.isEmpty()) return;
-        refuse(ctx, shown, why);
+        refuse(ctx, presented, why);
         ctx.close();
     }
 

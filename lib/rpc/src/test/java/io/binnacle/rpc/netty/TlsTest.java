@@ -106,12 +106,12 @@ class TlsTest {
         file("server.key", own.keyPem());
     }
 
-    private TlsSettings settings(boolean clientsShown, @Nullable Path revocations, List<String> hosts)
+    private TlsSettings settings(boolean requireClientCertificate, @Nullable Path revocations, List<String> hosts)
             throws Exception {
         return new TlsSettings(
                 directory.resolve("server.crt"),
                 directory.resolve("server.key"),
-                clientsShown,
+                requireClientCertificate,
                 Authorities.in(file("ca.crt", authority.certificatePem()), refused::add),
                 revocations,
                 hosts,

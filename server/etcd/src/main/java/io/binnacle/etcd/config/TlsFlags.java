@@ -117,7 +117,7 @@ public record TlsFlags(
     }
 
     /** The settings for a self-signed certificate. As in etcd, only the versions and cipher suites are kept. */
-    public TlsFlags selfMade(String itsCertificate, String itsKey) {
+    public TlsFlags selfSigned(String itsCertificate, String itsKey) {
         return new TlsFlags(
                 itsCertificate,
                 itsKey,

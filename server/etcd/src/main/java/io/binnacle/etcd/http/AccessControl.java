@@ -22,16 +22,16 @@ public final class AccessControl {
 
     private final Set<String> origins;
     private final Set<String> hosts;
-    private final BooleanSupplier namesConfuse;
+    private final BooleanSupplier rejectsCommonName;
 
     /**
-     * {@code namesConfuse}: whether a client whose certificate has a common name would wrongly expect the gateway to
+     * {@code rejectsCommonName}: whether a client whose certificate has a common name would wrongly expect the gateway to
      * authenticate it by that name.
      */
-    public AccessControl(HttpFlags flags, BooleanSupplier namesConfuse) {
+    public AccessControl(HttpFlags flags, BooleanSupplier rejectsCommonName) {
         this.origins = Set.copyOf(flags.cors());
         this.hosts = Set.copyOf(flags.hostWhitelist());
-        this.namesConfuse = namesConfuse;
+        this.rejectsCommonName = rejectsCommonName;
     }
 
     /** Whether the request for this decoded path should be handled. If not, this method sends the response. */
@@ -45,7 +45,7 @@ public final class AccessControl {
         if (exchange.secure()
                 && path.startsWith(JsonApi.PREFIX)
                 && hasNamedCertificate(exchange)
-                && namesConfuse.getAsBoolean()) {
+                && rejectsCommonName.getAsBoolean()) {
             PlainAnswers.text(
                     exchange,
                     400,

@@ -53,17 +53,17 @@ public final class TlsSide {
     private final String name;
     private final TlsFlags flags;
     private final CertificateWatch watch;
-    private final boolean selfMade;
+    private final boolean selfSigned;
     /** The contexts built so far, by whether their port also serves plaintext. */
     private final Map<Boolean, TlsEncryption> encryptions = new HashMap<>();
 
     private boolean pairsChecked;
 
-    private TlsSide(String name, TlsFlags flags, CertificateWatch watch, boolean selfMade) {
+    private TlsSide(String name, TlsFlags flags, CertificateWatch watch, boolean selfSigned) {
         this.name = name;
         this.flags = flags;
         this.watch = watch;
-        this.selfMade = selfMade;
+        this.selfSigned = selfSigned;
     }
 
     /**
@@ -100,7 +100,7 @@ public final class TlsSide {
         } catch (GeneralSecurityException | IOException failed) {
             throw new StartError(String.valueOf(failed.getMessage()), failed);
         }
-        return new TlsSide(name, flags.selfMade(certificate.toString(), key.toString()), watch, true);
+        return new TlsSide(name, flags.selfSigned(certificate.toString(), key.toString()), watch, true);
     }
 
     private static void make(
@@ -185,27 +185,27 @@ public final class TlsSide {
     /**
      * Creates the TLS setup for inbound connections.
      *
-     * @param plainToo whether the same address also serves plaintext
+     * @param allowPlaintext whether the same address also serves plaintext
      */
-    public TlsEncryption listening(boolean plainToo) throws StartError {
-        TlsEncryption known = encryptions.get(plainToo);
+    public TlsEncryption listening(boolean allowPlaintext) throws StartError {
+        TlsEncryption known = encryptions.get(allowPlaintext);
         if (known == null) {
-            known = encryption(plainToo);
-            encryptions.put(plainToo, known);
+            known = encryption(allowPlaintext);
+            encryptions.put(allowPlaintext, known);
         }
         return known;
     }
 
-    private TlsEncryption encryption(boolean plainToo) throws StartError {
+    private TlsEncryption encryption(boolean allowPlaintext) throws StartError {
         try {
             checkPairs();
             checkRevocations();
-            boolean shown = flags.clientCertAuth() || !flags.authorities().isEmpty();
+            boolean required = flags.clientCertAuth() || !flags.authorities().isEmpty();
             return new TlsEncryption(
                     new TlsSettings(
                             Path.of(flags.certificate()),
                             Path.of(flags.key()),
-                            shown,
+                            required,
                             watch.authorities(flags.authorities()),
                             path(flags.revocations()),
                             flags.clientHosts(),
@@ -214,7 +214,7 @@ public final class TlsSide {
                             flags.fullSuites(),
                             flags.versions(),
                             PROTOCOLS,
-                            plainToo),
+                            allowPlaintext),
                     NAMES,
                     this::refused);
         } catch (GeneralSecurityException | IOException unusable) {
@@ -231,7 +231,7 @@ public final class TlsSide {
                     path(own ? flags.clientCertificate() : flags.certificate()),
                     path(own ? flags.clientKey() : flags.key()),
                     watch.authorities(flags.authorities()),
-                    selfMade,
+                    selfSigned,
                     "",
                     hasCertificate() ? flags.clientHosts() : List.of(),
                     hasCertificate() ? flags.allowedNames() : List.of(),
@@ -284,13 +284,13 @@ public final class TlsSide {
                 .log("the revocation list must be a DER file; until it is, all certificates are refused");
     }
 
-    private void refused(String remote, String serverName, List<X509Certificate> shown, String why) {
-        if (selfMade) return; // etcd does not log these with auto TLS
+    private void refused(String remote, String serverName, List<X509Certificate> presented, String why) {
+        if (selfSigned) return; // etcd does not log these with auto TLS
         LoggingEventBuilder line =
                 LOG.atWarn().addKeyValue("remote-addr", remote).addKeyValue("server-name", serverName);
-        if (!shown.isEmpty()) {
-            line = line.addKeyValue("ip-addresses", HostNames.addresses(shown.getFirst()))
-                    .addKeyValue("dns-names", HostNames.dnsNames(shown.getFirst()));
+        if (!presented.isEmpty()) {
+            line = line.addKeyValue("ip-addresses", HostNames.addresses(presented.getFirst()))
+                    .addKeyValue("dns-names", HostNames.dnsNames(presented.getFirst()));
         }
         line.addKeyValue("error", why).log("rejected connection on " + name + " endpoint");
     }

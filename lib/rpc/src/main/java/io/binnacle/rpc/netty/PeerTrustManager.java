@@ -16,54 +16,54 @@ import org.jspecify.annotations.Nullable;
  * The trust manager that verifies the peer's certificates. Failures are reported with Go's TLS error messages, and the
  * peer receives the alert that Go would send. Thread-safe.
  */
-final class ShownCertificates extends X509ExtendedTrustManager {
+final class PeerTrustManager extends X509ExtendedTrustManager {
 
     /** Decides whether to trust a chain. */
     @FunctionalInterface
-    interface Judge {
+    interface Verifier {
         /**
          * Verifies the peer's certificates, given leaf first. Returns the failure, or null if they are valid.
          *
          * @param host the dialled host; null for an incoming connection
          */
-        ChainCheck.@Nullable Flaw flaw(List<X509Certificate> shown, @Nullable String host);
+        ChainCheck.@Nullable Flaw flaw(List<X509Certificate> presented, @Nullable String host);
     }
 
-    private final Judge judge;
+    private final Verifier verifier;
     private final X509Certificate[] issuers;
 
     /**
-     * Creates a trust manager that delegates to the given judge.
+     * Creates a trust manager that delegates to the given verifier.
      *
      * @param issuers the CAs that a server advertises to its clients
      */
-    ShownCertificates(Judge judge, List<X509Certificate> issuers) {
-        this.judge = judge;
+    PeerTrustManager(Verifier verifier, List<X509Certificate> issuers) {
+        this.verifier = verifier;
         this.issuers = issuers.toArray(X509Certificate[]::new);
     }
 
     /** The peer's certificate was rejected. Carries the presented chain if it should be logged. */
-    static final class Unaccepted extends CertificateException {
+    static final class Rejected extends CertificateException {
         private static final long serialVersionUID = 1L;
-        private final transient List<X509Certificate> shown;
+        private final transient List<X509Certificate> presented;
 
-        private Unaccepted(String why, List<X509Certificate> shown) {
+        private Rejected(String why, List<X509Certificate> presented) {
             super(why);
-            this.shown = shown;
+            this.presented = presented;
         }
 
-        List<X509Certificate> shown() {
-            return shown;
+        List<X509Certificate> presented() {
+            return presented;
         }
     }
 
     private void decide(X509Certificate[] chain, @Nullable String host) throws CertificateException {
-        List<X509Certificate> shown = List.of(chain);
-        ChainCheck.Flaw flaw = judge.flaw(shown, host);
+        List<X509Certificate> presented = List.of(chain);
+        ChainCheck.Flaw flaw = verifier.flaw(presented, host);
         if (flaw == null) return;
         // As in Go, certificates that fail verification are not logged.
-        Unaccepted refusal =
-                new Unaccepted(flaw.text(), flaw.kind() == ChainCheck.Kind.NOT_ALLOWED ? shown : List.of());
+        Rejected refusal =
+                new Rejected(flaw.text(), flaw.kind() == ChainCheck.Kind.NOT_ALLOWED ? presented : List.of());
         throw OpenSsl.isAvailable()
                 ? new OpenSslCertificateException(flaw.text(), refusal, code(flaw.kind()))
                 : refusal;
@@ -72,7 +72,7 @@ final class ShownCertificates extends X509ExtendedTrustManager {
     /** BoringSSL derives the alert from an OpenSSL error code; the JDK always sends the same alert. */
     private static int code(ChainCheck.Kind kind) {
         return switch (kind) {
-            case UNTIMELY -> CertificateVerifier.X509_V_ERR_CERT_HAS_EXPIRED;
+            case EXPIRED -> CertificateVerifier.X509_V_ERR_CERT_HAS_EXPIRED;
             case UNKNOWN_ISSUER -> CertificateVerifier.X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY;
             case NOT_ALLOWED, REJECTED -> CertificateVerifier.X509_V_ERR_CERT_REJECTED;
         };
