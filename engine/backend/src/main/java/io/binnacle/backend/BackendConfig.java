@@ -1,5 +1,6 @@
 package io.binnacle.backend;
 
+import io.binnacle.base.HeapShares;
 import io.binnacle.io.Waker;
 import java.util.function.Consumer;
 
@@ -52,7 +53,7 @@ public record BackendConfig(
      */
     public static BackendConfig defaults(Waker committerWaker, Waker committed, Consumer<Throwable> fatal) {
         return new BackendConfig(
-                Math.clamp(Runtime.getRuntime().maxMemory() / 8, 16L << 20, 64L << 20),
+                HeapShares.PROCESS.uncommittedBytes(),
                 4L << 20,
                 Long.MAX_VALUE,
                 100_000_000L,

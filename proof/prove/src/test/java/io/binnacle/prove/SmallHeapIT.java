@@ -1,5 +1,10 @@
 package io.binnacle.prove;
 
+import static io.binnacle.prove.RawRequests.awaitHeaders;
+import static io.binnacle.prove.RawRequests.connect;
+import static io.binnacle.prove.RawRequests.get;
+import static io.binnacle.prove.RawRequests.http1;
+import static io.binnacle.prove.RawRequests.http2;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -12,6 +17,14 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.base.Bytes;
+import io.binnacle.prove.RawRequests.Read;
+import io.binnacle.api.etcdserverpb.WatchRequest;
+import io.binnacle.api.etcdserverpb.WatchCreateRequest;
+import io.binnacle.prove.wire.OpenCall;
+import io.binnacle.prove.wire.Outcome;
+import java.time.Duration;
+import java.util.Arrays;
+
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.ServerCommand;
@@ -57,55 +70,32 @@ final class SmallHeapIT {
     private static final int KEYS = 6;
     private static final int VALUE_BYTES = 1_400_000;
     private static final int REQUESTS = 100;
-    private static final int WAIT_MILLIS_MAX = 120_000;
-
-    // HTTP/2 frame types and flags.
-    private static final int DATA = 0;
-    private static final int HEADERS = 1;
-    private static final int RST_STREAM = 3;
-    private static final int SETTINGS = 4;
-    private static final int END_STREAM = 1;
-    private static final int END_HEADERS = 4;
 
     private static final RangeRequest ONE =
             RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("k0")).build();
     private static final RangeRequest ALL =
             ONE.toBuilder().setRangeEnd(ByteString.copyFromUtf8("l")).build();
-
-    private record Read(String name, String path, String type, Bytes body) {
-        static Read grpc(String name, String method, MessageLite.Builder request) {
-            byte[] message = request.build().toByteArray();
-            ByteBuffer body = ByteBuffer.allocate(5 + message.length)
-                    .put((byte) 0)
-                    .putInt(message.length)
-                    .put(message);
-            return new Read(name, "/etcdserverpb.KV/" + method, "application/grpc", Bytes.of(body.array()));
-        }
-
-        static Read json(String name, String request) {
-            return new Read(name, "/v3/kv/range", "application/json", Bytes.utf8(request));
-        }
-    }
+    private static final Read WATCH = Read.grpc("watch", "Watch/Watch", WatchRequest.newBuilder());
 
     private static List<Read> reads() {
         RangeRequest sorted =
                 ALL.toBuilder().setSortOrder(RangeRequest.SortOrder.DESCEND).build();
         RequestOp range = RequestOp.newBuilder().setRequestRange(ALL).build();
         return List.of(
-                Read.grpc("range", "Range", ALL.toBuilder()),
-                Read.grpc("one key", "Range", ONE.toBuilder()),
-                Read.grpc("sorted by key", "Range", sorted.toBuilder()),
+                Read.grpc("range", "KV/Range", ALL.toBuilder()),
+                Read.grpc("one key", "KV/Range", ONE.toBuilder()),
+                Read.grpc("sorted by key", "KV/Range", sorted.toBuilder()),
                 Read.grpc(
                         "sorted by value",
-                        "Range",
+                        "KV/Range",
                         sorted.toBuilder()
                                 .setSortTarget(RangeRequest.SortTarget.VALUE)
                                 .setLimit(2)),
                 Read.grpc(
                         "transaction",
-                        "Txn",
+                        "KV/Txn",
                         TxnRequest.newBuilder().addSuccess(range).addSuccess(range)),
-                Read.grpc("range stream", "RangeStream", ALL.toBuilder()),
+                Read.grpc("range stream", "KV/RangeStream", ALL.toBuilder()),
                 Read.json("JSON range", "{\"key\":\"azA=\",\"range_end\":\"bA==\"}"),
                 Read.json("JSON key", "{\"key\":\"azA=\"}"));
     }
@@ -135,7 +125,7 @@ final class SmallHeapIT {
                 ask(
                         many,
                         json ? http1(read) : http2(read, 1),
-                        json ? SmallHeapIT::awaitStatusLine : in -> awaitHeaders(in, 1),
+                        json ? RawRequests::awaitStatusLine : in -> awaitHeaders(in, 1),
                         () -> assertServes(member, client, read.name() + " on many connections"));
             }
             assertThat(client.range(ALL).orThrow().getKvsList())
@@ -211,16 +201,14 @@ final class SmallHeapIT {
             client.awaitReads();
             Socket watches = connect(setup.clientPort());
             sockets.add(watches);
-            Read watch = new Read("watch", "/etcdserverpb.Watch/Watch", "application/grpc", Bytes.of(new byte[5]));
-            watches.getOutputStream().write(http2(watch, 8_000));
+            watches.getOutputStream().write(http2(WATCH, 8_000));
             for (int count = 0; count < 400; count++) sockets.add(connect(setup.clientPort()));
             for (int count = 0; count < 60; count++) sockets.add(connect(setup.peerPort()));
             for (int count = 0; count < 12; count++) sockets.add(connect(metricsPort));
 
             for (String limit :
                     List.of("call_bytes", "client_connections", "peer_connections", "metrics_connections")) {
-                String never = "binnacle_limit_reached_total{limit=\"" + limit + "\"} 0";
-                while (get(metricsPort, "/metrics").contains(never)) assertServes(member, client, limit);
+                while (!reached(metricsPort, limit)) assertServes(member, client, limit);
             }
             for (int count = 0; count < 20; count++) assertServes(member, client, "snapshots need new files");
             assertThat(get(setup.peerPort(), "/version")).contains("etcdserver");
@@ -234,13 +222,52 @@ final class SmallHeapIT {
         }
     }
 
-    private static String get(int port, String path) throws IOException {
-        try (Socket socket = connect(port)) {
-            socket.getOutputStream().write(ascii("GET " + path + " HTTP/1.0\r\nHost: localhost\r\n\r\n"));
-            String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(answer).contains(" 200 OK");
-            return answer;
+    @Test
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aMemberSurvivesClientsThatReachEveryLimitAtOnce(@TempDir Path temp) throws Exception {
+        int metricsPort = ServerSetup.freePort();
+        ServerSetup setup = ServerSetup.recorded(temp, List.of("--listen-metrics-urls=http://127.0.0.1:" + metricsPort));
+        List<Socket> sockets = new ArrayList<>();
+        try (ServerProcess member = ServerProcess.start(smallHeap(), setup);
+                EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
+            client.awaitReads();
+            OpenCall watchers = client.open(WATCH.path());
+            for (int count = 0; !reached(metricsPort, "watcher_bytes"); count++) {
+                ByteString key = ByteString.copyFromUtf8(count + "k".repeat(400_000));
+                watchers.send(WatchRequest.newBuilder()
+                        .setCreateRequest(WatchCreateRequest.newBuilder().setKey(key))
+                        .build()
+                        .toByteArray());
+                assertThat(watchers.receive(Duration.ofMinutes(1))).isInstanceOf(Outcome.Message.class);
+            }
+            for (int count = 0; count < 6; count++) send(sockets, setup.clientPort(), http2(WATCH, 4_000));
+            byte[] body = http1(Read.json("unfinished", "{\"key\":\"" + "A".repeat(VALUE_BYTES)));
+            for (int count = 0; count < 30; count++) send(sockets, setup.clientPort(), Arrays.copyOf(body, body.length - 1));
+            while (!reached(metricsPort, "client_connections")) {
+                for (int count = 0; count < 100; count++) send(sockets, setup.clientPort(), http2(WATCH, 3));
+            }
+            while (!reached(metricsPort, "call_bytes")) assertServes(member, client, "calls");
+
+            for (int count = 0; count < 200; count++) put(client, "k" + count % KEYS, 300_000);
+
+            assertServes(member, client, "every limit");
+        } finally {
+            for (Socket socket : sockets) socket.close();
         }
+    }
+
+    /** Sends on a new connection, which the member may close to free memory. */
+    private static void send(List<Socket> sockets, int port, byte[] request) throws IOException {
+        sockets.add(connect(port));
+        try {
+            sockets.getLast().getOutputStream().write(request);
+        } catch (SocketException disconnected) {
+            sockets.removeLast().close();
+        }
+    }
+
+    private static boolean reached(int metricsPort, String limit) throws IOException {
+        return !get(metricsPort, "/metrics").contains("binnacle_limit_reached_total{limit=\"" + limit + "\"} 0");
     }
 
     private static ServerCommand smallHeap() {
@@ -268,14 +295,6 @@ final class SmallHeapIT {
         assertThatCode(() -> put(bystander, "alive", 1))
                 .as(() -> load + "\n" + member.log().tail(3))
                 .doesNotThrowAnyException();
-    }
-
-    private static Socket connect(int port) throws IOException {
-        Socket socket = new Socket();
-        socket.setReceiveBufferSize(16 << 10);
-        socket.setSoTimeout(WAIT_MILLIS_MAX);
-        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-        return socket;
     }
 
     private static Socket secured(Socket plain) throws IOException, GeneralSecurityException {
@@ -307,68 +326,4 @@ final class SmallHeapIT {
         }
     }
 
-    private static void awaitStatusLine(DataInputStream in) throws IOException {
-        byte[] status = new byte[12];
-        in.readFully(status);
-        assertThat(status).isEqualTo(ascii("HTTP/1.1 200"));
-    }
-
-    /** Never opens the flow control window, so the responses stay with the member. */
-    private static void awaitHeaders(DataInputStream in, int streams) throws IOException {
-        Set<Integer> answered = new HashSet<>();
-        while (answered.size() < streams) {
-            int lengthAndType = in.readInt();
-            int flags = in.readByte();
-            int stream = in.readInt();
-            in.skipNBytes(lengthAndType >>> 8);
-            int type = lengthAndType & 0xff;
-            if (type == HEADERS) {
-                assertThat(flags & END_STREAM).as("a response without data").isZero();
-            }
-            if (type == HEADERS || type == RST_STREAM) answered.add(stream);
-        }
-    }
-
-    private static byte[] http1(Read read) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        out.writeBytes(ascii("POST " + read.path() + " HTTP/1.1\r\nHost: localhost\r\n"));
-        out.writeBytes(ascii("Content-Length: " + read.body().length() + "\r\n\r\n"));
-        out.writeBytes(read.body().toByteArray());
-        return out.toByteArray();
-    }
-
-    private static byte[] http2(Read read, int streams) {
-        ByteArrayOutputStream fields = new ByteArrayOutputStream();
-        field(fields, ":method", "POST");
-        field(fields, ":scheme", "http");
-        field(fields, ":authority", "localhost");
-        field(fields, ":path", read.path());
-        field(fields, "content-type", read.type());
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        out.writeBytes(ascii("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"));
-        frame(out, SETTINGS, 0, 0, new byte[0]);
-        for (int stream = 1; stream < 2 * streams; stream += 2) {
-            frame(out, HEADERS, END_HEADERS, stream, fields.toByteArray());
-            frame(out, DATA, END_STREAM, stream, read.body().toByteArray());
-        }
-        return out.toByteArray();
-    }
-
-    /** Writes an HPACK literal with a short name and value. */
-    private static void field(ByteArrayOutputStream out, String name, String value) {
-        out.writeBytes(ascii("\0" + (char) name.length() + name + (char) value.length() + value));
-    }
-
-    private static void frame(ByteArrayOutputStream out, int type, int flags, int stream, byte[] payload) {
-        out.writeBytes(ByteBuffer.allocate(9)
-                .putInt((payload.length << 8) | type)
-                .put((byte) flags)
-                .putInt(stream)
-                .array());
-        out.writeBytes(payload);
-    }
-
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
-    }
 }

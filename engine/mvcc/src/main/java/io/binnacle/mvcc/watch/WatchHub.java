@@ -1,5 +1,6 @@
 package io.binnacle.mvcc.watch;
 
+import io.binnacle.base.HeapShares;
 import io.binnacle.base.Allowance;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
@@ -14,7 +15,7 @@ public final class WatchHub {
     private final List<WatchShard> shards;
     private final WatchCatchUp catchUp;
     private final WatchCounts counts = new WatchCounts();
-    private final Allowance watcherBytes = new Allowance(Runtime.getRuntime().maxMemory() / 4);
+    private final Allowance watcherBytes = new Allowance(HeapShares.PROCESS.watcherBytes());
 
     /**
      * Creates a hub with one shard per loop.

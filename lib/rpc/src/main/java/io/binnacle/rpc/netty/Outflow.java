@@ -1,5 +1,6 @@
 package io.binnacle.rpc.netty;
 
+import io.binnacle.base.HeapShares;
 import io.netty.util.internal.PlatformDependent;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -18,7 +19,7 @@ final class Outflow {
     /** The chunk size when memory is tight. */
     private static final int PIECE_BYTES_TIGHT = 4 * 1024;
 
-    private static final int SHARE = 4; // divisor for both direct memory and the heap
+    private static final int SHARE = 4; // divisor for direct memory
 
     private static final int MARGIN = 4; // divisor for the excess allowed while connections are closing
     private static final int LARGE_BYTES = 16 * 1024; // connections holding less are never closed
@@ -40,7 +41,7 @@ final class Outflow {
     static Outflow ofLoop(int loops) {
         return new Outflow(
                 PlatformDependent.maxDirectMemory() / SHARE / loops,
-                Runtime.getRuntime().maxMemory() / SHARE / loops);
+                HeapShares.PROCESS.bufferBytes() / (MARGIN + 1) * MARGIN / loops);
     }
 
     /** The number of bytes that may currently be handed to a socket. */

@@ -1,5 +1,6 @@
 package io.binnacle.etcd.net;
 
+import io.binnacle.base.HeapShares;
 import io.binnacle.base.Allowance;
 import io.binnacle.base.metrics.Descriptors;
 import io.binnacle.rpc.netty.ServerLimits;
@@ -18,24 +19,23 @@ public record HostShares(ServerLimits clients, ServerLimits peers, ServerLimits 
     /** An idle connection takes 6 KiB, and may have a few calls open for free. */
     private static final int CONNECTION_BYTES = 16 * 1024;
 
-    private static final int HEAP_SHARE = 4; // divisor, for connections and again for calls
     private static final int SPARE_MIN = 64;
 
     /** The shares of what this process has to spare now. */
     public static HostShares ofProcess(int loops) {
-        return of(Descriptors.spare(), Runtime.getRuntime().maxMemory(), loops);
+        return of(Descriptors.spare(), HeapShares.PROCESS, loops);
     }
 
-    static HostShares of(long spareDescriptors, long heapBytes, int loops) {
+    static HostShares of(long spareDescriptors, HeapShares heap, int loops) {
         long spare = Math.max(spareDescriptors, SPARE_MIN);
-        long byHeap = heapBytes / HEAP_SHARE / CONNECTION_BYTES;
-        long sixteenth = Math.min(spare / 16, byHeap / 4);
+        long byHeap = heap.connectionBytes() / CONNECTION_BYTES;
+        long sixteenth = Math.min(spare / 16, byHeap / 8);
         long peers = Math.min(Math.clamp(sixteenth, 48, 4096), spare / 4);
         long metrics = Math.min(Math.clamp(sixteenth / 8, 8, 256), spare / 16);
         int forwards = Math.clamp(peers / 8 / loops, 2, 512); // a leader has room for those of all its followers
         long own = Math.min(Math.clamp(spare / 16, 128, 4096) + (long) forwards * loops, spare / 2);
-        long clients = Math.min(spare - own - peers - metrics, byHeap);
-        Allowance callBytes = new Allowance(heapBytes / HEAP_SHARE);
+        long clients = Math.min(spare - own - peers - metrics, Math.max(byHeap - peers - metrics, byHeap / 2));
+        Allowance callBytes = new Allowance(heap.callBytes());
         return new HostShares(
                 new ServerLimits(new Allowance(clients), false, callBytes),
                 new ServerLimits(new Allowance(peers), true, callBytes),

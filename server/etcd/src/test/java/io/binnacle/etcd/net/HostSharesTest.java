@@ -1,5 +1,6 @@
 package io.binnacle.etcd.net;
 
+import io.binnacle.base.HeapShares;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,18 +13,20 @@ class HostSharesTest {
     @CsvSource({
         "0, 1024, 1, 12, 16, 4",
         "960, 1024, 1, 757, 60, 8",
-        "65472, 128, 1, 2048, 512, 64",
-        "65472, 1024, 2, 16384, 4092, 256",
-        "65472, 4096, 4, 56524, 4092, 256",
-        "2147483647, 65536, 64, 1048576, 4096, 256"
+        "65472, 128, 1, 529, 76, 9",
+        "65472, 1024, 2, 5676, 825, 103",
+        "65472, 4096, 4, 28676, 4092, 256",
+        "2147483647, 65536, 64, 618496, 4096, 256"
     })
     void everyKindOfListenerHasAShareAndDescriptorsAreLeftOver(
             long spare, long heapMiB, int loops, long clients, long peers, long metrics) {
-        HostShares shares = HostShares.of(spare, heapMiB << 20, loops);
+        HostShares shares = HostShares.of(spare, new HeapShares(heapMiB << 20), loops);
 
         assertThat(shares.clients().connections().max()).isEqualTo(clients);
         assertThat(shares.peers().connections().max()).isEqualTo(peers);
         assertThat(shares.metrics().connections().max()).isEqualTo(metrics);
+        assertThat((clients + peers + metrics) * 16 * 1024)
+.isLessThanOrEqualTo(new HeapShares(heapMiB << 20).connectionBytes());
         if (spare == 0) return;
         assertThat(spare - clients - peers - metrics - (long) shares.forwardsPerLoop() * loops)
                 .isGreaterThanOrEqualTo(128);

@@ -1,5 +1,6 @@
 package io.binnacle.member.consensus;
 
+import io.binnacle.base.HeapShares;
 import io.binnacle.io.Waker;
 import io.binnacle.member.transport.Caller;
 import io.binnacle.member.transport.TransportInbox;
@@ -30,7 +31,7 @@ final class PeerInbox implements TransportInbox {
     private static final int CALLERS_MAX = 64;
     /** Maximum queued entry data. A single message is allowed regardless of size. */
     private static final long BYTES_MAX =
-            Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 16);
+            HeapShares.PROCESS.peerInboxBytes();
 
     private final long self;
     private final LongPredicate removed;

@@ -1,5 +1,6 @@
 package io.binnacle.member.consensus;
 
+import io.binnacle.base.HeapShares;
 import io.binnacle.base.Bytes;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
@@ -22,7 +23,7 @@ final class PendingCalls {
      * regardless of size.
      */
     private static final long BYTES_MAX =
-            Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 16);
+            HeapShares.PROCESS.proposalBytes();
 
     /** Holds an id rather than the call, so that a stuck call does not keep later, completed calls in memory. */
     private record Due(long id, long deadlineNanos) {}

@@ -1,5 +1,6 @@
 package io.binnacle.proxy.grpc;
 
+import io.binnacle.base.HeapShares;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import io.binnacle.api.wire.ApiDescriptors;
 import io.binnacle.base.Bytes;
@@ -21,8 +22,6 @@ public final class GrpcProxy implements AutoCloseable {
 
     /** Maximum concurrent streams, excluding watch streams. */
     private static final int STREAMS_MAX = 1 << 14;
-    /** Messages of unary calls may use the heap size divided by this. */
-    private static final int HEAP_PART = 2;
 
     private static final long HEALTH_SECONDS_MAX = 1;
 
@@ -33,7 +32,7 @@ public final class GrpcProxy implements AutoCloseable {
     private final Watches watches;
     private final Registration registration;
     private final LeasingKv leasing;
-    private final Budget budget = new Budget(Runtime.getRuntime().maxMemory() / HEAP_PART);
+    private final Budget budget = new Budget(HeapShares.PROCESS.relayBytes());
     private final Semaphore slots = new Semaphore(STREAMS_MAX);
 
     /** Forwards calls to {@code upstream}, which is closed with the proxy. */

@@ -1,0 +1,69 @@
+package io.binnacle.base;
+
+/**
+ * Divides the heap among all that can pile up in it, so that it suffices when every limit is reached at once. The
+ * queues of writes come first. Clients get three quarters of the rest; the last quarter is for the key index and the
+ * collector.
+ */
+public record HeapShares(long heapBytes) {
+
+    /** The shares of this JVM's heap. */
+    public static final HeapShares PROCESS = new HeapShares(Runtime.getRuntime().maxMemory());
+
+    private static final long MIB = 1 << 20;
+    private static final long IDLE_BYTES = 16 * MIB; // what a member holds without keys or clients
+
+    /** For log entries that a member still lacks. */
+    public long logBytes() {
+        return Math.min(heapBytes / 8, 256 * MIB);
+    }
+
+    /** For writes that are not yet in the database file. */
+    public long uncommittedBytes() {
+        return Math.clamp(heapBytes / 8, 16 * MIB, 64 * MIB);
+    }
+
+    /** For requests that wait for their entry to be applied. */
+    public long proposalBytes() {
+        return Math.min(heapBytes / 16, 256 * MIB);
+    }
+
+    /** For entries that have arrived from other members. */
+    public long peerInboxBytes() {
+        return Math.min(heapBytes / 16, 64 * MIB);
+    }
+
+    /** For unfinished requests and unread responses, including those of connections that are being closed. */
+    public long bufferBytes() {
+        return clientBytes() / 2;
+    }
+
+    /** For the connections of all listeners. */
+    public long connectionBytes() {
+        return clientBytes() / 5;
+    }
+
+    /** For open calls. */
+    public long callBytes() {
+        return clientBytes() / 20 * 3;
+    }
+
+    /** For watchers. */
+    public long watcherBytes() {
+        return clientBytes() / 20 * 3;
+    }
+
+    /** For the messages that a proxy relays: the shares of what only a member has. */
+    public long relayBytes() {
+        return writeBytes() + watcherBytes();
+    }
+
+    private long writeBytes() {
+        return logBytes() + uncommittedBytes() + proposalBytes() + peerInboxBytes();
+    }
+
+    /** A heap that is too small for all of this still serves a few clients. */
+    private long clientBytes() {
+        return Math.max((heapBytes - IDLE_BYTES - writeBytes()) / 4 * 3, heapBytes / 8);
+    }
+}

@@ -1,0 +1,21 @@
+package io.binnacle.base;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class HeapSharesTest {
+
+    @ParameterizedTest
+    @ValueSource(longs = {64, 128, 300, 1024, 4096, 65_536})
+    void allSharesTogetherLeaveASixthOfTheHeap(long heapMiB) {
+        HeapShares heap = new HeapShares(heapMiB << 20);
+        long listeners = heap.bufferBytes() + heap.connectionBytes() + heap.callBytes();
+        long writes = heap.logBytes() + heap.uncommittedBytes() + heap.proposalBytes() + heap.peerInboxBytes();
+
+        long most = heap.heapBytes() / 6 * 5;
+        assertThat(listeners + writes + heap.watcherBytes()).as("a member").isLessThan(most);
+        assertThat(listeners + heap.relayBytes()).as("a proxy").isLessThan(most);
+    }
+}
