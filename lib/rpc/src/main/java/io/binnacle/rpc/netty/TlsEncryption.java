@@ -1,5 +1,7 @@
 package io.binnacle.rpc.netty;
 
+import java.util.function.BooleanSupplier;
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.binnacle.base.Check;
 import io.binnacle.base.pem.Authorities;
 import io.binnacle.base.pem.CertifiedKey;
@@ -108,6 +110,7 @@ public final class TlsEncryption implements RpcServer.Encryption {
         String host = pipeline.channel().remoteAddress() instanceof InetSocketAddress remote
                 ? remote.getAddress().getHostAddress()
                 : "";
+        BooleanSupplier keepsPartialRecords = () -> true;
         try {
             SslHandler handler = libraries.prepared(context.now(libraries.choose(host)).newHandler(pipeline.channel().alloc()));
             handler.handshakeFuture().addListener(handshake -> {
@@ -115,11 +118,15 @@ public final class TlsEncryption implements RpcServer.Encryption {
             });
             handler.setHandshakeTimeoutMillis(HANDSHAKE_MILLIS_MAX);
             pipeline.addFirst(handler);
+            if (handler.engine() instanceof ReferenceCountedOpenSslEngine) { // which later takes them in pieces
+                keepsPartialRecords = () -> !handler.handshakeFuture().isDone();
+            }
         } catch (GeneralSecurityException | IOException unusable) {
             pipeline.addFirst(
                     new InternalErrorAlert(String.valueOf(unusable.getMessage()), why -> guard.unusable(its, why)));
         }
         pipeline.addFirst(new HelloReader((ctx, hello) -> guard.acceptsHello(ctx, hello)));
+        pipeline.addFirst(new WholeRecords(keepsPartialRecords));
     }
 
     private ChainCheck.@Nullable Flaw verify(ChainCheck chains, List<X509Certificate> presented) {

@@ -49,6 +49,23 @@ class UnfinishedInputTest {
         assertThat(outflow.heldBytes()).isZero();
     }
 
+    @Test
+    void theReadBufferIsReleasedWhileATlsRecordIsIncomplete() {
+        channel.pipeline().addFirst(new WholeRecords(() -> true));
+        ByteBuf read = Unpooled.directBuffer(256 * 1024).writeBytes(new byte[] {23, 3, 3, 0, 1, 7, 23, 3, 3, 0, 2, 8});
+
+        channel.writeInbound(read);
+        ByteBuf whole = channel.readInbound();
+        assertThat(whole.readableBytes()).isEqualTo(6);
+        whole.release();
+        assertThat(read.refCnt()).isZero();
+        assertThat(outflow.heldBytes()).isEqualTo(6);
+
+        channel.writeInbound(Unpooled.wrappedBuffer(new byte[] {9}));
+        assertThat(channel.<ByteBuf>readInbound()).isEqualTo(Unpooled.wrappedBuffer(new byte[] {23, 3, 3, 0, 2, 8, 9}));
+        assertThat(outflow.heldBytes()).isZero();
+    }
+
     /** One connection's input, read a few bytes at a time. */
     private final class Client {
         final ClientFrames frames = new ClientFrames(new DefaultHttp2HeadersDecoder(false, 1 << 20), outflow);
