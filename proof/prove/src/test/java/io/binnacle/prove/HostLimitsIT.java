@@ -43,7 +43,10 @@ final class HostLimitsIT {
             Path process = Path.of("/proc/" + pid);
             try (Stream<Path> threads = Files.list(process.resolve("task"));
                     Stream<Path> files = Files.walk(dataDir)) {
-                return new Usage(threads.count(), Files.readAllLines(process.resolve("maps")).size(), files.count());
+                return new Usage(
+                        threads.count(),
+                        Files.readAllLines(process.resolve("maps")).size(),
+                        files.count());
             }
         }
     }
@@ -74,7 +77,9 @@ final class HostLimitsIT {
                     sockets.add(RawRequests.connect(setup.clientPort()));
                     sockets.getLast().getOutputStream().write(request);
                 }
-                assertThat(sockets.getLast().getInputStream().read()).as("all are accepted").isNotNegative();
+                assertThat(sockets.getLast().getInputStream().read())
+                        .as("all are accepted")
+                        .isNotNegative();
                 put(client, 1, 1).orThrow();
                 Usage now = Usage.of(member.pid(), temp);
                 assertThat(now.threads).as(call).isLessThan(before.threads + 16);

@@ -1,51 +1,19 @@
 package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
-import io.binnacle.api.etcdserverpb.MemberAddRequest;
-import io.binnacle.api.etcdserverpb.MemberAddResponse;
-import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.RangeRequest;
-import io.binnacle.api.etcdserverpb.RequestOp;
-import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.LongTest;
-import io.binnacle.prove.client.EtcdClient;
-import io.binnacle.prove.process.ServerCommand;
-import io.binnacle.prove.process.ServerProcess;
-import io.binnacle.prove.process.ServerSetup;
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Requests written straight to a socket, for clients that send many and read little. */
 final class RawRequests {

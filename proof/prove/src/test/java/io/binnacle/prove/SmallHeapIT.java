@@ -9,45 +9,35 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.api.etcdserverpb.MemberAddResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
-import io.binnacle.base.Bytes;
-import io.binnacle.prove.RawRequests.Read;
-import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
-import io.binnacle.prove.wire.OpenCall;
-import io.binnacle.prove.wire.Outcome;
-import java.time.Duration;
-import java.util.Arrays;
-
+import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.base.LongTest;
+import io.binnacle.prove.RawRequests.Read;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.wire.OpenCall;
+import io.binnacle.prove.wire.Outcome;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -226,7 +216,8 @@ final class SmallHeapIT {
     @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aMemberSurvivesClientsThatReachEveryLimitAtOnce(@TempDir Path temp) throws Exception {
         int metricsPort = ServerSetup.freePort();
-        ServerSetup setup = ServerSetup.recorded(temp, List.of("--listen-metrics-urls=http://127.0.0.1:" + metricsPort));
+        ServerSetup setup =
+                ServerSetup.recorded(temp, List.of("--listen-metrics-urls=http://127.0.0.1:" + metricsPort));
         List<Socket> sockets = new ArrayList<>();
         try (ServerProcess member = ServerProcess.start(smallHeap(), setup);
                 EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
@@ -242,7 +233,9 @@ final class SmallHeapIT {
             }
             for (int count = 0; count < 6; count++) send(sockets, setup.clientPort(), http2(WATCH, 4_000));
             byte[] body = http1(Read.json("unfinished", "{\"key\":\"" + "A".repeat(VALUE_BYTES)));
-            for (int count = 0; count < 30; count++) send(sockets, setup.clientPort(), Arrays.copyOf(body, body.length - 1));
+            for (int count = 0; count < 30; count++) {
+                send(sockets, setup.clientPort(), Arrays.copyOf(body, body.length - 1));
+            }
             while (!reached(metricsPort, "client_connections")) {
                 for (int count = 0; count < 100; count++) send(sockets, setup.clientPort(), http2(WATCH, 3));
             }
@@ -325,5 +318,4 @@ final class SmallHeapIT {
             for (Socket socket : sockets) socket.close();
         }
     }
-
 }

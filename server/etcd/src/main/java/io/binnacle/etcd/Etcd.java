@@ -1,9 +1,9 @@
 package io.binnacle.etcd;
 
-import io.binnacle.base.pem.LenientCertificateFactory;
 import io.binnacle.base.Release;
 import io.binnacle.base.Threads;
 import io.binnacle.base.command.ShownLine;
+import io.binnacle.base.pem.LenientCertificateFactory;
 import io.binnacle.client.dns.NameCache;
 import io.binnacle.etcd.config.DiscoveryFlags;
 import io.binnacle.etcd.config.LogFlags;

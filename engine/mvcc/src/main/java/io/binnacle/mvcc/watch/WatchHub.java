@@ -1,7 +1,7 @@
 package io.binnacle.mvcc.watch;
 
-import io.binnacle.base.HeapShares;
 import io.binnacle.base.Allowance;
+import io.binnacle.base.HeapShares;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Waker;

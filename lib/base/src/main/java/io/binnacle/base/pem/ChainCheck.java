@@ -1,18 +1,7 @@
 package io.binnacle.base.pem;
 
-import java.util.Arrays;
-import java.util.Comparator;
-import java.util.Objects;
-import io.binnacle.base.Bytes;
-import java.security.GeneralSecurityException;
-import java.security.PublicKey;
-import java.security.cert.CertPathValidator;
-import java.security.cert.CertificateFactory;
 import java.security.cert.CertificateParsingException;
-import java.security.cert.PKIXParameters;
-import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
-import java.security.interfaces.RSAPublicKey;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
@@ -20,8 +9,11 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Date;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -116,7 +108,10 @@ public final class ChainCheck {
         private String hint = ""; // a certificate with the issuer's name
 
         Search(List<X509Certificate> presented) {
-            presented.stream().skip(1).filter(each -> !authorities.contains(each)).forEach(issuers::add);
+            presented.stream()
+                    .skip(1)
+                    .filter(each -> !authorities.contains(each))
+                    .forEach(issuers::add);
         }
 
         /** Whether this path, leaf first, continues to a CA. */
@@ -190,7 +185,8 @@ public final class ChainCheck {
     private static boolean sameHolder(X509Certificate one, X509Certificate other) {
         return one.getSubjectX500Principal().equals(other.getSubjectX500Principal())
                 && one.getPublicKey().equals(other.getPublicKey())
-                && Arrays.equals(one.getExtensionValue(HostNames.ALTERNATIVES), other.getExtensionValue(HostNames.ALTERNATIVES));
+                && Arrays.equals(
+                        one.getExtensionValue(HostNames.ALTERNATIVES), other.getExtensionValue(HostNames.ALTERNATIVES));
     }
 
     private static Flaw rejected(String text) {

@@ -1,6 +1,5 @@
 package io.binnacle.base.pem;
 
-import org.jspecify.annotations.Nullable;
 import io.binnacle.base.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
@@ -9,6 +8,7 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Encodes and reads the subset of ASN.1 DER that keys and certificates need. Pure functions. */
 public final class Der {

@@ -1,17 +1,17 @@
 package io.binnacle.base.pem;
 
-import java.util.Set;
-import java.util.Arrays;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import io.binnacle.base.Bytes;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -177,12 +177,11 @@ public final class HostNames {
     }
 
     private static String string(Der.Element value) {
-        Charset charset =
-                switch (value.tag()) {
-                    case Der.UTF8 -> StandardCharsets.UTF_8;
-                    case BMP_STRING -> StandardCharsets.UTF_16BE;
-                    default -> StandardCharsets.ISO_8859_1;
-                };
+        Charset charset = switch (value.tag()) {
+            case Der.UTF8 -> StandardCharsets.UTF_8;
+            case BMP_STRING -> StandardCharsets.UTF_16BE;
+            default -> StandardCharsets.ISO_8859_1;
+        };
         return new String(value.content().toByteArray(), charset);
     }
 }

@@ -88,7 +88,12 @@ final class LenientCertificate extends X509Certificate {
                     && extension.part(1).tag() == Der.BOOLEAN;
             criticalNames |= flagged && !extension.part(1).content().equals(Bytes.of(new byte[1]));
             extensions.add(
-                    flagged ? Der.of(Der.SEQUENCE, ALTERNATIVES, extension.part(2).encoded()) : extension.encoded());
+                    flagged
+                            ? Der.of(
+                                    Der.SEQUENCE,
+                                    ALTERNATIVES,
+                                    extension.part(2).encoded())
+                            : extension.encoded());
         }
         return Der.of(EXTENSIONS, Der.of(Der.SEQUENCE, extensions.toArray(byte[][]::new)));
     }

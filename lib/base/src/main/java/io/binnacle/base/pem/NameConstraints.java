@@ -96,7 +96,9 @@ final class NameConstraints {
         String text = alternative.content().toUtf8();
         if (alternative.tag() == HostNames.URI) {
             Matcher uri = URI_HOST.matcher(text);
-            if (!uri.matches() || HostNames.literal(uri.group(1)) != null || uri.group(1).contains("%")) {
+            if (!uri.matches()
+                    || HostNames.literal(uri.group(1)) != null
+                    || uri.group(1).contains("%")) {
                 throw new CertificateParsingException("URI without a host name cannot be matched against constraints");
             }
             text = uri.group(1);

@@ -94,7 +94,8 @@ public final class PemFile {
 
     private static X509Certificate certificate(Block block) throws CertificateException {
         try {
-            X509Certificate certificate = new LenientCertificateFactory().engineGenerateCertificate(new ByteArrayInputStream(block.der.toByteArray()));
+            X509Certificate certificate = new LenientCertificateFactory()
+                    .engineGenerateCertificate(new ByteArrayInputStream(block.der.toByteArray()));
             if (certificate.getEncoded().length != block.der.length()) {
                 throw new CertificateException("data follows it, such as OpenSSL's trust settings");
             }

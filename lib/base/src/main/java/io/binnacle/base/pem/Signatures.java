@@ -50,7 +50,11 @@ final class Signatures {
 
     private static String algorithmFlaw(X509Certificate certificate) {
         String name = certificate.getSigAlgName();
-        if (name.equals(PSS) ? hasStrongDigest(certificate) : STRONG.matcher(name).matches()) return "";
+        if (name.equals(PSS)
+                ? hasStrongDigest(certificate)
+                : STRONG.matcher(name).matches()) {
+            return "";
+        }
         return "x509: cannot verify signature: "
                 + switch (name) {
                     case "MD5withRSA", "SHA1withRSA" -> "insecure algorithm " + name.replace("with", "-");

@@ -1,9 +1,9 @@
 package io.binnacle.client.etcd;
 
-import io.binnacle.base.pem.LenientCertificateFactory;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.pem.Authorities;
+import io.binnacle.base.pem.LenientCertificateFactory;
 import io.binnacle.base.pem.OwnKey;
 import io.binnacle.base.pem.RotatingKey;
 import io.binnacle.base.pem.Trust;

@@ -71,7 +71,8 @@ final class ReloadedContext {
             known = new Built(own, named, new ConcurrentHashMap<>());
             built = known;
         }
-        SslProvider library = own == null || TlsLibraries.canPresent(own.chain().getFirst()) ? preferred : SslProvider.JDK;
+        SslProvider library =
+                own == null || TlsLibraries.canPresent(own.chain().getFirst()) ? preferred : SslProvider.JDK;
         SslContext context = known.contexts.get(library);
         if (context == null) {
             context = maker.make(own, library);

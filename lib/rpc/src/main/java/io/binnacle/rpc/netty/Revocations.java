@@ -1,10 +1,10 @@
 package io.binnacle.rpc.netty;
 
-import java.math.BigInteger;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.pem.CertifiedKey;
 import io.binnacle.base.pem.Der;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Path;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;

@@ -64,7 +64,7 @@ public final class TlsDialling implements NettyHttpClient.Encryption {
                 ? null
                 : new ChainCheck(settings.authorities().current(), ChainCheck.SERVER_USAGE);
         SslContextBuilder builder = SslContextBuilder.forClient()
-                .endpointIdentificationAlgorithm(null) // host names are verified by the verifier
+                .endpointIdentificationAlgorithm(null) // ChainCheck verifies host names
                 .trustManager(
                         new PeerTrustManager((certificates, host) -> verify(chains, certificates, host), List.of()));
         if (own != null) builder.keyManager(new OwnKey(() -> own));

@@ -1,7 +1,5 @@
 package io.binnacle.rpc.netty;
 
-import java.util.function.BooleanSupplier;
-import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.binnacle.base.Check;
 import io.binnacle.base.pem.Authorities;
 import io.binnacle.base.pem.CertifiedKey;
@@ -16,6 +14,7 @@ import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBeh
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
@@ -28,6 +27,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,9 +112,12 @@ public final class TlsEncryption implements RpcServer.Encryption {
                 : "";
         BooleanSupplier keepsPartialRecords = () -> true;
         try {
-            SslHandler handler = libraries.prepared(context.now(libraries.choose(host)).newHandler(pipeline.channel().alloc()));
+            SslHandler handler = libraries.prepared(context.now(libraries.choose(host))
+                    .newHandler(pipeline.channel().alloc()));
             handler.handshakeFuture().addListener(handshake -> {
-                if (settings.requireClientCertificate() && !handshake.isSuccess()) libraries.failed(host, handler, handshake.cause());
+                if (settings.requireClientCertificate() && !handshake.isSuccess()) {
+                    libraries.failed(host, handler, handshake.cause());
+                }
             });
             handler.setHandshakeTimeoutMillis(HANDSHAKE_MILLIS_MAX);
             pipeline.addFirst(handler);
@@ -140,8 +143,8 @@ public final class TlsEncryption implements RpcServer.Encryption {
             throws GeneralSecurityException, IOException {
         CertifiedKey own = Check.present(pair);
         Authorities trusted = settings.authorities();
-        ChainCheck chains =
-                new ChainCheck(settings.requireClientCertificate() ? trusted.current() : List.of(), ChainCheck.CLIENT_USAGE);
+        ChainCheck chains = new ChainCheck(
+                settings.requireClientCertificate() ? trusted.current() : List.of(), ChainCheck.CLIENT_USAGE);
         SslContextBuilder builder = SslContextBuilder.forServer(own.key(), own.chain())
                 .keyStoreType(PLAIN_STORE)
                 .clientAuth(settings.requireClientCertificate() ? ClientAuth.REQUIRE : ClientAuth.NONE);

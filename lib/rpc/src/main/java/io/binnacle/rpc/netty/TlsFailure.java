@@ -85,9 +85,7 @@ record TlsFailure(String text, List<X509Certificate> presented) {
     static String ofServer(Throwable failure, Channel channel) {
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) {
-            if (cause instanceof PeerTrustManager.Rejected rejected) {
-                return String.valueOf(rejected.getMessage());
-            }
+            if (cause instanceof PeerTrustManager.Rejected rejected) return String.valueOf(rejected.getMessage());
             if (cause instanceof NotSslRecordException notTls) return notTls(notTls);
             if (cause instanceof SslHandshakeTimeoutException) return "net/http: TLS handshake timeout";
             if (cause instanceof ClosedChannelException) return "EOF";

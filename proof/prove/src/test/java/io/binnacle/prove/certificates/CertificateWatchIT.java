@@ -1,6 +1,5 @@
 package io.binnacle.prove.certificates;
 
-import java.util.ArrayList;
 import static io.binnacle.prove.certificates.OpenSsl.P256;
 import static io.binnacle.prove.certificates.SecureMember.SOON;
 import static io.binnacle.prove.certificates.Specimen.Verdict.GOOD;
@@ -19,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -134,7 +134,8 @@ final class CertificateWatchIT {
                 "--cert=tls.crt",
                 "--key=tls.key",
                 "--cacert=ca.crt"));
-        Process proxy = new ProcessBuilder(line).directory(files.toFile())
+        Process proxy = new ProcessBuilder(line)
+                .directory(files.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(temp.resolve("proxy.log").toFile())
                 .start();

@@ -22,7 +22,8 @@ final class FirstConnectionIT {
         OpenSsl openssl = new OpenSsl(temp);
         Issued root = openssl.issue("/CN=root", openssl.key(P256), null, CA, "");
         Issued own = openssl.issue("/CN=own", openssl.key(P256), root, HOST, "");
-        SecureMember member = SecureMember.in(Specimens.of("own", GOOD, root, own).writeTo(temp.resolve("m")));
+        SecureMember member =
+                SecureMember.in(Specimens.of("own", GOOD, root, own).writeTo(temp.resolve("m")));
         Path client = temp.resolve("client");
         try (ServerProcess process = member.launch(Needs.ourServer())) {
             SecureMember.awaitServing(process);
@@ -32,12 +33,14 @@ final class FirstConnectionIT {
                     openssl.issue("/", openssl.key(P256), root, HOST, ""))) {
                 Specimens.of("client", GOOD, root, each).writeTo(client);
                 SecureMember.curl(client, member.clientPort(), "/version").output();
-                SecureMember.curl(client, member.peerPort(), "/version", "--tls-max", "1.2").output();
+                SecureMember.curl(client, member.peerPort(), "/version", "--tls-max", "1.2")
+                        .output();
             }
 
             Issued stranger = openssl.issue("/CN=stranger", openssl.key(P256), null, HOST, "");
             Specimens.of("stranger", GOOD, root, stranger).writeTo(client);
-            assertThat(SecureMember.curl(client, member.peerPort(), "/version", "--tls-max", "1.2").stderr())
+            assertThat(SecureMember.curl(client, member.peerPort(), "/version", "--tls-max", "1.2")
+                            .stderr())
                     .as("an alert that the JDK cannot send")
                     .contains("unknown ca");
         }

@@ -140,7 +140,8 @@ final class Specimens {
         common.add(of("no name at all", CLIENT_ONLY, root, openssl.issue("/", openssl.key(P256), root, "", "")));
         Issued nameless = openssl.issue("/", openssl.key(rsa(2048)), null, CA, "");
         common.add(of("no issuer", GOOD, nameless, under(nameless)));
-        common.add(of("no issuer, RSA-PSS", GOOD, nameless, under(nameless, P256, BOTH, "-md sha256 " + PSS + "digest")));
+        common.add(
+                of("no issuer, RSA-PSS", GOOD, nameless, under(nameless, P256, BOTH, "-md sha256 " + PSS + "digest")));
         Issued impostor = openssl.issue("/", openssl.key(rsa(1024)), null, CA, "");
         common.add(of("no issuer, and another key", BAD, nameless, under(impostor)));
     }

@@ -1,20 +1,20 @@
 package io.binnacle.prove.certificates;
 
-import java.util.ArrayList;
-import io.binnacle.base.Bytes;
-import io.binnacle.base.pem.PemFile;
-import io.binnacle.base.pem.HostNames;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.base.Bytes;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.pem.Authorities;
 import io.binnacle.base.pem.CertifiedKey;
 import io.binnacle.base.pem.ChainCheck;
+import io.binnacle.base.pem.HostNames;
+import io.binnacle.base.pem.PemFile;
 import io.binnacle.prove.certificates.OpenSsl.Issued;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
@@ -51,7 +51,8 @@ final class SpecimensTest {
         OpenSsl openssl = new OpenSsl(temp);
         String subject = "/CN=first/O=a+CN=root -multivalue-rdn";
         Issued issued = openssl.issue(subject, openssl.key(OpenSsl.P256), null, "subjectAltName=DNS:a.invalid.", "");
-        X509Certificate certificate = PemFile.certificates(Bytes.utf8(issued.certificate())).getFirst();
+        X509Certificate certificate =
+                PemFile.certificates(Bytes.utf8(issued.certificate())).getFirst();
 
         assertThat(HostNames.commonName(certificate)).isEqualTo("root");
         assertThat(HostNames.covers(certificate, "A.invalid.")).isTrue();

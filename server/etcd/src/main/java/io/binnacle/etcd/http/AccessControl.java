@@ -25,8 +25,8 @@ public final class AccessControl {
     private final BooleanSupplier rejectsCommonName;
 
     /**
-     * {@code rejectsCommonName}: whether a client whose certificate has a common name would wrongly expect the gateway to
-     * authenticate it by that name.
+     * {@code rejectsCommonName}: whether a client whose certificate has a common name would wrongly expect the gateway
+     * to authenticate it by that name.
      */
     public AccessControl(HttpFlags flags, BooleanSupplier rejectsCommonName) {
         this.origins = Set.copyOf(flags.cors());

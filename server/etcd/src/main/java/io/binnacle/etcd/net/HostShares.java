@@ -1,7 +1,7 @@
 package io.binnacle.etcd.net;
 
-import io.binnacle.base.HeapShares;
 import io.binnacle.base.Allowance;
+import io.binnacle.base.HeapShares;
 import io.binnacle.base.metrics.Descriptors;
 import io.binnacle.rpc.netty.ServerLimits;
 

@@ -1,10 +1,10 @@
 package io.binnacle.etcd.proxy;
 
-import io.binnacle.base.pem.LenientCertificateFactory;
 import io.binnacle.base.Release;
 import io.binnacle.base.Threads;
 import io.binnacle.base.command.FlagValues;
 import io.binnacle.base.pem.HostNames;
+import io.binnacle.base.pem.LenientCertificateFactory;
 import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.Endpoint;
 import io.binnacle.client.dns.ClientRecord;

@@ -1,8 +1,8 @@
 package io.binnacle.etcd.net;
 
-import io.binnacle.base.HeapShares;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.HeapShares;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,7 +26,7 @@ class HostSharesTest {
         assertThat(shares.peers().connections().max()).isEqualTo(peers);
         assertThat(shares.metrics().connections().max()).isEqualTo(metrics);
         assertThat((clients + peers + metrics) * 16 * 1024)
-.isLessThanOrEqualTo(new HeapShares(heapMiB << 20).connectionBytes());
+                .isLessThanOrEqualTo(new HeapShares(heapMiB << 20).connectionBytes());
         if (spare == 0) return;
         assertThat(spare - clients - peers - metrics - (long) shares.forwardsPerLoop() * loops)
                 .isGreaterThanOrEqualTo(128);

@@ -30,8 +30,7 @@ final class PeerInbox implements TransportInbox {
     /** Callers dial again and again, so those beyond this number are dropped. */
     private static final int CALLERS_MAX = 64;
     /** Maximum queued entry data. A single message is allowed regardless of size. */
-    private static final long BYTES_MAX =
-            HeapShares.PROCESS.peerInboxBytes();
+    private static final long BYTES_MAX = HeapShares.PROCESS.peerInboxBytes();
 
     private final long self;
     private final LongPredicate removed;

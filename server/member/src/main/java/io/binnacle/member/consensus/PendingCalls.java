@@ -1,7 +1,7 @@
 package io.binnacle.member.consensus;
 
-import io.binnacle.base.HeapShares;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.HeapShares;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
 import java.util.ArrayDeque;
@@ -22,8 +22,7 @@ final class PendingCalls {
      * Maximum entry data in flight; the calls hold as much again in their requests. A single entry is allowed
      * regardless of size.
      */
-    private static final long BYTES_MAX =
-            HeapShares.PROCESS.proposalBytes();
+    private static final long BYTES_MAX = HeapShares.PROCESS.proposalBytes();
 
     /** Holds an id rather than the call, so that a stuck call does not keep later, completed calls in memory. */
     private record Due(long id, long deadlineNanos) {}

@@ -1,9 +1,9 @@
 package io.binnacle.proxy.grpc;
 
-import io.binnacle.base.HeapShares;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import io.binnacle.api.wire.ApiDescriptors;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.HeapShares;
 import io.binnacle.rpc.CallHandler;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.Code;
