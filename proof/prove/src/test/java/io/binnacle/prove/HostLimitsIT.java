@@ -97,7 +97,7 @@ final class HostLimitsIT {
         String mount = "mount -t tmpfs -o size=256m,nr_inodes=" + INODES + " tmpfs \"$0\" && echo && exec cat";
         Process holder = new ProcessBuilder("unshare", "-rm", "sh", "-c", mount, temp.toString()).start();
         ServerCommand inside = Needs.ourServer()
-                .under(Needs.program("nsenter"), "-Um", "--preserve-credentials", "--target=" + holder.pid());
+                .under(Needs.program("nsenter"), "-U", "-m", "--preserve-credentials", "--target=" + holder.pid());
         ServerSetup setup = ServerSetup.recorded(temp.resolve("data"), List.of("--snapshot-count=5"));
         try {
             assertThat(holder.getInputStream().read()).as("mounted").isEqualTo('\n');
@@ -110,7 +110,7 @@ final class HostLimitsIT {
                 while (acknowledged < 1000 && put(client, acknowledged, 1) instanceof Answer.Done) acknowledged++;
 
                 assertThat(member.awaitExit(Duration.ofMinutes(1))).isEqualTo(1);
-                assertThat(member.log().lines()).anyMatch(line -> line.contains("no space left on device"));
+                assertThat(member.log().lines()).anyMatch(line -> line.contains("No space left on device"));
             }
             for (Path filler : fillers) Files.delete(filler);
             try (ServerProcess _ = ServerProcess.start(inside, setup);

@@ -164,10 +164,9 @@ class AuthorityReloadTest {
     }
 
     @Test
-    void aClientWithAnUncommonKeyIsServedAtItsSecondAttempt() throws Exception {
+    void aClientWithAnUncommonKeyIsServedAtItsFirstAttempt() throws Exception {
         SSLContext client = client(make("long", "secp521r1", old));
         try (RpcServer server = serve(P256)) {
-            assertThat(served(client, server, "TLSv1.3")).isEqualTo(!TlsEncryption.isNative());
             assertThat(served(client, server, "TLSv1.3")).isTrue();
         }
     }

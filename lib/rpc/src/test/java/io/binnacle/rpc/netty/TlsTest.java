@@ -452,7 +452,7 @@ class TlsTest {
         certify("localhost");
         TlsEncryption tls = new TlsEncryption(
                 settings(false, null, List.of()), TestServer.NO_NAMES, (_, _, _, why) -> refused.add(why));
-        EmbeddedChannel channel = new EmbeddedChannel();
+        EmbeddedChannel channel = new EmbeddedChannel(new WriteGate(Outflow.ofLoop(1)));
         channel.freezeTime();
         tls.encrypt(channel.pipeline());
         channel.writeInbound(Unpooled.wrappedBuffer(new byte[] {22, 3, 1})); // the beginning of a hello
