@@ -14,7 +14,6 @@ build_once "$root" "$dist" "tools/etcd$tool"
 java=$(find_java)
 unicode_locale
 tool_flags "$tool"
-[ "$main" != io.binnacle.etcdctl.Resident ] || flags[1]=-XX:TieredStopAtLevel=4 # long-lived, so worth optimizing
 plain=("${flags[@]}")
 if [ -n "${BINNACLE_JAVA_OPTS:-}" ]; then
   # shellcheck disable=SC2206
@@ -47,8 +46,7 @@ note() {
   } >"$dist/quick.$$" 2>/dev/null && mv "$dist/quick.$$" "$dist/quick"
 }
 
-if [ ${#aot[@]} -gt 0 ] && [ "${flags[*]}" = "${plain[*]}" ] && [ "${BINNACLE_AOT-on}" = on ] && [ -w "$dist" ] &&
-    [ "$main" != io.binnacle.etcdctl.Resident ]; then
+if [ ${#aot[@]} -gt 0 ] && [ "${flags[*]}" = "${plain[*]}" ] && [ "${BINNACLE_AOT-on}" = on ] && [ -w "$dist" ]; then
   cache=${aot[1]##*/}
   note || true
 fi

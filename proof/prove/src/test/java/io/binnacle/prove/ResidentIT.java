@@ -3,7 +3,6 @@ package io.binnacle.prove;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.LongTest;
-import io.binnacle.prove.cases.ToolCases;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerProcess;
@@ -23,12 +22,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With a resident etcdctl, commands produce the same output and exit codes. */
+/** The resident etcdctl of etcd's test suites keeps each call's output and exit code. */
 final class ResidentIT {
-    private static final Map<String, String> WANTED = Map.of("BINNACLE_RESIDENT", "1");
+    private static final String LAUNCHER = "proof/interop/resident";
     private static final int CALLS = 40;
-    /** One in this many recorded runs is replayed, to fit in the per-commit check. */
-    private static final int SHARE = 16;
 
     /** A fake resident that pauses mid-line for longer than its reader's timeout for one read. */
     private static final String SLOW_RESIDENT = """
@@ -46,15 +43,6 @@ final class ResidentIT {
         sleep 1.5
         printf 'wo\\\\0012\\nexit 7\\n' >&7
         """;
-
-    @LongTest
-    @Test
-    void recordedRunsAreAsWithoutIt() {
-        Map<String, String> differences = ToolCases.resident(Needs.ourServer(), Needs.shared())
-                .run(it -> Math.floorMod(it.name().hashCode(), SHARE) == 0, System.out::println);
-
-        assertThat(differences).isEmpty();
-    }
 
     @LongTest
     @Test
@@ -87,6 +75,10 @@ final class ResidentIT {
             assertThat(call(endpoint, "", "get", "key", "--prefix").output().lines())
                     .as("more than one answer holds")
                     .hasSize(2 * CALLS);
+            assertThat(call(endpoint, "\nput a b\n\n\n", "txn", "--interactive").output())
+                    .as("a dialogue runs once, in its own process")
+                    .containsOnlyOnce("compares:")
+                    .contains("SUCCESS");
             assertThat(call(endpoint, "", "get").exit()).isEqualTo(128);
 
             ProcessHandle.of(first).orElseThrow().destroyForcibly();
@@ -96,10 +88,9 @@ final class ResidentIT {
 
     @Test
     void anAnswerIsReadWholeThoughItsPartsComeSlowly(@TempDir Path temp) throws Exception {
-        Path bin = Files.createDirectory(temp.resolve("bin"));
-        for (String each : List.of("etcdctl", ".resident")) {
-            Files.copy(Repository.root().resolve("bin").resolve(each), bin.resolve(each));
-        }
+        Path launcher = temp.resolve(LAUNCHER);
+        Files.createDirectories(temp.resolve("proof/interop"));
+        Files.copy(Repository.root().resolve(LAUNCHER), launcher);
         Files.createDirectories(temp.resolve("tools/etcdctl/target/dist"));
         Process slow = new ProcessBuilder(
                         "bash",
@@ -110,7 +101,7 @@ final class ResidentIT {
         try {
             assertThat(slow.inputReader().readLine()).isEqualTo("ready");
 
-            ToolRun run = ToolRun.of(List.of(bin.resolve("etcdctl").toString(), "get", "a"), "", WANTED);
+            ToolRun run = ToolRun.of(List.of(launcher.toString(), "get", "a"), "", Map.of());
 
             assertThat(run.stdout()).isEqualTo("one two\n");
             assertThat(run.stderr()).isEmpty();
@@ -121,10 +112,10 @@ final class ResidentIT {
     }
 
     private static ToolRun call(String endpoint, String input, String... words) {
-        List<String> command = new ArrayList<>(
-                List.of(Repository.root().resolve("bin/etcdctl").toString(), "--endpoints=" + endpoint));
+        List<String> command =
+                new ArrayList<>(List.of(Repository.root().resolve(LAUNCHER).toString(), "--endpoints=" + endpoint));
         command.addAll(List.of(words));
-        return ToolRun.of(command, input, WANTED);
+        return ToolRun.of(command, input, Map.of());
     }
 
     /** Makes calls until a resident other than the given one is running, and returns its process id. */

@@ -12,10 +12,6 @@ final class PasswordPrompt {
 
     /** Returns the typed line without surrounding whitespace. End of input counts as an empty line. */
     static String ask(Console console, String prompt) {
-        if (console.in() instanceof BorrowedInput) {
-            // the process that owns the terminal must disable echo
-            throw new BorrowedInput.Refused();
-        }
         boolean terminal = Console.onTerminal(0) && echo(false); // before showing the prompt
         // otherwise the shell would be left with echo off
         Thread interrupted = Thread.ofPlatform().unstarted(() -> echo(true));

@@ -9,7 +9,6 @@ import io.binnacle.base.command.Program;
 import io.binnacle.base.command.ProgramStyle;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.Rpc;
-import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -49,14 +48,8 @@ final class TxnCommand {
         }
     }
 
-    private void prompt(boolean prompts, String text) throws CommandFailure {
-        if (!prompts) return;
-        try {
-            if (call.console().in() instanceof BorrowedInput borrowed) borrowed.converse();
-        } catch (IOException closed) {
-            throw CommandFailure.of(Exits.INVALID_INPUT, "EOF");
-        }
-        call.out().line(text).flush();
+    private void prompt(boolean prompts, String text) {
+        if (prompts) call.out().line(text).flush();
     }
 
     /** The block's next line, trimmed; null at the empty line that ends the block. */

@@ -85,19 +85,6 @@ public final class ToolCases {
         return ours(CaseServers.embedded(), CaseServers.processes(server), server.command(), shared);
     }
 
-    /** Runs {@code bin/etcdctl} with a resident helper ({@code bin/.resident}) against members inside this JVM. */
-    public static ToolCases resident(ServerCommand server, Path shared) {
-        List<String> launcher = List.of(
-                "env",
-                "BINNACLE_RESIDENT=1",
-                "PATH=" + System.getenv("PATH"),
-                "LC_ALL=C.UTF-8",
-                Repository.root().resolve("bin/etcdctl").toString());
-        Map<String, Tool> tools =
-                Map.of("etcdctl", new ProcessTool(launcher), "etcd", new ProcessTool(server.command()));
-        return new ToolCases(tools, tools, tools, CaseServers.embedded(), CaseServers.processes(server), shared);
-    }
-
     /** Tools run inside this JVM if the case allows it, otherwise as processes with this JVM's class path. */
     private static ToolCases ours(CaseServers servers, CaseServers processes, List<String> server, Path shared) {
         Map<String, Tool> inside = new HashMap<>(
@@ -212,10 +199,7 @@ public final class ToolCases {
         return differences;
     }
 
-    /**
-     * Usage: {@code ToolCases real|ours|resident real|ours|inside [REGEX]}, selecting the tools, server and cases.
-     * Resident tools always use an in-process server.
-     */
+    /** Usage: {@code ToolCases real|ours real|ours|inside [REGEX]}, selecting the tools, server and cases. */
     public static void main(String[] arguments) {
         RealEtcd etcd = RealEtcd.v37().orElseThrow();
         Path shared = Repository.shared().orElseThrow();
@@ -223,9 +207,7 @@ public final class ToolCases {
                 arguments[1].equals("real") ? etcd.server() : OurServer.find().orElseThrow();
         ToolCases all = arguments[0].equals("real")
                 ? real(etcd, server, shared)
-                : arguments[0].equals("resident")
-                        ? resident(server, shared)
-                        : arguments[1].equals("inside") ? oursInside(server, shared) : ours(server, shared);
+                : arguments[1].equals("inside") ? oursInside(server, shared) : ours(server, shared);
         Pattern pattern = Pattern.compile(arguments.length > 2 ? arguments[2] : "");
         Map<String, String> differences =
                 all.run(it -> pattern.matcher(it.name()).find(), System.out::println);

@@ -6,6 +6,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Another process's standard input, opened on first read. Not thread-safe. */
@@ -21,24 +22,19 @@ final class BorrowedInput extends InputStream {
 
     private final ProcessHandle owner;
     private final Path descriptor;
-    private final Runnable conversation;
+    private final BooleanSupplier prompted;
     private @Nullable InputStream stream;
 
-    /** {@code conversation} is called when an interactive session begins. */
-    BorrowedInput(ProcessHandle owner, Path descriptor, Runnable conversation) {
+    /** {@code prompted} says whether the command has printed something, such as a request for a password. */
+    BorrowedInput(ProcessHandle owner, Path descriptor, BooleanSupplier prompted) {
         this.owner = owner;
         this.descriptor = descriptor;
-        this.conversation = conversation;
-    }
-
-    /** Enters interactive mode, in which the command's output prompts for its input. */
-    void converse() throws IOException {
-        stream();
-        conversation.run();
+        this.prompted = prompted;
     }
 
     private InputStream stream() throws IOException {
         if (stream == null) {
+            if (prompted.getAsBoolean()) throw new Refused(); // a dialogue needs the owner's terminal
             if (Files.isRegularFile(descriptor)) {
                 throw new Refused(); // the owner's file offset would not advance
             }

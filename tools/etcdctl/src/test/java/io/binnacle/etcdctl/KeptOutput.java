@@ -10,9 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Buffers a command's output, in order, until the process it runs for is instructed to print it. That happens at the
- * end, unless someone is waiting for the output. Small output is sent as escaped text; larger output goes through
- * files. Not thread-safe.
+ * Buffers a command's output, in order, for the process it runs for to print at the end. Small output is sent as
+ * escaped text; larger output goes through files. Not thread-safe.
  */
 final class KeptOutput implements AutoCloseable {
     private static final int TEXT_BYTES_MAX = 1024; // the shell reads a pipe byte by byte
@@ -22,7 +21,6 @@ final class KeptOutput implements AutoCloseable {
     private final Writer answers;
     private final List<Piece> pieces = new ArrayList<>();
     private int made;
-    private boolean atOnce;
 
     /**
      * Files are created in the given directory with the name as prefix. Print instructions are written to
@@ -34,9 +32,9 @@ final class KeptOutput implements AutoCloseable {
         this.answers = answers;
     }
 
-    /** Makes subsequent flushes send the output immediately. */
-    void showAtOnce() {
-        atOnce = true;
+    /** Whether the command has printed anything. */
+    boolean hasAny() {
+        return !pieces.isEmpty();
     }
 
     /** A run of output to one stream, uninterrupted by output to the other. */
@@ -59,7 +57,7 @@ final class KeptOutput implements AutoCloseable {
             to.write(bytes, from, length);
         }
 
-        String told() {
+        String instruction() {
             String stream = error ? "err" : "out";
             return to == text ? stream + " " + escaped(text.toByteArray()) : stream + "file " + file;
         }
@@ -78,11 +76,6 @@ final class KeptOutput implements AutoCloseable {
                 if (pieces.isEmpty() || pieces.getLast().error != error) pieces.add(new Piece(error));
                 pieces.getLast().write(bytes, from, length);
             }
-
-            @Override
-            public void flush() throws IOException {
-                if (atOnce) tell();
-            }
         };
     }
 
@@ -90,7 +83,7 @@ final class KeptOutput implements AutoCloseable {
     void tell() throws IOException {
         for (Piece piece : pieces) {
             piece.to.close();
-            answers.write(piece.told() + "\n");
+            answers.write(piece.instruction() + "\n");
         }
         pieces.clear();
         answers.flush();

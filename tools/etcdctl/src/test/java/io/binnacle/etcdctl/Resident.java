@@ -24,9 +24,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A resident etcdctl that runs commands for other processes of the same user, so that a script with a thousand calls
- * starts one JVM instead of a thousand. It exits after a minute without calls. {@code bin/.resident} is the client
- * side.
+ * A resident etcdctl for etcd's test suites. It runs commands for processes of the same user, so that a test's thousand
+ * calls start one JVM. It exits after a minute without calls. {@code proof/interop/resident} is the client side.
  *
  * <p>A caller writes one line to a named pipe: its process id, its argument count, and the descriptor on which it
  * awaits the response. Arguments, environment, working directory and standard input are taken from that process
@@ -120,7 +119,7 @@ public final class Resident {
         Path directory = Files.readSymbolicLink(process.resolve("cwd"));
         KeptOutput output = new KeptOutput(folder, KeptOutput.name(owner.pid()), answers);
         try (output;
-                BorrowedInput input = new BorrowedInput(owner, process.resolve("fd/0"), output::showAtOnce)) {
+                BorrowedInput input = new BorrowedInput(owner, process.resolve("fd/0"), output::hasAny)) {
             int exit = run(
                     words,
                     new Console(
