@@ -59,10 +59,6 @@ record Source(String text, CompilationUnitTree unit, SourcePositions positions) 
         return (int) unit.getLineMap().getLineNumber(position);
     }
 
-    String textOf(Tree tree) {
-        return text.substring(start(tree), end(tree));
-    }
-
     int lineCount(Tree tree) {
         return line(end(tree) - 1) - line(start(tree)) + 1;
     }

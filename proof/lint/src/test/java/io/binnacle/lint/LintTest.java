@@ -13,10 +13,7 @@ class LintTest {
     @Test
     void anUnformattedFileIsReportedUntilItIsFormatted(@TempDir Path root) throws IOException {
         Path file = Files.createDirectories(root.resolve("lib/a/src/main")).resolve("A.java");
-        Files.writeString(
-                file,
-                "import a.B; class A { void f() { if (a) { b(); } if (a) b(); else if (c) d(); for (;;) if (a) break;"
-                        + " } }");
+        Files.writeString(file, "import a.B; class A { void f() { if (a) { b(); } if (a) b(); } }");
         Lint lint = new Lint(root, List.of(root));
 
         assertThat(lint.layout(false)).singleElement().asString().contains("A.java:1: not formatted");
@@ -26,15 +23,10 @@ class LintTest {
         assertThat(file).hasContent("""
             class A {
                 void f() {
-                    if (a) b();
                     if (a) {
                         b();
-                    } else if (c) {
-                        d();
                     }
-                    for (; ; ) {
-                        if (a) break;
-                    }
+                    if (a) b();
                 }
             }
             """);
