@@ -126,12 +126,6 @@ public final class BoltCursor {
         } while (settle(true));
     }
 
-    /** The key, without copying; valid while the snapshot is pinned. */
-    public MemorySegment keySegment() {
-        Page page = here();
-        return page.memory.asSlice(page.keyAt(index), page.keyLength(index));
-    }
-
     /** The value, without copying; valid while the snapshot is pinned. */
     public MemorySegment valueSegment() {
         Page page = here();

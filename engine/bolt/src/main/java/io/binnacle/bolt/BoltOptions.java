@@ -5,7 +5,6 @@ package io.binnacle.bolt;
  *
  * @param pageSize the page size for a new file in bytes, a power of two from 1024 to 65536. An existing file keeps its
  *     own, with this value as the last resort if its first meta page is corrupt
- * @param freelistType how free pages are chosen
  * @param freelistSync whether each commit persists the freelist; by default etcd does not, and rebuilds it on open
  * @param initialMapBytes the minimum size bbolt would map, which determines how the file grows; 0 for none
  * @param readOnly whether to take a shared lock and reject writers
@@ -14,7 +13,6 @@ package io.binnacle.bolt;
  */
 public record BoltOptions(
         int pageSize,
-        FreelistType freelistType,
         boolean freelistSync,
         long initialMapBytes,
         boolean readOnly,
@@ -34,41 +32,36 @@ public record BoltOptions(
 
     /** bbolt's defaults, but with an in-memory freelist as in etcd. */
     public static BoltOptions defaults() {
-        return new BoltOptions(4096, FreelistType.ARRAY, false, 0, false, false, 0.5);
+        return new BoltOptions(4096, false, 0, false, false, 0.5);
     }
 
     /** Returns a copy with this page size for new files. */
     public BoltOptions withPageSize(int bytes) {
-        return new BoltOptions(bytes, freelistType, freelistSync, initialMapBytes, readOnly, noSync, fillPercent);
-    }
-
-    /** Returns a copy with this freelist type. */
-    public BoltOptions withFreelistType(FreelistType type) {
-        return new BoltOptions(pageSize, type, freelistSync, initialMapBytes, readOnly, noSync, fillPercent);
+        return new BoltOptions(bytes, freelistSync, initialMapBytes, readOnly, noSync, fillPercent);
     }
 
     /** Returns a copy with freelist persistence on or off. */
     public BoltOptions withFreelistSync(boolean sync) {
-        return new BoltOptions(pageSize, freelistType, sync, initialMapBytes, readOnly, noSync, fillPercent);
+        return new BoltOptions(pageSize, sync, initialMapBytes, readOnly, noSync, fillPercent);
     }
 
     /** Returns a copy with this minimum mapping size. */
     public BoltOptions withInitialMapBytes(long bytes) {
-        return new BoltOptions(pageSize, freelistType, freelistSync, bytes, readOnly, noSync, fillPercent);
+        return new BoltOptions(pageSize, freelistSync, bytes, readOnly, noSync, fillPercent);
     }
 
     /** Returns a copy with read-only mode on or off. */
     public BoltOptions withReadOnly(boolean only) {
-        return new BoltOptions(pageSize, freelistType, freelistSync, initialMapBytes, only, noSync, fillPercent);
+        return new BoltOptions(pageSize, freelistSync, initialMapBytes, only, noSync, fillPercent);
     }
 
     /** Returns a copy with no-sync mode on or off. */
     public BoltOptions withNoSync(boolean none) {
-        return new BoltOptions(pageSize, freelistType, freelistSync, initialMapBytes, readOnly, none, fillPercent);
+        return new BoltOptions(pageSize, freelistSync, initialMapBytes, readOnly, none, fillPercent);
     }
 
     /** Returns a copy with this default fill percent. */
     public BoltOptions withFillPercent(double percent) {
-        return new BoltOptions(pageSize, freelistType, freelistSync, initialMapBytes, readOnly, noSync, percent);
+        return new BoltOptions(pageSize, freelistSync, initialMapBytes, readOnly, noSync, percent);
     }
 }

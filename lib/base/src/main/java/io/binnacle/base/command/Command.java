@@ -155,10 +155,6 @@ public final class Command {
         return description.isEmpty() ? summary : description;
     }
 
-    boolean hasDescription() {
-        return !description.isEmpty();
-    }
-
     String example() {
         return example;
     }

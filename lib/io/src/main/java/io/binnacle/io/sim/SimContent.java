@@ -155,10 +155,6 @@ final class SimContent {
         lengths.add(new LengthChange(sequence++, newLength));
     }
 
-    boolean isDirty() {
-        return !dirty.isEmpty() || !lengths.isEmpty();
-    }
-
     void sync() {
         for (Map.Entry<Long, List<Version>> entry : dirty.entrySet()) {
             store(durable, entry.getKey(), entry.getValue().getLast().bytes());
