@@ -2,14 +2,13 @@ package io.binnacle.archive;
 
 import io.binnacle.archive.format.DeltaReader;
 import io.binnacle.archive.journal.Item;
+import io.binnacle.archive.journal.Parallel;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -46,13 +45,7 @@ public final class Prefetch implements AutoCloseable {
         }
         Download download = downloads.remove();
         try {
-            return reader.openDelta(download.fetched().get(), download.file());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof IOException failed) throw failed;
-            throw new IllegalStateException(e.getCause());
+            return reader.openDelta(Parallel.await(download.fetched()), download.file());
         } finally {
             Files.deleteIfExists(download.file()); // its space is freed when the reader closes it
         }

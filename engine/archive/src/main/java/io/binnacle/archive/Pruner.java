@@ -70,7 +70,7 @@ public final class Pruner {
     private final Archive archive;
     private final RetentionRequest request;
     private boolean requested;
-    private List<String> told = List.of();
+    private List<String> reportedNotes = List.of();
 
     /** The request is recorded in the first pass. Later ones follow the journal, where others may change it. */
     public Pruner(Archive archive, RetentionRequest request) {
@@ -93,9 +93,10 @@ public final class Pruner {
         Decision decision = record();
         List<ObjectName> locked = deletePruned(failures);
         int chunks = delete(decision.selection.chunks(), failures).size();
-        List<String> news =
-                decision.notes.stream().filter(note -> !told.contains(note)).toList();
-        told = decision.notes;
+        List<String> news = decision.notes.stream()
+                .filter(note -> !reportedNotes.contains(note))
+                .toList();
+        reportedNotes = decision.notes;
         return result(decision, news, locked, chunks, List.copyOf(failures.values()));
     }
 

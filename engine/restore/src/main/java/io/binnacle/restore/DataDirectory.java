@@ -2,6 +2,7 @@ package io.binnacle.restore;
 
 import io.binnacle.base.Check;
 import io.binnacle.base.Volumes;
+import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import java.io.Closeable;
@@ -47,12 +48,12 @@ public final class DataDirectory {
     DataDirectory(Disk disk, Path root, @Nullable Path wal) {
         this.disk = disk;
         this.root = root.toAbsolutePath();
-        this.member = this.root.resolve("member");
+        this.member = this.root.resolve(DataLayout.MEMBER);
         this.work = this.root.resolve(WORK);
-        this.staged = work.resolve("member");
+        this.staged = work.resolve(DataLayout.MEMBER);
         Path log = wal == null ? null : wal.toAbsolutePath();
-        this.separateLog =
-                log == null || log.normalize().equals(member.resolve("wal").normalize()) ? null : log;
+        Path usual = this.root.resolve(DataLayout.WAL).normalize();
+        this.separateLog = log == null || log.normalize().equals(usual) ? null : log;
     }
 
     /** Where a restore keeps its files until it is done. */
@@ -67,7 +68,7 @@ public final class DataDirectory {
 
     /** Whether there is a database but no log beside it, as with a member that has a {@code --wal-dir}. */
     public boolean lacksLog() {
-        return Files.exists(member.resolve("snap")) && !Files.exists(member.resolve("wal"));
+        return Files.exists(root.resolve(DataLayout.SNAP)) && !Files.exists(root.resolve(DataLayout.WAL));
     }
 
     /** Creates the work directory and keeps other restores out until the result is closed. */
@@ -90,7 +91,7 @@ public final class DataDirectory {
     }
 
     private void checkStopped() throws IOException {
-        Path database = member.resolve("snap/db");
+        Path database = root.resolve(DataLayout.DATABASE);
         if (!Files.isRegularFile(database)) return;
         try (DiskFile file = disk.open(database, Disk.Open.READ)) {
             if (!file.tryLock(DiskFile.Lock.FLOCK_SHARED)) {
@@ -102,26 +103,26 @@ public final class DataDirectory {
     /** Begins the new member's files afresh, and returns where its database is to be written. */
     public Path stageDatabase() throws IOException {
         disk.deleteTree(staged);
-        disk.createDirectories(staged.resolve("snap"));
-        return staged.resolve("snap/db");
+        disk.createDirectories(work.resolve(DataLayout.SNAP));
+        return work.resolve(DataLayout.DATABASE);
     }
 
     /** Adds the named member's log to the staged database, and makes both durable. */
     public void stageLog(InitialCluster cluster, String name) throws IOException {
-        try (DiskFile database = disk.open(staged.resolve("snap/db"), Disk.Open.WRITE)) {
+        try (DiskFile database = disk.open(work.resolve(DataLayout.DATABASE), Disk.Open.WRITE)) {
             database.sync();
         }
         Path log = stagedLog();
         disk.deleteTree(log);
         disk.createDirectories(Check.present(log.getParent()));
-        new RestoredMember(cluster).writeLog(disk, name, log, staged.resolve("snap"));
+        new RestoredMember(cluster).writeLog(disk, name, log, work.resolve(DataLayout.SNAP));
         keepOwner(staged);
         keepOwner(log);
         disk.syncDirectory(staged);
     }
 
     private Path stagedLog() throws IOException {
-        return separateLog == null ? staged.resolve("wal") : nearLog(separateLog, WORK);
+        return separateLog == null ? work.resolve(DataLayout.WAL) : nearLog(separateLog, WORK);
     }
 
     /** A place on the log's own volume, to and from which it can be renamed. */
@@ -182,7 +183,7 @@ public final class DataDirectory {
             quarantine = unused(root.resolve(name));
             disk.createDirectories(quarantine);
             disk.syncDirectory(root);
-            move(member, quarantine.resolve("member"));
+            move(member, quarantine.resolve(DataLayout.MEMBER));
             disk.syncDirectory(root);
         }
         if (separateLog != null && disk.exists(separateLog)) {

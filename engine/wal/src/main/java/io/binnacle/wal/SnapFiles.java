@@ -6,6 +6,7 @@ import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.api.wire.ProtoFormatException;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Crc32c;
+import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import java.io.IOException;
@@ -33,7 +34,6 @@ public final class SnapFiles {
     }
 
     private static final String SUFFIX = ".snap";
-    private static final String DATABASE_SUFFIX = ".snap.db";
     private static final int HEX = 16;
 
     private final Disk disk;
@@ -144,7 +144,7 @@ public final class SnapFiles {
     /** Deletes the oldest {@code .snap} and {@code .snap.db} files until at most {@code max} of each kind remain. */
     public List<String> purge(int max) throws IOException {
         List<String> deleted = new ArrayList<>();
-        for (String suffix : List.of(SUFFIX, DATABASE_SUFFIX)) {
+        for (String suffix : List.of(SUFFIX, DataLayout.RECEIVED_SUFFIX)) {
             List<String> names = new ArrayList<>();
             for (String name : disk.list(directory)) {
                 if (name.endsWith(suffix)) names.add(name);
@@ -158,13 +158,16 @@ public final class SnapFiles {
 
     /** The name of a database received with a snapshot at an index. */
     public static String databaseName(long index) {
-        return SegmentName.hex(index) + DATABASE_SUFFIX;
+        return SegmentName.hex(index) + DataLayout.RECEIVED_SUFFIX;
     }
 
     /** Deletes received databases below an index, since no restart can need them. */
     public void deleteDatabasesBelow(long index) throws IOException {
         for (String name : disk.list(directory)) {
-            if (name.length() != HEX + DATABASE_SUFFIX.length() || !name.endsWith(DATABASE_SUFFIX)) continue;
+            if (name.length() != HEX + DataLayout.RECEIVED_SUFFIX.length()
+                    || !name.endsWith(DataLayout.RECEIVED_SUFFIX)) {
+                continue;
+            }
             try {
                 if (Long.compareUnsigned(Long.parseUnsignedLong(name, 0, HEX, 16), index) >= 0) continue;
             } catch (NumberFormatException _) {

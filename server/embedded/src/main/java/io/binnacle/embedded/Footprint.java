@@ -1,6 +1,7 @@
 package io.binnacle.embedded;
 
 import io.binnacle.base.Check;
+import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.io.SystemDisk;
@@ -32,7 +33,7 @@ final class Footprint implements AutoCloseable {
 
     /** Whether a member, in any process, has the database of this data directory open. */
     static boolean isInUse(Path dataDirectory) throws IOException {
-        Path database = dataDirectory.resolve("member/snap/db");
+        Path database = dataDirectory.resolve(DataLayout.DATABASE);
         if (!Files.exists(database)) return false;
         try (DiskFile file = DISK.open(database, Disk.Open.READ)) {
             return !file.tryLock(DiskFile.Lock.FLOCK_EXCLUSIVE);

@@ -6,6 +6,7 @@ import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.EtcdFlags;
 import io.binnacle.etcd.flags.FlagError;
 import io.binnacle.etcd.flags.Flags;
+import io.binnacle.io.DataLayout;
 import io.binnacle.rpc.CertificateMaker;
 import io.binnacle.rpc.CertificateMaker.Made;
 import io.binnacle.rpc.CertificateMaker.Subject;
@@ -92,7 +93,7 @@ final class Planner {
     /** Returns whether the member is new. */
     private boolean claim(ServerConfig config) throws IOException {
         Path home = config.directories().dataDir();
-        if (!footprint.claim(home.resolve("member"))) return false;
+        if (!footprint.claim(home.resolve(DataLayout.MEMBER))) return false;
         if (config.clientTls().auto() || config.peerTls().auto()) footprint.claim(home.resolve("fixtures"));
         return config.directories().walDirText().isEmpty()
                 || footprint.claim(config.directories().walDir());

@@ -21,6 +21,7 @@ import io.binnacle.etcd.log.LogSettings;
 import io.binnacle.etcd.log.Logs;
 import io.binnacle.etcd.log.Markers;
 import io.binnacle.etcd.proxy.ProxyCommand;
+import io.binnacle.io.DataLayout;
 import io.binnacle.io.Signal;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.start.StartError;
@@ -284,12 +285,12 @@ public final class Etcd {
                             config.directories().dataDir().getFileName().toString())
                     .log("'data-dir' was empty; using default");
         }
-        int unusable = DirectoryKind.identify(config.directories().dataDir());
+        int unusable = DirectoryLog.identify(config.directories().dataDir());
         if (unusable != 0) return unusable;
         config.warnAgain();
         DirectoryMode.warnOf(config.directories().dataDir());
-        DirectoryMode.warnOf(config.directories().dataDir().resolve("member"));
-        DirectoryMode.warnOf(config.directories().dataDir().resolve("member/snap"));
+        DirectoryMode.warnOf(config.directories().dataDir().resolve(DataLayout.MEMBER));
+        DirectoryMode.warnOf(config.directories().dataDir().resolve(DataLayout.SNAP));
         try {
             Signal.ignoreStray();
             Signal.heedIgnored();

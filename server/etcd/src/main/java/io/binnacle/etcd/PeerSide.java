@@ -9,6 +9,7 @@ import io.binnacle.etcd.net.ClientListeners;
 import io.binnacle.etcd.net.HostShares;
 import io.binnacle.etcd.net.TlsSide;
 import io.binnacle.io.Clock;
+import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.io.Offload;
 import io.binnacle.member.apply.SemVer;
@@ -151,7 +152,7 @@ final class PeerSide {
     /** Puts Raft's routes in front of the member's others. */
     private HttpHandler routes(HttpHandler others) {
         SnapshotFolder folder =
-                new SnapshotFolder(disk, config.directories().dataDir().resolve("member/snap"), offload);
+                new SnapshotFolder(disk, config.directories().dataDir().resolve(DataLayout.SNAP), offload);
         return new PeerRoutes(Check.present(transport), folder)
                 .addTo(HttpRoutes.builder(others))
                 .build();

@@ -10,6 +10,7 @@ import io.binnacle.etcd.config.NetworkFlags;
 import io.binnacle.etcd.config.RaftFlags;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.discovery.Founders;
+import io.binnacle.io.DataLayout;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.cluster.CompactionPolicy;
 import java.util.ArrayList;
@@ -54,7 +55,8 @@ final class StartLine {
                 .addKeyValue("wal-dir", directories.walDirText())
                 .addKeyValue("wal-dir-dedicated", directories.walDirText())
                 .addKeyValue(
-                        "member-dir", directories.dataDir().resolve("member").toString())
+                        "member-dir",
+                        directories.dataDir().resolve(DataLayout.MEMBER).toString())
                 .addKeyValue("force-new-cluster", config.cluster().forceNewCluster())
                 .addKeyValue("heartbeat-interval", GoDuration.format(raft.heartbeatMillis() * 1_000_000))
                 .addKeyValue(

@@ -238,10 +238,10 @@ final class JsonCall implements Call, HttpBody {
      */
     private void fail(Status why) {
         if (ended) return;
-        CallReceiver told = receiver;
+        CallReceiver current = receiver;
         over(why.code());
         answer.closeBody();
-        if (told != null) told.cancelled(why);
+        if (current != null) current.cancelled(why);
         answer.fail(why);
     }
 
@@ -267,8 +267,8 @@ final class JsonCall implements Call, HttpBody {
     }
 
     private void resumed() {
-        CallReceiver told = receiver;
-        if (!ended && told != null) told.writable();
+        CallReceiver current = receiver;
+        if (!ended && current != null) current.writable();
     }
 
     // Called by the service.

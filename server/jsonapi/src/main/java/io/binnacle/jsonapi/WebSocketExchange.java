@@ -155,9 +155,9 @@ final class WebSocketExchange implements HttpExchange {
         if (over) return;
         over = true;
         frames.close();
-        Runnable told = gone;
+        Runnable callback = gone;
         gone = null;
-        if (told != null) told.run();
+        if (callback != null) callback.run();
         outer.end();
     }
 
@@ -279,8 +279,8 @@ final class WebSocketExchange implements HttpExchange {
     }
 
     @Override
-    public void onClosed(Runnable told) {
-        gone = told;
+    public void onClosed(Runnable callback) {
+        gone = callback;
     }
 
     @Override

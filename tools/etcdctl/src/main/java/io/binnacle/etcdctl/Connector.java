@@ -47,7 +47,6 @@ final class Connector implements Client.Observer {
 
     static ChannelSettings transport(ClientConfig config, Console console) throws CommandFailure {
         SSLContext tls = config.secured() ? context(config.tls(), console) : null;
-        // A resident etcdctl runs each command in its caller's environment.
         return config.transport(tls, "etcdctl/" + Release.ETCD).in(console.environment());
     }
 

@@ -27,7 +27,7 @@ final class LeaderWatch {
     private final ByteString prefix;
     private final Listener listener;
     /** The last value reported to the listener. */
-    private KeyValue told = KeyValue.getDefaultInstance();
+    private KeyValue lastReported = KeyValue.getDefaultInstance();
 
     LeaderWatch(Client client, String name, Listener listener) {
         this.client = client;
@@ -51,7 +51,7 @@ final class LeaderWatch {
         long revision = found.getHeader().getRevision();
         if (found.getKvsCount() > 0) {
             KeyValue leader = found.getKvs(0);
-            if (!leader.equals(told)) tell(found.getHeader(), leader);
+            if (!leader.equals(lastReported)) tell(found.getHeader(), leader);
             follow(leader.getKey(), revision + 1);
             return;
         }
@@ -65,7 +65,7 @@ final class LeaderWatch {
 
     private void tell(ResponseHeader header, KeyValue leader) throws CommandFailure {
         listener.leads(header, leader);
-        told = leader;
+        lastReported = leader;
     }
 
     /** The first put under the election name; null if the watch is compacted. */

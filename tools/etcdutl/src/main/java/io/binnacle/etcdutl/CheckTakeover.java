@@ -11,6 +11,7 @@ import io.binnacle.bolt.BoltBucket;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltSnapshot;
+import io.binnacle.io.DataLayout;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.wal.SnapFiles;
 import io.binnacle.wal.WalReading;
@@ -30,7 +31,7 @@ public final class CheckTakeover {
     /** Runs the check, for a command that has the flags {@code data-dir}, {@code wal-dir} and {@code timeout}. */
     public static void run(Invocation call) throws CommandFailure, InterruptedException {
         String dir = call.flags().string("data-dir");
-        String name = dir + "/member/snap/db";
+        String name = dir + "/" + DataLayout.DATABASE;
         Path path = Database.existing(call, name);
         List<String> found = new ArrayList<>();
         StorageVersion version = null;
@@ -56,9 +57,9 @@ public final class CheckTakeover {
             found.add("the database cannot be read: " + damaged.getMessage());
         }
         String walDir = call.flags().string("wal-dir");
-        Path wal = call.console().file(walDir.isEmpty() ? dir + "/member/wal" : walDir);
+        Path wal = call.console().file(walDir.isEmpty() ? dir + "/" + DataLayout.WAL : walDir);
         checkLog(wal, applied, name, found);
-        checkV2Store(call.console().file(dir + "/member/snap"), found);
+        checkV2Store(call.console().file(dir + "/" + DataLayout.SNAP), found);
         found.forEach(obstacle -> call.out().line("blocker: " + obstacle));
         if (!found.isEmpty() || version == null) throw CommandFailure.silent(1);
         call.out()

@@ -13,6 +13,7 @@ import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
 import io.binnacle.bolt.BoltSnapshot;
 import io.binnacle.bolt.BoltWriter;
+import io.binnacle.io.DataLayout;
 import io.binnacle.io.SystemDisk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ final class Defrag {
 
     static void run(Invocation call) throws CommandFailure, InterruptedException {
         String dir = call.flags().string("data-dir");
-        String name = dir + "/member/snap/db";
+        String name = dir + "/" + DataLayout.DATABASE;
         Path path = call.console().file(name);
         UtlLog log = new UtlLog(call.err(), "backend/defrag");
         if (!Files.exists(path)) {

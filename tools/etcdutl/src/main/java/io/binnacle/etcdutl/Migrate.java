@@ -9,6 +9,7 @@ import io.binnacle.bolt.BoltException;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltSnapshot;
 import io.binnacle.bolt.BoltWriter;
+import io.binnacle.io.DataLayout;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -21,7 +22,7 @@ final class Migrate {
     static void run(Invocation call) throws CommandFailure, InterruptedException {
         StorageVersion target = target(call.flags().string("target-version"));
         String dir = call.flags().string("data-dir");
-        String name = dir + "/member/snap/db";
+        String name = dir + "/" + DataLayout.DATABASE;
         Path path = Database.existing(call, name);
         UtlLog log = new UtlLog(call.err(), "etcdutl/migrate");
         try (BoltFile file = Database.open(call, path, name, false, log)) {
@@ -43,7 +44,7 @@ final class Migrate {
             try {
                 checkPlan(target);
                 checkPlan(current);
-                if (target.compareTo(current) < 0) checkLog(call.console().file(dir + "/member/wal"), target);
+                if (target.compareTo(current) < 0) checkLog(call.console().file(dir + "/" + DataLayout.WAL), target);
                 move(file, current, target, log);
             } catch (CommandFailure failed) {
                 if (!call.flags().bool("force")) throw failed;

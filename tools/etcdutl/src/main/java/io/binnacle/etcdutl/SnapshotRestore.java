@@ -8,10 +8,12 @@ import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.ProgressBar;
 import io.binnacle.bolt.BoltException;
+import io.binnacle.io.DataLayout;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.restore.InitialCluster;
 import io.binnacle.wal.WalException;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +62,7 @@ final class SnapshotRestore {
                 name,
                 flags.string("initial-advertise-peer-urls"));
         String dataDir = flags.string("data-dir").isEmpty() ? name + ".etcd" : flags.string("data-dir");
-        String walDir = flags.string("wal-dir").isEmpty() ? joined(dataDir, "member/wal") : flags.string("wal-dir");
+        String walDir = flags.string("wal-dir").isEmpty() ? joined(dataDir, DataLayout.WAL) : flags.string("wal-dir");
         checkAbsent(dataDir, walDir);
         String source = call.arguments().getFirst();
         Object[] fields = {
@@ -71,9 +73,9 @@ final class SnapshotRestore {
             "data-dir",
             dataDir,
             "snap-dir",
-            joined(dataDir, "member/snap"),
+            joined(dataDir, DataLayout.SNAP),
             "initial-memory-map-size",
-            Long.toUnsignedString(flags.number("initial-memory-map-size")).transform(RawNumber::new)
+            new BigInteger(Long.toUnsignedString(flags.number("initial-memory-map-size")))
         };
         log.info("restoring snapshot", fields);
         boolean done = false;
@@ -93,14 +95,6 @@ final class SnapshotRestore {
     /** Adds the path to the OS's disk-full message, which does not name a file. */
     private static String reason(String dataDir, String message) {
         return message.endsWith("No space left on device") ? "write " + dataDir + ": no space left on device" : message;
-    }
-
-    /** A number that is logged verbatim. */
-    private record RawNumber(String digits) {
-        @Override
-        public String toString() {
-            return digits;
-        }
     }
 
     /** The write-ahead log could not be created. */
@@ -146,8 +140,8 @@ final class SnapshotRestore {
             SystemDisk disk = new SystemDisk();
             Path wal = call.console().file(walDir).toAbsolutePath();
             boolean walExisted = Files.exists(wal);
-            Path snap = directory(disk, call.console().file(joined(dataDir, "member/snap")));
-            Path db = snap.resolve("db");
+            Path snap = directory(disk, call.console().file(joined(dataDir, DataLayout.SNAP)));
+            Path db = call.console().file(joined(dataDir, DataLayout.DATABASE));
             ProgressBar progress = new ProgressBar(
                     call.console(), flags.string("progress"), "restoring", file.contentBytes(), System::nanoTime);
             file.copyTo(disk, db, flags.bool("skip-hash-check"), progress);

@@ -38,16 +38,23 @@ public final class Parallel {
                     return input;
                 }));
             }
-            for (Future<T> result : results) result.get();
+            for (Future<T> result : results) await(result);
+        } finally {
+            pool.shutdownNow();
+            pool.close();
+        }
+    }
+
+    /** Waits for a request to the store, and throws its {@link IOException} on this thread. */
+    public static <T> T await(Future<T> request) throws IOException {
+        try {
+            return request.get();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for the store");
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof IOException cause) throw cause;
             throw new IllegalStateException(failed.getCause());
-        } finally {
-            pool.shutdownNow();
-            pool.close();
         }
     }
 }

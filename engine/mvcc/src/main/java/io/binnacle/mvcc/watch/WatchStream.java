@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One client's watch stream: its watchers by id, and its flow control state. Confined to its shard's loop.
  *
- * <p>If there is no {@link Outlet#room} for a watcher's events, the watcher records their revision and resumes from it
- * when the client reads again.
+ * <p>If there is no {@link FlowControl#room} for a watcher's events, the watcher records their revision and resumes
+ * from it when the client reads again.
  */
 public final class WatchStream {
 
@@ -47,7 +47,7 @@ public final class WatchStream {
     /** Watchers that might not be eligible for a progress notification; all others are. */
     private final Set<Watcher> doubtful = new LinkedHashSet<>();
 
-    private final Outlet outlet;
+    private final FlowControl flow;
     private long takenBytes;
     private long nextId;
     private boolean resumes;
@@ -61,7 +61,7 @@ public final class WatchStream {
         this.gate = gate;
         this.limits = limits;
         this.watcherBytes = watcherBytes;
-        this.outlet = new Outlet(sink, limits);
+        this.flow = new FlowControl(sink, limits);
     }
 
     /** Handles one client request. Requests are handled in order. */
@@ -82,7 +82,7 @@ public final class WatchStream {
      * reading.
      */
     public boolean takesRequests() {
-        return outlet.takesAnswers();
+        return flow.takesAnswers();
     }
 
     /** Called when the client can accept more data. */
@@ -92,9 +92,9 @@ public final class WatchStream {
 
     private void goOn() {
         if (closed) return;
-        LongAnswer answer = outlet.longAnswer();
-        if (answer != null && !outlet.goOn(answer)) {
-            if (outlet.takesFragment()) goOnLater();
+        LongAnswer answer = flow.longAnswer();
+        if (answer != null && !flow.goOn(answer)) {
+            if (flow.takesFragment()) goOnLater();
             return;
         }
         if (answer != null && !endsWith(answer)) return;
@@ -330,7 +330,7 @@ public final class WatchStream {
 
     private void send(WatchResponse response) {
         try {
-            outlet.send(response.encoded(List.of()));
+            flow.send(response.encoded(List.of()));
         } catch (RuntimeException unexpected) {
             fail(unexpected);
         }
@@ -338,7 +338,7 @@ public final class WatchStream {
 
     /** Whether the client or the transport's buffer can accept another response. */
     boolean room() {
-        return outlet.room();
+        return flow.room();
     }
 
     /** Sends events; to be called only when there is {@link #room}. */
@@ -348,9 +348,9 @@ public final class WatchStream {
         try {
             if (!isAllowed(watcher)) return;
             if (watcher.fragment) {
-                for (Bytes piece : payload.pieces(watcher.id, limits.fragmentBytes())) outlet.send(piece);
+                for (Bytes piece : payload.pieces(watcher.id, limits.fragmentBytes())) flow.send(piece);
             } else {
-                outlet.send(payload.message(watcher.id));
+                flow.send(payload.message(watcher.id));
             }
         } catch (RuntimeException unexpected) {
             fail(unexpected);
@@ -371,7 +371,7 @@ public final class WatchStream {
                 return;
             }
             watcher.become(State.LAGGING);
-            outlet.send(answer);
+            flow.send(answer);
         } catch (RuntimeException unexpected) {
             fail(unexpected);
             return;

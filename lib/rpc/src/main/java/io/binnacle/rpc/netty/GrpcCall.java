@@ -170,13 +170,13 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     private void cancel(Status why) {
         over(why.code());
         aside.cancelled();
-        CallReceiver told = receiver;
-        if (told == null) {
+        CallReceiver current = receiver;
+        if (current == null) {
             early = why;
             return;
         }
         try {
-            told.cancelled(why);
+            current.cancelled(why);
         } catch (RuntimeException | Error thrown) { // the call has ended anyway
             report(thrown);
         }
@@ -203,10 +203,10 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
             fail(DEADLINE);
             return;
         }
-        CallReceiver told = receiver;
-        if (told == null || ended) return;
+        CallReceiver current = receiver;
+        if (current == null || ended) return;
         try {
-            told.message(message);
+            current.message(message);
         } catch (RuntimeException | Error thrown) {
             broken(thrown);
         }
@@ -214,10 +214,10 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
 
     @Override
     public void inboundEnd() {
-        CallReceiver told = receiver;
-        if (told == null || ended) return;
+        CallReceiver current = receiver;
+        if (current == null || ended) return;
         try {
-            told.halfClose();
+            current.halfClose();
         } catch (RuntimeException | Error thrown) {
             broken(thrown);
         }
@@ -365,8 +365,8 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
             output.pull();
             connection.touch();
         } else if (writable()) {
-            CallReceiver told = receiver;
-            if (told != null) told.writable();
+            CallReceiver current = receiver;
+            if (current != null) current.writable();
         }
     }
 

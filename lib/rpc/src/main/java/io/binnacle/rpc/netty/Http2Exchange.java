@@ -178,9 +178,9 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
         giveBack();
         if (ended || left) return;
         left = true;
-        Runnable told = gone;
+        Runnable callback = gone;
         gone = null;
-        if (told != null) guarded(told);
+        if (callback != null) guarded(callback);
     }
 
     @Override
@@ -316,8 +316,8 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     }
 
     private void resume() {
-        Runnable told = resumed;
-        if (told != null && !ended && writable()) told.run();
+        Runnable callback = resumed;
+        if (callback != null && !ended && writable()) callback.run();
     }
 
     @Override

@@ -121,8 +121,8 @@ final class NettyClientCall implements HttpClientCall {
     }
 
     void resumed() {
-        Runnable told = resumed;
-        if (told != null && writable()) told.run();
+        Runnable callback = resumed;
+        if (callback != null && writable()) callback.run();
     }
 
     @Override

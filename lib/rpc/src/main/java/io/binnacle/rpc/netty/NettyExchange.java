@@ -118,10 +118,10 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
     }
 
     private void tellGone() {
-        Runnable told = gone;
+        Runnable callback = gone;
         gone = null;
         try {
-            if (told != null) told.run();
+            if (callback != null) callback.run();
         } catch (RuntimeException | Error thrown) { // the exchange has ended anyway
             report(thrown);
         }
@@ -345,8 +345,8 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
 
     /** Called when the socket has drained the queued data. */
     void resumed() {
-        Runnable told = resumed;
-        if (told != null && !ended && !left && writable()) told.run();
+        Runnable callback = resumed;
+        if (callback != null && !ended && !left && writable()) callback.run();
     }
 
     @Override

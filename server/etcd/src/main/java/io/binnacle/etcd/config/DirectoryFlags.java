@@ -1,6 +1,7 @@
 package io.binnacle.etcd.config;
 
 import io.binnacle.etcd.flags.Flags;
+import io.binnacle.io.DataLayout;
 import java.nio.file.Path;
 
 /**
@@ -20,7 +21,7 @@ public record DirectoryFlags(Path dataDir, boolean dataDirDefaulted, Path walDir
                 dataDir,
                 noDataDir,
                 walDir.isEmpty()
-                        ? dataDir.resolve("member/wal")
+                        ? dataDir.resolve(DataLayout.WAL)
                         : Path.of(walDir).toAbsolutePath().normalize(),
                 walDir);
     }

@@ -182,8 +182,8 @@ public final class Flags {
     }
 
     /** Maps flags from earlier releases to their current equivalents; see {@link OldFlags#take}. */
-    public void takeOldNames(BiConsumer<String, String> told) throws ConfigError {
-        OldFlags.take(values, told);
+    public void takeOldNames(BiConsumer<String, String> onOldName) throws ConfigError {
+        OldFlags.take(values, onOldName);
     }
 
     /** Whether these settings came from a configuration file. */

@@ -83,10 +83,10 @@ final class OldFlags {
     /**
      * Moves values from old flag names to the current flags.
      *
-     * @param told receives each old name and its replacement
+     * @param onOldName receives each old name and its replacement
      * @throws ConfigError if both the old and the current flag are set, or a setting requires the v2 API
      */
-    static void take(Map<String, Object> values, BiConsumer<String, String> told) throws ConfigError {
+    static void take(Map<String, Object> values, BiConsumer<String, String> onOldName) throws ConfigError {
         for (String old : List.copyOf(values.keySet())) {
             String name = old.startsWith(PREFIX) ? old.substring(PREFIX.length()) : "";
             String gate = GATES.get(name);
@@ -99,14 +99,14 @@ final class OldFlags {
                             + " at the same time, please use --feature-gates only");
                 }
                 values.put(FEATURE_GATES, gates.isEmpty() ? word : gates + "," + word);
-                told.accept(old, "--feature-gates=" + word);
+                onOldName.accept(old, "--feature-gates=" + word);
             } else if (RENAMED.contains(name)) {
                 if (values.containsKey(name)) {
                     throw new ConfigError("cannot set --" + old + " and --" + name + " at the same time, please use --"
                             + name + " only");
                 }
                 values.put(name, values.remove(old));
-                told.accept(old, "--" + name);
+                onOldName.accept(old, "--" + name);
             }
         }
         if (!List.of("", "off").contains(values.getOrDefault("proxy", ""))) {

@@ -18,12 +18,12 @@ final class LineAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
 
     private final Encoder<ILoggingEvent> shape;
     private final Logger logger;
-    private final Outlet outlet;
+    private final LineQueue queue;
 
     LineAppender(Encoder<ILoggingEvent> shape, LineOutput output, Logger logger) {
         this.shape = shape;
         this.logger = logger;
-        this.outlet = Outlet.open(output, this::missing);
+        this.queue = LineQueue.open(output, this::missing);
     }
 
     private byte[] missing(long lines) {
@@ -36,17 +36,17 @@ final class LineAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     /** Flushes fatal and panic lines, since the process may exit right after them. */
     @Override
     protected void append(ILoggingEvent event) {
-        outlet.put(shape.encode(event));
+        queue.put(shape.encode(event));
         if (LineFields.isMarked(event, Markers.FATAL) || LineFields.isMarked(event, Markers.PANIC)) flush();
     }
 
     void flush() {
-        outlet.flush(LAST_NANOS_MAX);
+        queue.flush(LAST_NANOS_MAX);
     }
 
     @Override
     public void stop() {
         super.stop();
-        outlet.close(LAST_NANOS_MAX);
+        queue.close(LAST_NANOS_MAX);
     }
 }

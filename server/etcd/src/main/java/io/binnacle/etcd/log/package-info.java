@@ -3,7 +3,7 @@
  * journald, with file rotation and sampling of excessive output.
  *
  * <p>The entry point is {@code Logs}, which {@code boot} calls before anything else. Lines are formatted on the calling
- * thread and written by one thread per output ({@code Outlet}). This package does not depend on the member.
+ * thread and written by one thread per output ({@code LineQueue}). This package does not depend on the member.
  */
 @NullMarked
 package io.binnacle.etcd.log;

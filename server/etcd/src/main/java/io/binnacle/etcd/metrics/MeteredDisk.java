@@ -4,6 +4,7 @@ import io.binnacle.base.Histogram;
 import io.binnacle.base.command.GoDuration;
 import io.binnacle.base.metrics.Series;
 import io.binnacle.io.Clock;
+import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.io.ForwardingDisk;
@@ -63,7 +64,7 @@ public final class MeteredDisk extends ForwardingDisk {
         if (logDirectory.equals(path.getParent())) return new Metered(file, logSyncs, logWrites);
         String name = String.valueOf(path.getFileName());
         if (name.endsWith(".snap")) return new Metered(file, snapSyncs, null);
-        boolean received = name.endsWith(".snap.db") || name.startsWith("tmp");
+        boolean received = name.endsWith(DataLayout.RECEIVED_SUFFIX) || name.startsWith("tmp");
         return received ? new Metered(file, databaseSyncs, null) : file;
     }
 

@@ -46,7 +46,7 @@ final class Collector implements SpanExporter {
     private final Map<String, String> headers;
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile boolean missing;
-    private boolean told;
+    private boolean failing;
 
     Collector(String address, Map<String, String> headers) {
         this.address = address;
@@ -97,14 +97,14 @@ final class Collector implements SpanExporter {
 
     private CompletableResultCode taken(Status status) {
         boolean fails = !status.ok();
-        if (fails && !told) {
+        if (fails && !failing) {
             LOG.atWarn()
                     .addKeyValue("address", address)
                     .addKeyValue("error", status.toString())
                     .log("traces export failed; spans are dropped");
         }
-        if (!fails && told) LOG.atInfo().addKeyValue("address", address).log("traces export recovered");
-        told = fails;
+        if (!fails && failing) LOG.atInfo().addKeyValue("address", address).log("traces export recovered");
+        failing = fails;
         missing = fails;
         return fails ? CompletableResultCode.ofFailure() : CompletableResultCode.ofSuccess();
     }

@@ -71,27 +71,27 @@ final class TracedCall implements ForwardingCall, CallTrace {
     }
 
     /** Detects when the call is ended by something other than the service. */
-    private record Receiver(TracedCall call, CallReceiver told) implements CallReceiver {
+    private record Receiver(TracedCall call, CallReceiver delegate) implements CallReceiver {
 
         @Override
         public void message(Bytes message) {
-            told.message(message);
+            delegate.message(message);
         }
 
         @Override
         public void halfClose() {
-            told.halfClose();
+            delegate.halfClose();
         }
 
         @Override
         public void cancelled(Status why) {
             call.over(why);
-            told.cancelled(why);
+            delegate.cancelled(why);
         }
 
         @Override
         public void writable() {
-            told.writable();
+            delegate.writable();
         }
     }
 

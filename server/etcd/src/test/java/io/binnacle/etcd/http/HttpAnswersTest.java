@@ -67,7 +67,7 @@ class HttpAnswersTest {
 
     /** These pairs were observed with etcd 3.7.3. */
     @Test
-    void aRedirectNamesAPathThatAFieldMayHold() throws Exception {
+    void aRedirectEscapesItsLocation() throws Exception {
         Map<String, String> locations = Map.of(
                 "//\u00ff", "/%25FF",
                 "//\u00c3\u00a9?\u00c3\u00a9=\u00ff", "/%25C3%25A9?%c3%a9=%ff",

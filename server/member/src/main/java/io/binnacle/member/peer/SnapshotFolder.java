@@ -1,5 +1,6 @@
 package io.binnacle.member.peer;
 
+import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.io.Offload;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ public final class SnapshotFolder {
         return new SnapshotReceipt(
                 disk,
                 folder.resolve("tmp" + made.incrementAndGet()),
-                folder.resolve(String.format("%016x.snap.db", index)),
+                folder.resolve(DataLayout.receivedName(index)),
                 offload,
                 watcher,
                 open::decrementAndGet);

@@ -153,7 +153,7 @@ public final class ClusterService {
     }
 
     private void answerList(Call call) {
-        if (call.ended() || !services.isSomebody(call)) return;
+        if (call.ended() || !services.requireUser(call)) return;
         reply(
                 call,
                 MemberListResponse.newBuilder()

@@ -62,7 +62,7 @@ public final class LeaseService {
 
     private void grant(Call call, Bytes message) {
         if (!services.hasRoom(call, Quota.LEASE_BYTES)) return;
-        Identity who = services.isSomebody(call) ? services.identify(call) : null;
+        Identity who = services.requireUser(call) ? services.identify(call) : null;
         if (who == null) return;
         try {
             LeaseGrantRequest request = LeaseGrantRequest.parseFrom(message.asByteBuffer());
@@ -77,7 +77,7 @@ public final class LeaseService {
     }
 
     private void revoke(Call call, Bytes message) {
-        Identity who = services.isSomebody(call) ? services.identify(call) : null;
+        Identity who = services.requireUser(call) ? services.identify(call) : null;
         if (who == null) return;
         try {
             Bytes request = Bytes.of(
@@ -96,7 +96,7 @@ public final class LeaseService {
             call.finish(RefusalStatus.unreadable(malformed.getMessage()));
             return;
         }
-        Identity who = services.isSomebody(call) ? services.identify(call) : null;
+        Identity who = services.requireUser(call) ? services.identify(call) : null;
         if (who == null) return;
         AuthView auth = services.member().published().auth();
         leases.times(call.loop(), request.getID(), request.getKeys(), reply -> answer(call, request, who, auth, reply));
@@ -136,7 +136,7 @@ public final class LeaseService {
     }
 
     private void leases(Call call, Bytes message) {
-        Identity who = services.isSomebody(call) ? services.identify(call) : null;
+        Identity who = services.requireUser(call) ? services.identify(call) : null;
         if (who == null) return;
         List<Lease> all = new ArrayList<>(services.member().leases().all());
         Permissions permissions = new Permissions(

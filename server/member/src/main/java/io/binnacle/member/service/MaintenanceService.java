@@ -130,7 +130,7 @@ public final class MaintenanceService {
 
     private void alarm(Call call, AlarmRequest request) {
         boolean onlyShown = request.getAction() == AlarmRequest.AlarmAction.GET;
-        boolean allowed = onlyShown ? services.isSomebody(call) : services.administers(call);
+        boolean allowed = onlyShown ? services.requireUser(call) : services.administers(call);
         if (!allowed) return;
         if (request.getAction() == AlarmRequest.AlarmAction.UNRECOGNIZED) {
             Services.refuse(call, Refusal.UNKNOWN_METHOD);
@@ -142,7 +142,7 @@ public final class MaintenanceService {
     }
 
     private void status(Call call, StatusRequest request) {
-        if (!services.isSomebody(call)) return;
+        if (!services.requireUser(call)) return;
         LocalMember member = services.member();
         Published now = member.published();
         Leadership leadership = member.consensus().leadership();

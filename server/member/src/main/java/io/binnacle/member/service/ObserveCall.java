@@ -77,8 +77,8 @@ final class ObserveCall implements CallReceiver {
 
     private void lead(Candidacy at, RangeResponse found) {
         KeyValue leader = found.getKvs(0);
-        boolean told = leader.getKey().equals(followed) && leader.getModRevision() < from;
-        if (!told) tell(found.getHeader(), leader);
+        boolean alreadySent = leader.getKey().equals(followed) && leader.getModRevision() < from;
+        if (!alreadySent) tell(found.getHeader(), leader);
         follow(at, leader.getKey(), found.getHeader().getRevision() + 1);
     }
 

@@ -36,13 +36,13 @@ public final class Services {
     private final int maxRequestBytes;
     private final int maxTxnOps;
     private final Identities identities;
-    private final Strangers strangers;
+    private final AnonymousCalls anonymous;
     private final CallEnds ends;
     private final ClientRequests clients = new ClientRequests();
     /** The cached result of {@link #isLearner}, valid until the membership changes. */
-    private volatile Standing standing;
+    private volatile LearnerCheck lastCheck;
 
-    private record Standing(Membership.@Nullable State state, boolean learner) {}
+    private record LearnerCheck(Membership.@Nullable State state, boolean learner) {}
 
     /** Takes the member, how to identify callers, and the limits. Calls over {@code slowNanos} are logged. */
     public Services(LocalMember member, Identities identities, int maxRequestBytes, int maxTxnOps, long slowNanos) {
@@ -50,8 +50,8 @@ public final class Services {
         this.identities = identities;
         this.maxRequestBytes = maxRequestBytes;
         this.maxTxnOps = maxTxnOps;
-        this.standing = new Standing(null, false);
-        this.strangers = new Strangers(member);
+        this.lastCheck = new LearnerCheck(null, false);
+        this.anonymous = new AnonymousCalls(member);
         this.ends = new CallEnds(member.clock(), slowNanos);
     }
 
@@ -103,12 +103,12 @@ public final class Services {
 
     /** Whether this member is a learner, which serves only a few kinds of request. */
     boolean isLearner() {
-        Standing now = standing;
+        LearnerCheck now = lastCheck;
         Membership.State state = member.membership();
         if (state.equals(now.state())) return now.learner();
         Member self = state.member(member.id());
         boolean learner = self != null && self.learner();
-        standing = new Standing(state, learner);
+        lastCheck = new LearnerCheck(state, learner);
         return learner;
     }
 
@@ -207,7 +207,7 @@ public final class Services {
     }
 
     /** Rejects the call if authentication is enabled and the caller is anonymous. */
-    boolean isSomebody(Call call) {
+    boolean requireUser(Call call) {
         Identity who = identify(call);
         if (who == null) return false;
         if (!member.published().auth().enabled() || who.authRevision() != 0) return true;
@@ -282,7 +282,7 @@ public final class Services {
     boolean hasRoom(Call call, long costBytes) {
         if (member.database().quota().admits(costBytes)) return true;
         Identity who = identities.of(call);
-        if (who == null || strangers.isOne(who)) {
+        if (who == null || anonymous.isAnonymous(who)) {
             refuse(call, Refusal.NO_SPACE);
         } else {
             member.raiseNoSpace(outcome -> call.loop().execute(() -> refuse(call, Refusal.NO_SPACE)));
@@ -295,12 +295,12 @@ public final class Services {
         propose(call, kind, request, who, UnaryOperator.identity());
     }
 
-    /** Proposes a request; {@code told} transforms the outcome before it is sent to the client. */
-    void propose(Call call, Kind kind, Bytes request, Identity who, UnaryOperator<Outcome> told) {
-        if (strangers.isOne(who)) {
-            strangers.judge(this, call, kind, request, () -> enter(call, kind, request, who, told));
+    /** Proposes a request; {@code mapper} transforms the outcome before it is sent to the client. */
+    void propose(Call call, Kind kind, Bytes request, Identity who, UnaryOperator<Outcome> mapper) {
+        if (anonymous.isAnonymous(who)) {
+            anonymous.admit(this, call, kind, request, () -> enter(call, kind, request, who, mapper));
         } else {
-            enter(call, kind, request, who, told);
+            enter(call, kind, request, who, mapper);
         }
     }
 
@@ -309,18 +309,18 @@ public final class Services {
      * is rejected up front.
      */
     void unlessStranger(Call call, Kind kind, Bytes request, Identity who, Runnable then) {
-        if (strangers.isOne(who)) {
-            strangers.judge(this, call, kind, request, then);
+        if (anonymous.isAnonymous(who)) {
+            anonymous.admit(this, call, kind, request, then);
         } else {
             then.run();
         }
     }
 
-    private void enter(Call call, Kind kind, Bytes request, Identity who, UnaryOperator<Outcome> told) {
+    private void enter(Call call, Kind kind, Bytes request, Identity who, UnaryOperator<Outcome> mapper) {
         call.trace().begins(kind.name(), request);
         call.trace().reaches("Send raft proposal");
         member.proposals()
-                .propose(kind, request, who, maxRequestBytes, outcome -> replyOutcome(call, told.apply(outcome)));
+                .propose(kind, request, who, maxRequestBytes, outcome -> replyOutcome(call, mapper.apply(outcome)));
     }
 
     /** Responds with a command's outcome on the call's event loop. May be called from any thread. */

@@ -85,7 +85,7 @@ final class SnapshotCall implements CallReceiver {
         } else {
             checkpoint = taken;
             heldNanos = call.loop().nanoTime();
-            told(taken).addKeyValue("storage-version", version).log("sending database snapshot to client");
+            logLine(taken).addKeyValue("storage-version", version).log("sending database snapshot to client");
             readOn();
         }
     }
@@ -156,7 +156,7 @@ final class SnapshotCall implements CallReceiver {
                 .addKeyValue("total-bytes", total)
                 .addKeyValue("checksum-size", digest.getDigestLength())
                 .log("sending database sha256 checksum to client");
-        told(held)
+        logLine(held)
                 .addKeyValue("took", GoDuration.format(call.loop().nanoTime() - heldNanos))
                 .addKeyValue("storage-version", version)
                 .log("successfully sent database snapshot to client");
@@ -164,7 +164,7 @@ final class SnapshotCall implements CallReceiver {
         call.finish(Status.OK);
     }
 
-    private static LoggingEventBuilder told(ClientCheckpoint sent) {
+    private static LoggingEventBuilder logLine(ClientCheckpoint sent) {
         long bytes = sent.database().lengthBytes();
         return LOG.atInfo().addKeyValue("total-bytes", bytes).addKeyValue("size", HumanBytes.format(bytes));
     }

@@ -63,7 +63,7 @@ public final class DataDirectory {
      * @throws StartError naming the directory that is unusable or is not a member directory
      */
     void prepare() throws StartError {
-        lookAround();
+        checkKind();
         writable(root, "cannot access data directory");
         writable(member(), "cannot access member directory");
         writable(snap(), "cannot access snapshot directory");
@@ -78,7 +78,7 @@ public final class DataDirectory {
     }
 
     /** Checks from the entry names that this is a member directory. Errors use etcd's messages. */
-    private void lookAround() throws StartError {
+    private void checkKind() throws StartError {
         List<String> names;
         try {
             if (!disk.exists(root)) return;
@@ -86,11 +86,8 @@ public final class DataDirectory {
         } catch (IOException failed) {
             throw new StartError("failed to list data directory " + root + ": " + failed.getMessage(), failed);
         }
-        boolean proxy = names.contains("proxy");
-        if (proxy && names.contains("member")) {
-            throw new StartError("invalid datadir; both member and proxy directories exist");
-        }
-        if (proxy) throw new StartError("v2 http proxy has already been deprecated in 3.6");
+        String refusal = DirectoryKind.of(names).refusal();
+        if (!refusal.isEmpty()) throw new StartError(refusal);
     }
 
     /** Removes files left by an interrupted transfer. The caller must hold the database lock. */

@@ -5,6 +5,7 @@ import io.binnacle.api.raftpb.Entry;
 import io.binnacle.api.raftpb.HardState;
 import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.base.Bytes;
+import io.binnacle.io.DataLayout;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.consensus.OpenLog;
@@ -111,7 +112,7 @@ record ForcedCluster(List<Entry> entries, List<Entry> added, long commit) {
         if (!removed) return;
         throw new StartError("--force-new-cluster: member " + Member.hex(self) + " was removed from its cluster and"
                 + " cannot found another; nothing was changed. To make a cluster of its data, run 'etcdutl snapshot"
-                + " restore --skip-hash-check --data-dir NEW_DIRECTORY' on its member/snap/db");
+                + " restore --skip-hash-check --data-dir NEW_DIRECTORY' on its " + DataLayout.DATABASE);
     }
 
     /** The survivor becomes a voter first: a cluster cannot lose its last one. */

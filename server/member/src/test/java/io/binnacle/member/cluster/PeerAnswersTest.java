@@ -255,7 +255,7 @@ class PeerAnswersTest {
     }
 
     @Test
-    void anAnswerThatIsNoneIsTriedAgain() {
+    void aMalformedAnswerCountsAsUnreachable() {
         OtherMembers broken = new HttpMembers(
                 (urls, method, path, headers, body, timeout, then) ->
                         then.accept(new PeerAnswer.Answered(200, Metadata.EMPTY, Bytes.utf8("<html>"))),

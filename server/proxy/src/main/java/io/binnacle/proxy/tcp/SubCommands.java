@@ -32,11 +32,11 @@ public final class SubCommands {
                 Map.of(), Path.of(""), InputStream.nullInputStream(), new Output(out), new Output(errors), false);
         Command root = new Command("etcd", "etcd server").children(command);
         int exit = new Program(root, new ProgramStyle(true, false, "", List.of(), false), "").run(line, console);
-        String told = errors.toString(StandardCharsets.UTF_8);
-        err.print(told);
+        String errorText = errors.toString(StandardCharsets.UTF_8);
+        err.print(errorText);
         // the error is printed twice
-        if (told.startsWith("Error: ")) {
-            err.print(told.lines().findFirst().orElse("").substring("Error: ".length()));
+        if (errorText.startsWith("Error: ")) {
+            err.print(errorText.lines().findFirst().orElse("").substring("Error: ".length()));
         }
         err.flush();
         return exit;

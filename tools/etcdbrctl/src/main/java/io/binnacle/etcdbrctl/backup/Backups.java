@@ -2,7 +2,7 @@ package io.binnacle.etcdbrctl.backup;
 
 import io.binnacle.archive.Archive;
 import io.binnacle.etcdbrctl.schedule.Scheduler;
-import io.binnacle.etcdbrctl.source.Member;
+import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.etcdbrctl.source.Source;
 import java.io.Closeable;
 import java.io.IOException;
@@ -53,7 +53,7 @@ public final class Backups implements Closeable {
 
     /** Throws unless a member serves linearizable reads. */
     public void requireCluster() throws IOException, InterruptedException {
-        try (Member member = new Members(context.source()).open()) {
+        try (MemberConnection member = new Members(context.source()).open()) {
             member.head();
         }
     }

@@ -6,7 +6,7 @@ import io.binnacle.archive.journal.LiveHash;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
 import io.binnacle.etcdbrctl.cli.Log;
-import io.binnacle.etcdbrctl.source.Member;
+import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.io.GradualOutput;
 import io.binnacle.io.GradualShrink;
 import io.binnacle.io.SystemDisk;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Base implements Closeable {
     private final Context context;
-    private final Member member;
+    private final MemberConnection member;
     private final long beganNanos;
     private final Relation relation;
     private final long clusterId;
@@ -42,7 +42,8 @@ final class Base implements Closeable {
     private @Nullable LiveHash hash;
 
     /** Fetches a snapshot, and throws if it shows that the cluster is a stranger after all. */
-    Base(Context context, Member member, Relation presumed, boolean isFinal) throws IOException, InterruptedException {
+    Base(Context context, MemberConnection member, Relation presumed, boolean isFinal)
+            throws IOException, InterruptedException {
         this.context = context;
         this.member = member;
         beganNanos = context.nanoTime();
@@ -75,7 +76,8 @@ final class Base implements Closeable {
     }
 
     /** Returns a time by which the state in the snapshot existed. */
-    private static Instant fetch(Context context, Member member, Path path) throws IOException, InterruptedException {
+    private static Instant fetch(Context context, MemberConnection member, Path path)
+            throws IOException, InterruptedException {
         AtomicReference<@Nullable Instant> taken = new AtomicReference<>();
         try (GradualOutput out =
                 new GradualOutput(FileChannel.open(path, StandardOpenOption.WRITE), GradualOutput.STEP_BYTES)) {

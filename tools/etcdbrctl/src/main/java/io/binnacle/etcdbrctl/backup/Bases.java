@@ -4,7 +4,7 @@ import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Tip;
 import io.binnacle.base.Check;
 import io.binnacle.etcdbrctl.cli.Log;
-import io.binnacle.etcdbrctl.source.Member;
+import io.binnacle.etcdbrctl.source.MemberConnection;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -74,13 +74,13 @@ final class Bases implements Routine.Step {
 
     @FunctionalInterface
     private interface Work<T> {
-        T with(Member member) throws IOException, InterruptedException;
+        T with(MemberConnection member) throws IOException, InterruptedException;
     }
 
     private <T> T withMember(Work<T> work) throws IOException, InterruptedException {
         for (boolean first = true; ; first = false) {
             long began = context.nanoTime();
-            try (Member member = members.open()) {
+            try (MemberConnection member = members.open()) {
                 if (!context.settings().takesDeltas() && !tookAny) {
                     context.archive().adopt();
                 }
@@ -93,7 +93,8 @@ final class Bases implements Routine.Step {
         }
     }
 
-    private Item takeRequested(Member member, String reason, boolean isFinal) throws IOException, InterruptedException {
+    private Item takeRequested(MemberConnection member, String reason, boolean isFinal)
+            throws IOException, InterruptedException {
         Tip tip = context.archive().tip();
         Relation relation = new Continuity(context, member).check(tip);
         Item newest = tip == null ? null : tip.base();
@@ -110,7 +111,7 @@ final class Bases implements Routine.Step {
         return take(member, relation, new BackupEvent.BaseNeeded(reason, false), isFinal);
     }
 
-    private Instant takeIfDue(Member member) throws IOException, InterruptedException {
+    private Instant takeIfDue(MemberConnection member) throws IOException, InterruptedException {
         boolean takesDeltas = context.settings().takesDeltas();
         boolean attaching = takesDeltas && !follower.settled();
         Tip tip = context.archive().tip();
@@ -151,7 +152,7 @@ final class Bases implements Routine.Step {
                 : context.settings().bases().next(created);
     }
 
-    private BackupEvent.@Nullable BaseNeeded extraNeed(Member member, Tip tip) throws IOException {
+    private BackupEvent.@Nullable BaseNeeded extraNeed(MemberConnection member, Tip tip) throws IOException {
         Audit.Distrust distrust = audit.distrust();
         if (distrust != null && distrust.base().equals(tip.base())) {
             return new BackupEvent.BaseNeeded(distrust.reason(), true);
@@ -161,7 +162,7 @@ final class Bases implements Routine.Step {
         return new BackupEvent.BaseNeeded(why, false);
     }
 
-    private Item take(Member member, Relation relation, BackupEvent.BaseNeeded need, boolean isFinal)
+    private Item take(MemberConnection member, Relation relation, BackupEvent.BaseNeeded need, boolean isFinal)
             throws IOException, InterruptedException {
         context.report(
                 switch (relation) {

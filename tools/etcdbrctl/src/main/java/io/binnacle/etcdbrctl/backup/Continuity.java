@@ -9,7 +9,7 @@ import io.binnacle.archive.journal.Tip;
 import io.binnacle.base.Bytes;
 import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.source.Changes;
-import io.binnacle.etcdbrctl.source.Member;
+import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.restore.Database;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * Finds out whether a member continues the history that the store holds, and refuses a stranger: a cluster that neither
  * continues it nor was restored from it. An id alone proves nothing: a cluster made anew gets its old one.
  */
-record Continuity(Context context, Member member) {
+record Continuity(Context context, MemberConnection member) {
     /**
      * Judges by what the member tells without a snapshot. The tip must have been read before this call, so that the
      * cluster cannot merely seem to be behind.
      */
     Relation check(@Nullable Tip tip) throws IOException, InterruptedException {
-        Member.Head live = member.head();
+        MemberConnection.Head live = member.head();
         if (tip == null && context.admitted().get()) {
             return new Relation.Begins(0, "the store has lost its backups; check its mount or its expiry rules", true);
         }

@@ -3,7 +3,7 @@ package io.binnacle.etcdbrctl.backup;
 import io.binnacle.archive.journal.Tip;
 import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.source.Changes;
-import io.binnacle.etcdbrctl.source.Member;
+import io.binnacle.etcdbrctl.source.MemberConnection;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +74,7 @@ final class Follower {
 
     private void attach() throws IOException, InterruptedException {
         duty = BackupEvent.Duty.WATCH;
-        try (Member member = members.open()) {
+        try (MemberConnection member = members.open()) {
             duty = BackupEvent.Duty.DELTA;
             if (!adopted) context.archive().adopt();
             adopted = true;
@@ -92,7 +92,7 @@ final class Follower {
         }
     }
 
-    private void rebase(Member member, Relation.Break relation) throws IOException, InterruptedException {
+    private void rebase(MemberConnection member, Relation.Break relation) throws IOException, InterruptedException {
         duty = BackupEvent.Duty.BASE;
         context.report(BackupEvent.BaseNeeded.after(relation));
         try (Base base = new Base(context, member, relation, false)) {
@@ -100,7 +100,7 @@ final class Follower {
         }
     }
 
-    private void follow(Member member, Relation relation, long revision, @Nullable Base base)
+    private void follow(MemberConnection member, Relation relation, long revision, @Nullable Base base)
             throws IOException, InterruptedException {
         duty = BackupEvent.Duty.WATCH;
         Uploader uploader =

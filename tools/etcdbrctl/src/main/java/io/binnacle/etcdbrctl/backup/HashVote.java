@@ -1,7 +1,7 @@
 package io.binnacle.etcdbrctl.backup;
 
 import io.binnacle.archive.journal.LiveHash;
-import io.binnacle.etcdbrctl.source.Member;
+import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.etcdbrctl.source.Source;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -28,18 +28,19 @@ record HashVote(@Nullable LiveHash hash, List<String> dissenters) {
         }
     }
 
-    static HashVote take(Context context, Member member, long revision) throws IOException, InterruptedException {
+    static HashVote take(Context context, MemberConnection member, long revision)
+            throws IOException, InterruptedException {
         LiveHash own = member.hash(revision);
-        List<Member.Voter> voters = member.voters();
+        List<MemberConnection.Voter> voters = member.voters();
         if (voters.size() < 2) return new HashVote(own, List.of());
         if (own == null) {
             context.report(new BackupEvent.Warning("revision " + revision + " is compacted and has no hash to compare,"
                     + " so damage in the file of " + member.url() + " would go unnoticed"));
             return new HashVote(null, List.of());
         }
-        Member.Head head = member.head();
+        MemberConnection.Head head = member.head();
         Set<String> urls = new LinkedHashSet<>(context.source().endpoints());
-        for (Member.Voter voter : voters) {
+        for (MemberConnection.Voter voter : voters) {
             if (voter.id() != head.memberId()) urls.addAll(voter.urls());
         }
         urls.remove(member.url());
@@ -64,8 +65,8 @@ record HashVote(@Nullable LiveHash hash, List<String> dissenters) {
     private static @Nullable LiveHash ask(Context context, String url, long clusterId, Set<Long> asked, long revision)
             throws InterruptedException {
         if (context.source().role(url) == Source.Role.UNFIT) return null;
-        try (Member other = context.source().open(url)) {
-            Member.Head head = other.head();
+        try (MemberConnection other = context.source().open(url)) {
+            MemberConnection.Head head = other.head();
             return head.clusterId() == clusterId && asked.add(head.memberId()) ? other.hash(revision) : null;
         } catch (IOException e) {
             if (Thread.interrupted()) throw new InterruptedException();
@@ -74,7 +75,7 @@ record HashVote(@Nullable LiveHash hash, List<String> dissenters) {
     }
 
     /** One dissenter may be the damaged one, so the snapshot is then stored and fails its verification. */
-    void requireTrust(Member member) throws Outvoted {
+    void requireTrust(MemberConnection member) throws Outvoted {
         if (dissenters.size() < 2) return;
         throw new Outvoted("the data of " + member.url() + " differs from that of " + String.join(" and ", dissenters)
                 + ", so its snapshot is not stored; compare `etcdctl endpoint hashkv --cluster` and replace"

@@ -1,6 +1,6 @@
 package io.binnacle.etcdbrctl.backup;
 
-import io.binnacle.etcdbrctl.source.Member;
+import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.etcdbrctl.source.Source;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ final class Members {
         this.urls = new ArrayList<>(source.endpoints());
     }
 
-    Member open() throws IOException, InterruptedException {
+    MemberConnection open() throws IOException, InterruptedException {
         chosen = hasChoice() ? best() : urls.getFirst();
         shunned = "";
         return source.open(chosen);

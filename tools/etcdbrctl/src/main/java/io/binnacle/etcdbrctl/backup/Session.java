@@ -3,7 +3,7 @@ package io.binnacle.etcdbrctl.backup;
 import io.binnacle.archive.journal.LiveHash;
 import io.binnacle.etcdbrctl.schedule.Scheduler;
 import io.binnacle.etcdbrctl.source.Changes;
-import io.binnacle.etcdbrctl.source.Member;
+import io.binnacle.etcdbrctl.source.MemberConnection;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
@@ -24,7 +24,7 @@ final class Session {
 
     private final Context context;
     private final Signals signals;
-    private final Member member;
+    private final MemberConnection member;
     private final long storedRevision;
     private final Spool spool;
     private final LeaseLedger leases;
@@ -36,7 +36,7 @@ final class Session {
     private long authState = -1;
     private long markedTicket;
 
-    Session(Context context, Signals signals, Member member, Uploader uploader, long storedRevision) {
+    Session(Context context, Signals signals, MemberConnection member, Uploader uploader, long storedRevision) {
         this.context = context;
         this.signals = signals;
         this.member = member;
@@ -142,15 +142,15 @@ final class Session {
         LiveHash hash = signals.hash().getAndSet(null);
         Instant asOf = context.now();
         int voters = member.voters().size();
-        Member.Head head = sight();
+        MemberConnection.Head head = sight();
         LeaseLedger.News news = leases.news(listed, ended);
         capture.mark(new Mark(head.revision(), asOf, news, compactRevision, head.clusterId(), voters, hash, ticket));
         markedTicket = ticket;
     }
 
     /** Reads the cluster's revision, which also dates the changes that the watch has yet to bring. */
-    private Member.Head sight() throws IOException, InterruptedException {
-        Member.Head head = member.head();
+    private MemberConnection.Head sight() throws IOException, InterruptedException {
+        MemberConnection.Head head = member.head();
         capture.sighted(head.revision());
         return head;
     }

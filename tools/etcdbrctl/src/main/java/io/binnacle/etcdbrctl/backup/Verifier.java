@@ -11,7 +11,7 @@ import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.restore.Verdict;
 import io.binnacle.etcdbrctl.restore.Verification;
 import io.binnacle.etcdbrctl.schedule.Schedule;
-import io.binnacle.etcdbrctl.source.Member;
+import io.binnacle.etcdbrctl.source.MemberConnection;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,7 +75,7 @@ final class Verifier implements Routine.Step {
 
     /** Records the cluster's hash, and stores the changes up to it. */
     private void recordHash() throws IOException, InterruptedException {
-        try (Member member = members.open()) {
+        try (MemberConnection member = members.open()) {
             signals.hash()
                     .set(HashVote.take(context, member, member.head().revision())
                             .hash());

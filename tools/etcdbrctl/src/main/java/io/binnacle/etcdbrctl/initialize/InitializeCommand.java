@@ -46,7 +46,7 @@ public final class InitializeCommand {
         boolean hasStore = StoreFlags.PRIMARY.read(call.flags(), call.console()).isConfigured();
         try (Monitor monitor = Monitor.open(call)) {
             try (Archive archive = hasStore ? ArchiveFlags.open(call) : null) {
-                new Initializer(call, archive, new Membership(cluster, monitor), monitor).run(mode.equals("full"));
+                new Initializer(call, archive, new OwnMembership(cluster, monitor), monitor).run(mode.equals("full"));
             } catch (IOException e) {
                 monitor.failed(Failure.INITIALIZATION, "initializer failed. " + Log.describe(e));
                 throw CommandFailure.of(1, "the member must not be started");

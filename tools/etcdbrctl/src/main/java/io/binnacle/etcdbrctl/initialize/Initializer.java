@@ -20,6 +20,7 @@ import io.binnacle.etcdbrctl.restore.RestoreProgress;
 import io.binnacle.etcdbrctl.restore.RestoreSettings;
 import io.binnacle.etcdbrctl.restore.Restored;
 import io.binnacle.etcdbrctl.store.StoreFlags;
+import io.binnacle.io.DataLayout;
 import io.binnacle.restore.DataDirectory;
 import io.binnacle.restore.Database;
 import io.binnacle.restore.InitialCluster;
@@ -48,13 +49,13 @@ public final class Initializer {
     private final Path tempDirectory;
     private final DataDirectory directory;
     private final @Nullable Archive archive;
-    private final Membership membership;
+    private final OwnMembership membership;
     private final Metrics metrics;
     private final Log log;
     private volatile RestoreProgress progress = new RestoreProgress();
 
     /** Checks the flags and touches nothing. The archive is null if no store is configured. */
-    public Initializer(Invocation call, @Nullable Archive archive, Membership membership, Monitor monitor)
+    public Initializer(Invocation call, @Nullable Archive archive, OwnMembership membership, Monitor monitor)
             throws CommandFailure {
         completeFlags(call);
         this.call = call;
@@ -65,9 +66,9 @@ public final class Initializer {
                 == 1;
         this.emptyStart = EmptyStart.read(call);
         this.keepData = Options.isOn(call, KEEP_DATA.name(), KEEP_VARIABLE);
-        this.database = settings.dataDir().resolve("member/snap/db");
+        this.database = settings.dataDir().resolve(DataLayout.DATABASE);
         this.wal =
-                Objects.requireNonNullElse(settings.walDir(), settings.dataDir().resolve("member/wal"));
+                Objects.requireNonNullElse(settings.walDir(), settings.dataDir().resolve(DataLayout.WAL));
         this.tempDirectory =
                 StoreFlags.PRIMARY.read(call.flags(), call.console()).tempDirectory();
         this.directory = new DataDirectory(settings.dataDir(), settings.walDir());

@@ -17,7 +17,6 @@ public final class AcceptCommand {
 
     private AcceptCommand() {}
 
-    /** The command. */
     public static Command command() {
         return ArchiveFlags.with(
                 new Command("accept", "Let another cluster or another key take over the store")

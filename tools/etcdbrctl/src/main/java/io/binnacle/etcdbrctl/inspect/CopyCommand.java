@@ -41,7 +41,6 @@ public final class CopyCommand {
 
     private CopyCommand() {}
 
-    /** The command. */
     public static Command command() {
         Flag[] stores = Stream.of(
                         StoreFlags.PRIMARY.flags(),

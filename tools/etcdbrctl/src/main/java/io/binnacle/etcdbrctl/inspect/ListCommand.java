@@ -29,7 +29,6 @@ public final class ListCommand {
 
     private ListCommand() {}
 
-    /** The command. */
     public static Command command() {
         return ArchiveFlags.with(
                 new Command("list", "List the backups and the revisions that can be restored")

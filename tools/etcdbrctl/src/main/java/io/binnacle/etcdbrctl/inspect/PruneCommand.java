@@ -26,7 +26,6 @@ public final class PruneCommand {
 
     private PruneCommand() {}
 
-    /** The command. */
     public static Command command() {
         return ArchiveFlags.with(
                 new Command("prune", "Delete the backups that no rule keeps and a verified base replaces")

@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 public final class ShowCommand {
     private ShowCommand() {}
 
-    /** The command. */
     public static Command command() {
         return ArchiveFlags.with(
                 new Command("show OBJECT|REVISION|latest", "Describe a base or delta")

@@ -36,7 +36,6 @@ public final class StatusCommand {
 
     private StatusCommand() {}
 
-    /** The command. */
     public static Command command() {
         return ArchiveFlags.with(
                 new Command("status", "Check that the backups are fresh, whole and verified; exit with 1 if not")

@@ -9,11 +9,11 @@ import java.time.Instant;
 
 /** The Lease that tells that a member is alive, and in which role. Thread-safe. */
 public final class MemberLease {
-    private final Lease lease;
+    private final KubernetesLease lease;
 
     /** The Lease that has the member's name. Makes no request. */
     public MemberLease(Console console, String member) throws CommandFailure {
-        lease = new Lease(console, ApiServer.SERVICE_ACCOUNT, member);
+        lease = new KubernetesLease(console, ApiServer.SERVICE_ACCOUNT, member);
     }
 
     /** Records what the member has just said about itself. */

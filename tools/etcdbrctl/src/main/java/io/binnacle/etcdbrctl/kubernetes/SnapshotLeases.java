@@ -15,12 +15,13 @@ public final class SnapshotLeases {
     private static final String FULL = "full-snapshot-lease-name";
     private static final String DELTA = "delta-snapshot-lease-name";
 
-    private final Lease full;
-    private final Lease delta;
+    private final KubernetesLease full;
+    private final KubernetesLease delta;
 
     private SnapshotLeases(Invocation call) throws CommandFailure {
-        full = new Lease(call.console(), ApiServer.SERVICE_ACCOUNT, call.flags().string(FULL));
-        delta = new Lease(
+        full = new KubernetesLease(
+                call.console(), ApiServer.SERVICE_ACCOUNT, call.flags().string(FULL));
+        delta = new KubernetesLease(
                 call.console(), ApiServer.SERVICE_ACCOUNT, call.flags().string(DELTA));
     }
 

@@ -51,7 +51,6 @@ public final class CompactCommand {
         summary = new Summary(call);
     }
 
-    /** The command. */
     public static Command command() {
         return new Command("compact", "Fold a full snapshot and its deltas into a new full snapshot")
                 .describes("""

@@ -31,7 +31,6 @@ public final class DiffCommand {
         rows = Rows.of(call);
     }
 
-    /** The command. */
     public static Command command() {
         return new Command("diff A B", "List the keys that differ between two moments")
                 .describes("""

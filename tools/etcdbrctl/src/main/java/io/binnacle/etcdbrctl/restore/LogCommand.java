@@ -57,7 +57,6 @@ public final class LogCommand {
         bursts = new Bursts(scope);
     }
 
-    /** The command. */
     public static Command command() {
         return new Command("log", "List what changed when, to find the moment of an accident")
                 .describes("""

@@ -72,7 +72,6 @@ public final class PutBackCommand {
         encryption = new EncryptionKeys(scope.kubernetesPrefix());
     }
 
-    /** The command. */
     public static Command command() {
         return new Command("put-back", "Write keys of the past into the running cluster")
                 .describes("""

@@ -17,6 +17,7 @@ import io.binnacle.etcdbrctl.http.Response;
 import io.binnacle.etcdbrctl.http.WebServer;
 import io.binnacle.etcdbrctl.inspect.ArchiveFlags;
 import io.binnacle.etcdbrctl.store.Scratch;
+import io.binnacle.io.DataLayout;
 import io.binnacle.restore.DataDirectory;
 import io.binnacle.restore.InitialCluster;
 import io.binnacle.restore.OrderedPairs;
@@ -51,7 +52,6 @@ public final class RestoreCommand {
         restore = new Restore(archive, settings, call.flags().bool("all-members"), progress, log::warn);
     }
 
-    /** The command. */
     public static Command command() {
         return new Command("restore", "Restore any moment of a backup into a data directory")
                 .describes("""
@@ -93,7 +93,7 @@ public final class RestoreCommand {
             throw Options.invalid("--wal-dir is one member's, so it does not go with --all-members");
         }
         if (settings.walDir() == null && new DataDirectory(settings.dataDir()).lacksLog()) {
-            Path usual = settings.dataDir().resolve("member/wal");
+            Path usual = settings.dataDir().resolve(DataLayout.WAL);
             throw CommandFailure.of(
                     1,
                     "there is no log in " + usual + ": if the member keeps it elsewhere, add its --wal-dir, so that"

@@ -42,7 +42,6 @@ public final class VerifyCommand {
         summary = new Summary(call);
     }
 
-    /** The command. */
     public static Command command() {
         return new Command("verify", "Check that the backups can be restored")
                 .describes("""

@@ -7,7 +7,7 @@ import io.binnacle.etcdbrctl.cluster.Cluster;
 import io.binnacle.etcdbrctl.http.Response;
 import io.binnacle.etcdbrctl.http.WebClient;
 import io.binnacle.etcdbrctl.initialize.EtcdConfig;
-import io.binnacle.etcdbrctl.initialize.Membership;
+import io.binnacle.etcdbrctl.initialize.OwnMembership;
 import io.binnacle.etcdbrctl.report.Metric;
 import io.binnacle.etcdbrctl.report.Monitor;
 import java.io.IOException;
@@ -20,8 +20,8 @@ final class MemberDuties {
     private final Console console;
     private final ServerSettings settings;
     private final Cluster cluster;
-    private final Membership membership;
-    private final Leadership leadership;
+    private final OwnMembership membership;
+    private final LeaderBackup leadership;
     private final Monitor monitor;
 
     private boolean urlsChecked;
@@ -32,8 +32,8 @@ final class MemberDuties {
             Console console,
             ServerSettings settings,
             Cluster cluster,
-            Membership membership,
-            Leadership leadership,
+            OwnMembership membership,
+            LeaderBackup leadership,
             Monitor monitor) {
         this.console = console;
         this.settings = settings;

@@ -13,7 +13,7 @@ import io.binnacle.etcdbrctl.http.Response;
 import io.binnacle.etcdbrctl.http.WebServer;
 import io.binnacle.etcdbrctl.initialize.EtcdConfig;
 import io.binnacle.etcdbrctl.initialize.Initializer;
-import io.binnacle.etcdbrctl.initialize.Membership;
+import io.binnacle.etcdbrctl.initialize.OwnMembership;
 import io.binnacle.etcdbrctl.report.Monitor;
 import io.binnacle.etcdbrctl.report.Worker;
 import io.binnacle.etcdbrctl.sidecar.Access.Purpose;
@@ -28,10 +28,10 @@ final class Sidecar {
     private final ServerSettings settings;
     private final Monitor monitor;
     private final Access access;
-    private final Membership membership;
+    private final OwnMembership membership;
     private final Initialization initialization;
     private final LeaseRenewal leases;
-    private final Leadership leadership;
+    private final LeaderBackup leadership;
     private final MemberDuties duties;
     private final Defragmenter defragmenter;
     private final SnapshotPaths snapshots;
@@ -48,9 +48,9 @@ final class Sidecar {
         access = new Access(call);
         defragmenter = new Defragmenter(call, cluster, monitor);
         leases = new LeaseRenewal(call, EtcdConfig.read(call.console()), monitor);
-        membership = new Membership(cluster, monitor);
+        membership = new OwnMembership(cluster, monitor);
         initialization = new Initialization(new Initializer(call, archive, membership, monitor), monitor);
-        leadership = new Leadership(member, settings.pollPeriod(), backups, leases, monitor);
+        leadership = new LeaderBackup(member, settings.pollPeriod(), backups, leases, monitor);
         duties = new MemberDuties(call.console(), settings, cluster, membership, leadership, monitor);
         snapshots =
                 new SnapshotPaths(archive, leadership, new Forwarder(cluster, settings, monitor.log()), monitor.log());

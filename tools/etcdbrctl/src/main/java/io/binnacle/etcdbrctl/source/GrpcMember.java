@@ -28,7 +28,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A member over one gRPC connection. */
-final class GrpcMember implements Member {
+final class GrpcMember implements MemberConnection {
     private static final RangeRequest PROBE =
             RangeRequest.newBuilder().setKey(KeyRanges.ZERO).setCountOnly(true).build();
 
@@ -51,7 +51,7 @@ final class GrpcMember implements Member {
     }
 
     /** Connects to the cluster's only endpoint. */
-    static Member open(Cluster cluster) throws IOException, InterruptedException {
+    static MemberConnection open(Cluster cluster) throws IOException, InterruptedException {
         try {
             return new GrpcMember(cluster, cluster.connect());
         } catch (RpcFailure e) {
@@ -111,8 +111,8 @@ final class GrpcMember implements Member {
         try (Changes changes = watch(oldest)) {
             changes.next(cluster.callNanos());
             throw new IOException("etcd at " + url() + " did not tell its compact revision");
-        } catch (Changes.Compacted told) {
-            compactRevision = told.revision();
+        } catch (Changes.Compacted compacted) {
+            compactRevision = compacted.revision();
             return compactRevision;
         }
     }

@@ -28,7 +28,7 @@ public record GrpcSource(Cluster cluster) implements Source {
     }
 
     @Override
-    public Member open(String url) throws IOException, InterruptedException {
+    public MemberConnection open(String url) throws IOException, InterruptedException {
         return GrpcMember.open(cluster.at(url));
     }
 

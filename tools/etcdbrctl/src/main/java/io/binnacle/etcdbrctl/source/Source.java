@@ -22,7 +22,7 @@ public interface Source {
     Role role(String url) throws InterruptedException;
 
     /** Connects to a member. */
-    Member open(String url) throws IOException, InterruptedException;
+    MemberConnection open(String url) throws IOException, InterruptedException;
 
     /** The timeout of an ordinary call. */
     long callNanos();

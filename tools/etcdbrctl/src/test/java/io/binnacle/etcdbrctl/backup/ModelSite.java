@@ -5,7 +5,7 @@ import io.binnacle.archive.format.Change;
 import io.binnacle.archive.journal.LiveHash;
 import io.binnacle.base.Check;
 import io.binnacle.etcdbrctl.source.Changes;
-import io.binnacle.etcdbrctl.source.Member;
+import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.etcdbrctl.source.Source;
 import io.binnacle.restore.Database;
 import java.io.ByteArrayOutputStream;
@@ -60,7 +60,7 @@ final class ModelSite implements Source {
     }
 
     @Override
-    public Member open(String url) {
+    public MemberConnection open(String url) {
         return new Connection(cluster, endpoints().indexOf(url));
     }
 
@@ -74,7 +74,7 @@ final class ModelSite implements Source {
         return CALL_NANOS;
     }
 
-    private final class Connection implements Member {
+    private final class Connection implements MemberConnection {
         private final ModelCluster run;
         private final int member;
         private boolean closed;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * One run of one member. A member that restarts may come back with another history, so {@link #head} fails once the
  * first connection has ended, and thereby vouches for all responses before it. Thread-safe.
  */
-public interface Member extends AutoCloseable {
+public interface MemberConnection extends AutoCloseable {
     /** Who responded, and the revision that a quorum confirmed. The member has applied everything up to it. */
     record Head(long clusterId, long memberId, long revision) {}
 

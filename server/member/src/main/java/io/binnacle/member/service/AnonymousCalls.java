@@ -19,18 +19,18 @@ import org.jspecify.annotations.Nullable;
  * to every member's disk only to be rejected on apply, so the same checks run here in the same order. Runs on the
  * call's event loop.
  */
-final class Strangers {
+final class AnonymousCalls {
 
     private static final int USER_NAME_FIELD = 1;
 
     private final LocalMember member;
 
-    Strangers(LocalMember member) {
+    AnonymousCalls(LocalMember member) {
         this.member = member;
     }
 
     /** Whether authentication is required and the caller has not authenticated. */
-    boolean isOne(Identity who) {
+    boolean isAnonymous(Identity who) {
         return who.authRevision() == 0
                 && who.user().isEmpty()
                 && member.published().auth().enabled();
@@ -40,7 +40,7 @@ final class Strangers {
      * Rejects an unauthenticated request or lets it proceed. Decides after a read barrier, since an entry not yet
      * applied here may have disabled authentication.
      */
-    void judge(Services services, Call call, Kind kind, Bytes request, Runnable then) {
+    void admit(Services services, Call call, Kind kind, Bytes request, Runnable then) {
         Refusal unseen = member.proposals().refusal(kind, request, services.maxRequestBytes());
         if (unseen != null) {
             Services.refuse(call, unseen);

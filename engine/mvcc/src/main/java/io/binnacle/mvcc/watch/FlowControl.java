@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Delivers one stream's responses to its client. While the sink is writable, responses are sent immediately; otherwise
  * the transport buffers a limited number ({@link WatchLimits#waitingResponses}). Confined to the shard's loop.
  */
-final class Outlet {
+final class FlowControl {
 
     private final WatchSink sink;
     private final WatchLimits limits;
@@ -25,7 +25,7 @@ final class Outlet {
      */
     private final ArrayDeque<Bytes> held = new ArrayDeque<>();
 
-    Outlet(WatchSink sink, WatchLimits limits) {
+    FlowControl(WatchSink sink, WatchLimits limits) {
         this.sink = sink;
         this.limits = limits;
     }

@@ -14,7 +14,7 @@ import java.util.function.LongFunction;
  * Lines are dropped if the queue is full or the write fails, and the next line written is preceded by a notice of how
  * many were lost. Thread-safe.
  */
-final class Outlet {
+final class LineQueue {
 
     /** Maximum queued bytes. */
     private static final long BYTES_MAX = 4 << 20;
@@ -40,7 +40,7 @@ final class Outlet {
     private boolean stuck;
     private boolean closed;
 
-    private Outlet(LineOutput output, LongFunction<byte[]> missingLine) {
+    private LineQueue(LineOutput output, LongFunction<byte[]> missingLine) {
         this.output = output;
         this.missingLine = missingLine;
     }
@@ -50,13 +50,13 @@ final class Outlet {
      *
      * @param missingLine formats the notice for a number of dropped lines
      */
-    static Outlet open(LineOutput output, LongFunction<byte[]> missingLine) {
-        Outlet outlet = new Outlet(output, missingLine);
+    static LineQueue open(LineOutput output, LongFunction<byte[]> missingLine) {
+        LineQueue queue = new LineQueue(output, missingLine);
         // The log cannot carry the news of its own failure.
         Threads.platform("log", (message, cause) -> System.err.println(message + ": " + cause))
                 .daemon()
-                .start(outlet::writeAll);
-        return outlet;
+                .start(queue::writeAll);
+        return queue;
     }
 
     /** Queues a line, which must not be modified afterwards. */
@@ -142,7 +142,7 @@ final class Outlet {
         }
     }
 
-    /** The next queued line; an empty line once the outlet is closed and drained. */
+    /** The next queued line; an empty line once the queue is closed and drained. */
     private Waiting next() {
         lock.lock();
         try {

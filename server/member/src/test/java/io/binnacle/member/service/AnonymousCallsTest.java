@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
  * With auth enabled, an unauthenticated caller can neither append to the log nor raise an alarm, and gets the same
  * error as from etcd.
  */
-class StrangersTest {
+class AnonymousCallsTest {
 
     private static final int REQUEST_BYTES_MAX = 1 << 20;
     private static final String PUT = "/etcdserverpb.KV/Put";
@@ -50,7 +50,7 @@ class StrangersTest {
     private final Metadata root;
     private int passwordJobs;
 
-    StrangersTest() throws Exception {
+    AnonymousCallsTest() throws Exception {
         SimDisk disk = new SimDisk(new Random(1));
         disk.createDirectories(Path.of("/d"));
         member = sim.start(disk, SimMember.setup(10_000, REQUEST_BYTES_MAX));

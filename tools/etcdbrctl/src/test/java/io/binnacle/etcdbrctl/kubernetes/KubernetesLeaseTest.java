@@ -26,14 +26,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Renews a Lease on a stand-in for the API server that gives prepared responses. */
-class LeaseTest {
+class KubernetesLeaseTest {
     private final Path folder;
     private final SelfSigned client;
     private final WebServer api;
     private final List<Request> requests = new CopyOnWriteArrayList<>();
     private final BlockingQueue<Response> responses = new LinkedBlockingQueue<>();
 
-    LeaseTest(@TempDir Path folder) throws Exception {
+    KubernetesLeaseTest(@TempDir Path folder) throws Exception {
         this.folder = folder;
         client = SelfSigned.in(folder, "client");
         WebServer.Handler lease = request -> {
@@ -53,8 +53,8 @@ class LeaseTest {
         api.close();
     }
 
-    private Lease inPod(String name) throws CommandFailure {
-        return new Lease(
+    private KubernetesLease inPod(String name) throws CommandFailure {
+        return new KubernetesLease(
                 Invocations.console(Map.of(
                         "KUBERNETES_SERVICE_HOST",
                         "127.0.0.1",
@@ -66,20 +66,20 @@ class LeaseTest {
                 name);
     }
 
-    private Lease asUser(String user) throws IOException, CommandFailure {
+    private KubernetesLease asUser(String user) throws IOException, CommandFailure {
         Path file = Files.writeString(folder.resolve("kubeconfig"), """
             current-context: ours
             contexts: [{name: other, context: {cluster: none}}, {name: ours, context: {cluster: c, user: u}}]
             clusters: [{name: c, cluster: {server: "https://127.0.0.1:%s/", certificate-authority: ca.crt}}]
             users: [{name: u, user: {%s}}]
             """.formatted(api.port(), user));
-        return new Lease(
+        return new KubernetesLease(
                 Invocations.console(Map.of("KUBECONFIG", file.toString(), "POD_NAMESPACE", "test")), folder, "full");
     }
 
     @Test
     void aPodUsesItsCurrentToken() throws Exception {
-        Lease lease = inPod("full");
+        KubernetesLease lease = inPod("full");
         lease.renew("1", Instant.EPOCH, new JsonObject());
         Files.writeString(folder.resolve("token"), "second");
         lease.renew("2", Instant.EPOCH, new JsonObject());

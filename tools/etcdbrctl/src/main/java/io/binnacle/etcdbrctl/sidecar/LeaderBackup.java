@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Runs the backup while the member beside this process leads. Around a hand-over two sidecars may both write for a
  * moment; the archive's journal keeps that harmless. One thread polls and closes, and any thread may ask.
  */
-final class Leadership implements AutoCloseable {
+final class LeaderBackup implements AutoCloseable {
     private final Calls member;
     private final Duration period;
     private final @Nullable Backups backups;
@@ -32,7 +32,7 @@ final class Leadership implements AutoCloseable {
     private volatile boolean learner;
     private boolean polled;
 
-    Leadership(Calls member, Duration period, @Nullable Backups backups, BackupListener leases, Monitor monitor) {
+    LeaderBackup(Calls member, Duration period, @Nullable Backups backups, BackupListener leases, Monitor monitor) {
 
         this.member = member;
         this.period = period;

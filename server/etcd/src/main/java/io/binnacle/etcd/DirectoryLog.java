@@ -3,24 +3,24 @@ package io.binnacle.etcd;
 import io.binnacle.base.FileFault;
 import io.binnacle.base.Volumes;
 import io.binnacle.etcd.log.Markers;
+import io.binnacle.member.start.DirectoryKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Classifies a data directory before startup by the names of its entries, as etcd does. */
-final class DirectoryKind {
+/** Reports what a data directory holds before startup, as etcd does. */
+final class DirectoryLog {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DirectoryKind.class);
-    private static final String MEMBER = "member";
-    private static final String PROXY = "proxy";
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryLog.class);
 
-    private DirectoryKind() {}
+    private DirectoryLog() {}
 
     /**
      * Logs what the directory contains, as etcd does.
@@ -40,34 +40,27 @@ final class DirectoryKind {
             return failed(directory, operation + directory + ": " + FileFault.reason(failed));
         }
         for (String name : names) {
-            if (name.equals(MEMBER) || name.equals(PROXY) || Volumes.isOwnEntry(name)) continue;
+            if (DirectoryKind.of(List.of(name)) != DirectoryKind.EMPTY || Volumes.isOwnEntry(name)) continue;
             LOG.atWarn()
                     .addKeyValue("filename", name)
                     .addKeyValue("data-dir", directory.toString())
                     .log("found invalid file under data directory");
         }
-        boolean member = names.contains(MEMBER);
-        boolean proxy = names.contains(PROXY);
-        if (member && proxy) {
-            LOG.atError().addMarker(Markers.FATAL).log("invalid datadir; both member and proxy directories exist");
+        DirectoryKind kind = DirectoryKind.of(names);
+        if (kind == DirectoryKind.BOTH) {
+            LOG.atError().addMarker(Markers.FATAL).log(kind.refusal());
             return 1;
         }
-        if (proxy || member) {
-            LOG.atInfo()
-                    .addKeyValue("data-dir", directory.toString())
-                    .addKeyValue("dir-type", member ? MEMBER : PROXY)
-                    .log("server has already been initialized");
-        } else {
-            LOG.atInfo()
-                    .addKeyValue("data-dir", directory.toString())
-                    .addKeyValue("dir-type", "empty")
-                    .log("Initialize and start etcd server");
-        }
-        if (!proxy) return 0;
-        LOG.atError()
-                .addMarker(Markers.PANIC)
-                .addKeyValue("dir-type", PROXY)
-                .log("v2 http proxy has already been deprecated in 3.6");
+        String type = kind.name().toLowerCase(Locale.ROOT);
+        LOG.atInfo()
+                .addKeyValue("data-dir", directory.toString())
+                .addKeyValue("dir-type", type)
+                .log(
+                        kind == DirectoryKind.EMPTY
+                                ? "Initialize and start etcd server"
+                                : "server has already been initialized");
+        if (kind != DirectoryKind.PROXY) return 0;
+        LOG.atError().addMarker(Markers.PANIC).addKeyValue("dir-type", type).log(kind.refusal());
         return 2;
     }
 

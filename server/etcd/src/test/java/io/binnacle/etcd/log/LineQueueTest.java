@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Lines reach their output, and a stuck or failing output never blocks callers. */
-class OutletTest {
+class LineQueueTest {
 
     private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -40,7 +40,7 @@ class OutletTest {
     }
 
     private final Output output = new Output();
-    private final Outlet outlet = Outlet.open(output, missing -> bytes("missing " + missing));
+    private final LineQueue queue = LineQueue.open(output, missing -> bytes("missing " + missing));
 
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
@@ -52,8 +52,8 @@ class OutletTest {
         List<String> given = new ArrayList<>();
         for (int i = 0; i < 100_000; i++) given.add("line " + i);
 
-        for (String line : given) outlet.put(bytes(line));
-        outlet.flush(LONG_NANOS);
+        for (String line : given) queue.put(bytes(line));
+        queue.flush(LONG_NANOS);
 
         assertThat(output.lines).isEqualTo(given);
     }
@@ -61,14 +61,14 @@ class OutletTest {
     @Test
     void aStuckOutputHoldsNobodyUpAndLaterSaysHowManyLinesAreMissing() {
         long start = System.nanoTime();
-        for (int i = 0; i < 1_000; i++) outlet.put(bytes("%05d".formatted(i) + "x".repeat(100_000)));
-        outlet.flush(TimeUnit.MILLISECONDS.toNanos(10));
+        for (int i = 0; i < 1_000; i++) queue.put(bytes("%05d".formatted(i) + "x".repeat(100_000)));
+        queue.flush(TimeUnit.MILLISECONDS.toNanos(10));
         assertThat(System.nanoTime() - start).as("time for 100 MB of lines").isLessThan(TimeUnit.SECONDS.toNanos(10));
 
         output.letGo.countDown();
-        outlet.flush(LONG_NANOS);
-        outlet.put(bytes("after"));
-        outlet.flush(LONG_NANOS);
+        queue.flush(LONG_NANOS);
+        queue.put(bytes("after"));
+        queue.flush(LONG_NANOS);
 
         int kept = output.lines.size() - 2;
         assertThat(kept).as("4 MB wait").isBetween(40, 43);
@@ -80,8 +80,8 @@ class OutletTest {
         output.refused = Set.of(1, 2); // a line, then the notice that it was lost
         output.letGo.countDown();
 
-        for (String line : new String[] {"a", "lost", "lost", "b", "c"}) outlet.put(bytes(line));
-        outlet.flush(LONG_NANOS);
+        for (String line : new String[] {"a", "lost", "lost", "b", "c"}) queue.put(bytes(line));
+        queue.flush(LONG_NANOS);
 
         assertThat(output.lines).containsExactly("a", "missing 2", "b", "c");
     }
@@ -91,8 +91,8 @@ class OutletTest {
         output.broken = Set.of(1);
         output.letGo.countDown();
 
-        for (String line : new String[] {"a", "lost", "b"}) outlet.put(bytes(line));
-        outlet.flush(LONG_NANOS);
+        for (String line : new String[] {"a", "lost", "b"}) queue.put(bytes(line));
+        queue.flush(LONG_NANOS);
 
         assertThat(output.lines).containsExactly("a", "missing 1", "b");
     }
@@ -102,7 +102,7 @@ class OutletTest {
         output.refused = Set.of(0);
         output.letGo.countDown();
         CountDownLatch closed = new CountDownLatch(1);
-        Outlet ended = Outlet.open(
+        LineQueue ended = LineQueue.open(
                 new LineOutput() {
                     @Override
                     public void write(byte[] line) throws IOException {

@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** This member's place in its cluster. Thread-safe. */
-public final class Membership {
+public final class OwnMembership {
     /** A login and a call together must stay below the ten seconds that etcd-wrapper waits for its configuration. */
     private static final long CONFIG_NANOS_MAX = TimeUnit.SECONDS.toNanos(4);
 
@@ -40,7 +40,7 @@ public final class Membership {
     private volatile boolean joining;
 
     /** Makes no call. */
-    public Membership(Cluster cluster, Monitor monitor) {
+    public OwnMembership(Cluster cluster, Monitor monitor) {
         this.cluster = cluster;
         this.metrics = monitor.metrics();
         this.log = monitor.log();

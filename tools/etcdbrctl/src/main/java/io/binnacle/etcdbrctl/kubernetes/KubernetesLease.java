@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** One Lease object in the pod's namespace. Credentials rotate, so each request reads them anew. Thread-safe. */
-final class Lease {
+final class KubernetesLease {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int CONFLICTS_MAX = 5;
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?");
@@ -37,7 +37,7 @@ final class Lease {
     private final String name;
 
     /** Checks the configuration without making a request. */
-    Lease(Console console, Path serviceAccount, String name) throws CommandFailure {
+    KubernetesLease(Console console, Path serviceAccount, String name) throws CommandFailure {
         try {
             ApiServer.find(console, serviceAccount);
         } catch (IOException e) {
