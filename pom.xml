@@ -395,7 +395,7 @@
               <!-- Off: warnings about automatic modules (protobuf, gRPC), default constructors and absent class folders. -->
               <arg>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-missing-explicit-ctor,-processing,-serial,-path</arg>
               <arg>-Werror</arg>
-              <!-- If Maven runs on an older JDK, each module forks a javac, which exits before the optimising compiler pays off. -->
+              <!-- On an older JDK, Maven forks a javac that exits before the optimising compiler pays off. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J-Xms512m</arg>

@@ -3,6 +3,7 @@ package io.binnacle.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,22 +23,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ArtifactsIT {
     private static final Path ROOT = Path.of("../..");
     private static final Map<String, Path> POMS = new TreeMap<>();
-
-    private static final String DEPENDENCY = """
-        <dependency>
-          <groupId>io.binnacle</groupId><artifactId>%s</artifactId><version>%s</version>
-          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-        </dependency>
-        """;
-    private static final String USER = """
-        <project>
-          <modelVersion>4.0.0</modelVersion>
-          <groupId>user</groupId><artifactId>user</artifactId><version>1</version>
-          <dependencies>%1$s</dependencies>
-          <repositories><repository><id>central</id><url>%2$s</url></repository></repositories>
-          <pluginRepositories><pluginRepository><id>central</id><url>%2$s</url></pluginRepository></pluginRepositories>
-        </project>
-        """;
 
     /** Also leaves today's artifacts in {@code target}, from where a release records them. */
     @BeforeAll
@@ -81,12 +66,33 @@ class ArtifactsIT {
                 install(repository, successor, version, "pom");
                 jars.add(install(repository, successor, version, "jar").toString());
                 assertThat(all(former.getValue(), "<version>(.+)</version>")).containsExactly(version);
-                dependencies.append(DEPENDENCY.formatted(former.getKey(), version));
+                dependencies.append(dependency(former.getKey(), version));
             }
         }
 
         assertThat(resolve(temp, repository, dependencies.toString()).split(":", -1))
                 .containsExactlyElementsOf(jars);
+    }
+
+    private static String dependency(String artifact, String version) {
+        return """
+            <dependency>
+              <groupId>io.binnacle</groupId><artifactId>%s</artifactId><version>%s</version>
+              <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+            </dependency>
+            """.formatted(artifact, version);
+    }
+
+    private static String userPom(String dependencies, URI central) {
+        return """
+            <project>
+              <modelVersion>4.0.0</modelVersion>
+              <groupId>user</groupId><artifactId>user</artifactId><version>1</version>
+              <dependencies>%1$s</dependencies>
+              <repositories><repository><id>central</id><url>%2$s</url></repository></repositories>
+              <pluginRepositories><pluginRepository><id>central</id><url>%2$s</url></pluginRepository></pluginRepositories>
+            </project>
+            """.formatted(dependencies, central);
     }
 
     private static Path install(Path repository, String artifact, String version, String type) throws IOException {
@@ -101,7 +107,7 @@ class ArtifactsIT {
         String downloaded = System.getProperty("downloaded", System.getProperty("user.home") + "/.m2/repository");
         Files.writeString(
                 temp.resolve("pom.xml"),
-                USER.formatted(dependencies, Path.of(downloaded).toUri()));
+                userPom(dependencies, Path.of(downloaded).toUri()));
         Files.writeString(temp.resolve("settings.xml"), "<settings/>");
         String plugin = all(ROOT.resolve("pom.xml"), "maven-dependency-plugin</artifactId>\\s*<version>(.+)</version>")
                 .getFirst();

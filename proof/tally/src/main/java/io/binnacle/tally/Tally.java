@@ -1,7 +1,8 @@
 package io.binnacle.tally;
 
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,8 +104,11 @@ public final class Tally {
     }
 
     private void read(Path report) throws IOException {
-        try (InputStream in = Files.newInputStream(report)) {
-            XMLStreamReader xml = XMLInputFactory.newDefaultFactory().createXMLStreamReader(in);
+        // A report holds what its tests printed, which may be bytes that XML does not allow.
+        String text = new String(Files.readAllBytes(report), StandardCharsets.UTF_8)
+                .replaceAll("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F\\x{FFFE}\\x{FFFF}]", "");
+        try {
+            XMLStreamReader xml = XMLInputFactory.newDefaultFactory().createXMLStreamReader(new StringReader(text));
             while (xml.hasNext()) {
                 if (xml.next() == XMLStreamConstants.START_ELEMENT
                         && xml.getLocalName().equals("testcase")) {

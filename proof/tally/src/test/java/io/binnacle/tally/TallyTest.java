@@ -90,6 +90,17 @@ class TallyTest {
     }
 
     @Test
+    void whatATestPrintedCannotSpoilItsReport() throws IOException {
+        String printed = Character.toString(0) + Character.toString(0xFFFF);
+        report(
+                "lib/a",
+                "surefire",
+                "<testcase name='a' classname='A'><system-out>" + printed + "</system-out></testcase>");
+
+        assertThat(new Tally(root, START).succeeded()).isTrue();
+    }
+
+    @Test
     void aReportThatIsCutShortIsAnError() throws IOException {
         write("lib/a/target/surefire-reports/TEST-A.xml", "<testsuite>" + PASSED);
 
