@@ -13,22 +13,13 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves {@code /debug/vars}: etcd's variables, including the memory statistics that have a JVM equivalent. Safe to use
  * from any event loop.
  */
 public final class DebugVars implements HttpHandler {
-
-    /** Go prints one variable a line. */
-    private static final String PAGE = """
-        {
-        "cmdline": %s,
-        "file_descriptor_limit": %s,
-        "memstats": %s,
-        "raft.status": %s
-        }
-        """;
 
     private final LocalMember member;
     private final List<String> commandLine;
@@ -42,15 +33,23 @@ public final class DebugVars implements HttpHandler {
     public void handle(HttpExchange exchange) {
         member.raft()
                 .status(status -> exchange.loop().execute(() -> {
-                    String json = PAGE.formatted(
-                            JsonObject.array(commandLine),
-                            fileDescriptorLimit(),
-                            memory(),
-                            status == null ? "null" : raft(status));
                     exchange.start(200, Metadata.of("Content-Type", "application/json; charset=utf-8"));
-                    exchange.write(Bytes.utf8(json));
+                    exchange.write(Bytes.utf8(page(status)));
                     exchange.end();
                 }));
+    }
+
+    /** Go prints one variable a line. */
+    private String page(@Nullable Status status) {
+        return """
+            {
+            "cmdline": %s,
+            "file_descriptor_limit": %s,
+            "memstats": %s,
+            "raft.status": %s
+            }
+            """.formatted(
+                JsonObject.array(commandLine), fileDescriptorLimit(), memory(), status == null ? "null" : raft(status));
     }
 
     private static long fileDescriptorLimit() {
