@@ -165,6 +165,18 @@ final class StatusIT {
         }
     }
 
+    @LongTest
+    @Test
+    void aMemberThatServesItsMetricsElsewhereIsJudgedByItsApi() throws Exception {
+        List<String> flags = List.of("--listen-client-http-urls=http://127.0.0.1:" + ServerSetup.freePort());
+        try (Cluster cluster = Cluster.foundOne(temp, Needs.etcd37().server(), 1, flags)) {
+            JsonNode status = await(0, "healthy", cluster.address(0));
+
+            assertThat(of(status, "server")).containsExactly("unknown");
+            assertThat(of(status, "quotaBytes")).containsExactly(Long.toString(2L << 30));
+        }
+    }
+
     private ServerSetup behindTls(TestCertificates certificates, int port) {
         List<String> flags = new ArrayList<>(certificates.flags("", "server"));
         flags.addAll(certificates.flags("peer-", "expired"));

@@ -6,6 +6,7 @@ import io.binnacle.base.status.Certificate;
 import io.binnacle.base.status.Sample;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,9 +14,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ScrapeTest {
     private static final String ID = "etcd_server_id{server_id=\"8e9e05c52164694d\"} 1\n";
 
+    private static Scrape scrape(String page) {
+        return Objects.requireNonNull(Scrape.of(page));
+    }
+
     @Test
     void numbersAreReadAsGoWritesThem() {
-        Scrape scrape = Scrape.of(ID + """
+        Scrape scrape = scrape(ID + """
             # HELP etcd_server_has_leader 0
             etcd_server_has_leader 1
             etcd_server_is_leader 1
@@ -35,7 +40,7 @@ class ScrapeTest {
     @Test
     void labelsMayHoldQuotesCommasAndBraces() {
         String labels = "{file=\"/a,subject=\\\"b\\\"} 1\",position=\"1\",subject=\"CN=c\\\\,d\\n\",use=\"own\"} ";
-        Scrape scrape = Scrape.of(ID + "binnacle_certificate_not_before_seconds" + labels + "5\n"
+        Scrape scrape = scrape(ID + "binnacle_certificate_not_before_seconds" + labels + "5\n"
                 + "binnacle_certificate_not_after_seconds" + labels + "1.8e+09\n");
 
         assertThat(scrape.sample().server()).isEqualTo(Sample.Server.BINNACLE);
