@@ -26,7 +26,7 @@ public final class HttpPage {
         try {
             return page.get(nanos, TimeUnit.NANOSECONDS);
         } catch (ExecutionException failed) {
-            throw new IOException(failed.getCause().getMessage(), failed.getCause());
+            throw new IOException(failed.getCause());
         } catch (TimeoutException late) {
             throw new IOException("no answer in time", late);
         } finally {

@@ -54,8 +54,8 @@ final class Diagnosis {
     private void leaders() {
         List<String> leaders = status.members().stream()
                 .filter(member -> member.state() == State.HEALTHY
-                        && member.sample() instanceof Sample sample
-                        && sample.leader() == member.id())
+                        && member.sample() != null
+                        && member.sample().leader() == member.id())
                 .map(MemberStatus::label)
                 .toList();
         if (leaders.size() < 2) return;

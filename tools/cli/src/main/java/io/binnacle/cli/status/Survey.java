@@ -133,10 +133,14 @@ final class Survey {
     private List<Member> listed() {
         return answered()
                 .filter(probe -> !probe.members().isEmpty())
-                .max(Comparator.comparingLong(
-                        probe -> probe.sample() instanceof Sample sample ? sample.appliedIndex() : 0))
+                .max(Comparator.comparingLong(Survey::appliedIndex))
                 .map(Probe::members)
                 .orElse(List.of());
+    }
+
+    private static long appliedIndex(Probe probe) {
+        Sample sample = probe.sample();
+        return sample == null ? 0 : sample.appliedIndex();
     }
 
     private ClusterStatus status(List<Probe> given) throws CommandFailure {
