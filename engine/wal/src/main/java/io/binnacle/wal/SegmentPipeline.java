@@ -83,7 +83,6 @@ public final class SegmentPipeline implements Agent {
     }
 
     private void giveUp(IOException why) {
-
         synchronized (this) {
             gaveUp = true;
         }

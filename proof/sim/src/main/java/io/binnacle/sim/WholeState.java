@@ -13,6 +13,7 @@ import io.binnacle.io.ReadAhead;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.apply.Lease;
 import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.MemberLimits;
 import io.binnacle.member.consensus.MemberWorld;
 import io.binnacle.member.consensus.Published;
 import io.binnacle.member.start.MemberStart;
@@ -130,7 +131,8 @@ final class WholeState {
                     Runnable::run,
                     ReadAhead.BY_TURNS,
                     TransportFactory.NONE,
-                    RemoteCluster.NONE);
+                    RemoteCluster.NONE,
+                    MemberLimits.DEFAULT);
             LocalMember fresh = new MemberStart(running.setup(), alone).start();
             String difference = difference(known(running), known(fresh));
             fresh.close();

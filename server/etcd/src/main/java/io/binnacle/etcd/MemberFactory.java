@@ -10,6 +10,7 @@ import io.binnacle.io.Disk;
 import io.binnacle.io.ThreadReadAhead;
 import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.cluster.CompactionPolicy;
+import io.binnacle.member.consensus.MemberLimits;
 import io.binnacle.member.consensus.MemberSetup;
 import io.binnacle.member.consensus.MemberThread;
 import io.binnacle.member.consensus.MemberWorld;
@@ -137,7 +138,8 @@ final class MemberFactory {
                 threads.offload(),
                 new ThreadReadAhead("restore", READ_AHEAD_BATCHES),
                 peerSide::open,
-                peerSide.remote());
+                peerSide.remote(),
+                MemberLimits.DEFAULT);
     }
 
     private BackendConfig backendConfig() {

@@ -184,7 +184,6 @@ public final class HashMonitor implements Agent {
     }
 
     private static void finishCompactions(int checked) {
-
         LOG.atInfo().addKeyValue("number-of-hashes-checked", checked).log("finished compaction hash check");
     }
 

@@ -11,8 +11,6 @@ import io.binnacle.member.apply.SemVer;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.mvcc.MvccStore;
 import io.binnacle.raft.Message;
-import io.binnacle.raft.confchange.ConfChange;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -36,34 +34,13 @@ public final class ApplyLoop implements Agent, ApplyEvents {
     /** The state machine's position between two entries. */
     record Position(long index, long term, Membership.State members) {}
 
-    /** Callbacks from the apply loop to the rest of the member. */
-    interface Upwards {
-        /**
-         * Notifies the core that a batch was applied or a snapshot installed, passing any membership changes it
-         * contained. {@code then} runs once they take effect.
-         */
-        void applied(Message batch, List<ConfChange> changes, Runnable then);
-
-        /** The database is over its quota. */
-        void quotaExceeded();
-
-        /** The cluster version has changed. */
-        void clusterVersionChanged(SemVer version);
-
-        /** Runs the work that shares this thread and cannot wait for a large entry to end. */
-        void turnWithinEntry() throws IOException;
-
-        /** The compactor has something to scan. */
-        void wakeCompactor();
-    }
-
     private final Backend backend;
     private final StateMachine machine;
     private final Replies replies;
     private final SnapshotInstall install;
     private final Snapshots snapshots;
     private final LeaseKeeper leaseKeeper;
-    private final Upwards upwards;
+    private final CoreLinks links;
     private final MemberListener listener;
     private final Clock clock;
     private final Queue<Message> batches = new SpscVarHandleArrayQueue<>(BATCHES_MAX);
@@ -89,7 +66,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
             Replies replies,
             Snapshots snapshots,
             LeaseKeeper leaseKeeper,
-            Upwards upwards,
+            CoreLinks links,
             MemberListener listener,
             Clock clock) {
         this.backend = backend;
@@ -97,10 +74,10 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         this.replies = replies;
         this.snapshots = snapshots;
         this.leaseKeeper = leaseKeeper;
-        this.upwards = upwards;
+        this.links = links;
         this.listener = listener;
         this.clock = clock;
-        this.machine = new StateMachine(backend, replica, from, rules, replies, this, clock, upwards::turnWithinEntry);
+        this.machine = new StateMachine(backend, replica, from, rules, replies, this, clock, links::turnWithinEntry);
         this.published = machine.capture();
     }
 
@@ -166,7 +143,6 @@ public final class ApplyLoop implements Agent, ApplyEvents {
      * agent only.
      */
     boolean snapshotPending() {
-
         snapshots.maybeTrigger(position());
         return snapshots.pending();
     }
@@ -218,7 +194,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         answerAll();
         replies.compactions().commit();
         if (batch != null) {
-            upwards.applied(batch, machine.takeChanges(), replies.takeChangeAnswers());
+            links.applied(batch, machine.takeChanges(), replies.takeChangeAnswers());
             snapshots.maybeTrigger(position());
         }
         return work + maintained;
@@ -240,7 +216,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         replies.compactions().replaced();
         snapshots.taken(machine.appliedIndex());
         answerAll();
-        upwards.applied(result.batch(), List.of(), replies.takeChangeAnswers());
+        links.applied(result.batch(), List.of(), replies.takeChangeAnswers());
     }
 
     private void publish(boolean sliced) {
@@ -251,7 +227,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         boolean begun = before.kv().compactRevision() < published.kv().compactRevision();
         before.kv().release();
         // it reads the view that was just published
-        if ((begun || sliced) && machine.store().scanDue()) upwards.wakeCompactor();
+        if ((begun || sliced) && machine.store().scanDue()) links.wakeCompactor();
         if (!changes.isEmpty()) {
             listener.changed(List.copyOf(changes));
             changes.clear();
@@ -270,7 +246,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
 
     @Override
     public void quotaExceeded() {
-        upwards.quotaExceeded();
+        links.quotaExceeded();
     }
 
     @Override
@@ -280,7 +256,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
 
     @Override
     public void clusterVersionChanged(SemVer version) {
-        upwards.clusterVersionChanged(version);
+        links.clusterVersionChanged(version);
     }
 
     /**

@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The calls that lead back from one part of a member to a part that is built later. */
-final class CoreLinks implements ApplyLoop.Upwards, MemoryStorage.Fetcher {
+final class CoreLinks implements MemoryStorage.Fetcher {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LocalMember.class);
+    private static final Logger LOG = LoggerFactory.getLogger(CoreLinks.class);
 
     private final LocalMember member;
     private final MemberListener listener;
@@ -25,37 +25,36 @@ final class CoreLinks implements ApplyLoop.Upwards, MemoryStorage.Fetcher {
         this.compactor = compactor;
     }
 
-    @Override
-    public void applied(Message batch, List<ConfChange> changes, Runnable then) {
+    /**
+     * Notifies the core that a batch was applied or a snapshot installed, passing any membership changes it contained.
+     * {@code then} runs once they take effect.
+     */
+    void applied(Message batch, List<ConfChange> changes, Runnable then) {
         if (!changes.isEmpty() || batch.snapshot() != null) {
             member.parts().selfRemoval().look(member.membership());
         }
         member.consensus().applied(batch, changes, then);
     }
 
-    @Override
-    public void quotaExceeded() {
+    void quotaExceeded() {
         member.raiseNoSpace(outcome -> {});
     }
 
-    @Override
-    public void clusterVersionChanged(SemVer version) {
+    void clusterVersionChanged(SemVer version) {
         LOG.atInfo().addKeyValue("cluster-version", version.majorMinor()).log("enabled capabilities for version");
     }
 
     /**
-     * A leader that sends no heartbeat for an election timeout is deposed. Any work that the turn produces for the
-     * apply loop stays queued until the entry is applied.
+     * Runs the agents that cannot wait for a large entry to end: a leader that sends no heartbeat for an election
+     * timeout is deposed. Any work that they produce for the apply loop stays queued until the entry is applied.
      */
-    @Override
-    public void turnWithinEntry() throws IOException {
+    void turnWithinEntry() throws IOException {
         listener.withinEntry();
         member.parts().logWriter().turnWithinEntry();
         member.consensus().doWork();
     }
 
-    @Override
-    public void wakeCompactor() {
+    void wakeCompactor() {
         compactor.wake();
     }
 

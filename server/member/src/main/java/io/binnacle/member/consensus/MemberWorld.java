@@ -40,34 +40,6 @@ public record MemberWorld(
         RemoteCluster remote,
         MemberLimits limits) {
 
-    /** Uses the production limits. */
-    public MemberWorld(
-            Disk disk,
-            Clock clock,
-            RandomGenerator random,
-            RaftLogger raftLogger,
-            Function<MemberThread, Waker> wakers,
-            BackendConfig backend,
-            WalConfig log,
-            Offload offload,
-            ReadAhead readAhead,
-            TransportFactory transports,
-            RemoteCluster remote) {
-        this(
-                disk,
-                clock,
-                random,
-                raftLogger,
-                wakers,
-                backend,
-                log,
-                offload,
-                readAhead,
-                transports,
-                remote,
-                MemberLimits.DEFAULT);
-    }
-
     Waker coreWaker() {
         return wakers.apply(MemberThread.CORE);
     }

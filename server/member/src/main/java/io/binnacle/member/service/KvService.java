@@ -57,12 +57,7 @@ public final class KvService {
     private final Services services;
     private final LongReads longReads;
 
-    /** Creates the service for a member. Large reads run off the event loops. */
-    public KvService(Services services, Offload offload) {
-        this(services, offload, LOOP_KEYS_MAX);
-    }
-
-    /** Creates the service with a custom limit on the number of keys read on an event loop. */
+    /** Creates the service for a member. Reads of more than {@code loopKeysMax} keys run off the event loops. */
     public KvService(Services services, Offload offload, int loopKeysMax) {
         this.services = services;
         this.longReads = new LongReads(offload, loopKeysMax);

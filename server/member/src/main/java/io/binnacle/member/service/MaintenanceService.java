@@ -62,14 +62,9 @@ public final class MaintenanceService {
     private final Consumer<Boolean> defragmenting;
     private final Turns hashes = new Turns(1, HASHES_WAITING_MAX);
 
-    /** Creates the service for a member; {@code offload} runs full database scans. */
-    public MaintenanceService(Services services, Offload offload) {
-        this(services, offload, _ -> {});
-    }
-
     /**
-     * Like {@link #MaintenanceService(Services, Offload)}; {@code defragmenting} is notified when a defragmentation
-     * starts and ends.
+     * Creates the service for a member. {@code offload} runs full database scans, and {@code defragmenting} is notified
+     * when a defragmentation starts and ends.
      */
     public MaintenanceService(Services services, Offload offload, Consumer<Boolean> defragmenting) {
         this.services = services;

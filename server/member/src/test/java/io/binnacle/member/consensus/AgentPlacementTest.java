@@ -161,7 +161,8 @@ class AgentPlacementTest {
                 Runnable::run,
                 ReadAhead.BY_TURNS,
                 TransportFactory.NONE,
-                RemoteCluster.NONE);
+                RemoteCluster.NONE,
+                MemberLimits.DEFAULT);
         return new MemberStart(setup, world).start();
     }
 }

@@ -46,7 +46,8 @@ class EarlyReadingTest {
             work::add,
             ReadAhead.BY_TURNS,
             TransportFactory.NONE,
-            RemoteCluster.NONE);
+            RemoteCluster.NONE,
+            MemberLimits.DEFAULT);
     private final EarlyReading early = new EarlyReading(world);
 
     EarlyReadingTest(@TempDir Path folder) {

@@ -191,7 +191,8 @@ class RecordedGroupTest {
                                 Runnable::run,
                                 ReadAhead.BY_TURNS,
                                 TransportFactory.NONE,
-                                RemoteCluster.NONE))
+                                RemoteCluster.NONE,
+                                MemberLimits.DEFAULT))
                 .start();
         agents.clear();
         agents.addAll(List.of(

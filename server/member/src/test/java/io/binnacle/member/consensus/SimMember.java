@@ -116,7 +116,8 @@ public final class SimMember {
                 Runnable::run,
                 ReadAhead.BY_TURNS,
                 TransportFactory.NONE,
-                RemoteCluster.NONE);
+                RemoteCluster.NONE,
+                MemberLimits.DEFAULT);
     }
 
     /** Opens the member from its directory without running any agent. */

@@ -69,7 +69,7 @@ class AnonymousCallsTest {
                 secrets,
                 4,
                 1);
-        methods.addAll(new KvService(services, Runnable::run).methods());
+        methods.addAll(new KvService(services, Runnable::run, KvService.LOOP_KEYS_MAX).methods());
         methods.addAll(new AuthService(services, passwords, new Logins(services, passwords, Runnable::run)).methods());
         auth(
                 Metadata.EMPTY,

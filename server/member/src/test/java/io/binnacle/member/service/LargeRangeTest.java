@@ -48,7 +48,7 @@ class LargeRangeTest {
                 KEYS,
                 Long.MAX_VALUE);
         List<RpcMethod> methods = new ArrayList<>(JsonMethods.refusing());
-        methods.addAll(new KvService(services, aside::add).methods());
+        methods.addAll(new KvService(services, aside::add, KvService.LOOP_KEYS_MAX).methods());
         gateway = new JsonApi(methods, RpcObserver.NONE, 1, 4 << 20, 0);
         String puts = IntStream.range(0, KEYS)
                 .mapToObj(key -> "{\"request_put\":{\"key\":\"" + base64("k" + key) + "\"}}")

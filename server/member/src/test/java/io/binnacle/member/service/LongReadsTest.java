@@ -58,8 +58,8 @@ class LongReadsTest {
                 4 << 20,
                 20_000,
                 Long.MAX_VALUE);
-        methods.addAll(new KvService(services, aside::add).methods());
-        methods.addAll(new MaintenanceService(services, aside::add).methods());
+        methods.addAll(new KvService(services, aside::add, KvService.LOOP_KEYS_MAX).methods());
+        methods.addAll(new MaintenanceService(services, aside::add, _ -> {}).methods());
         for (int key = 0; key < LARGE_KEYS; key++) put("large" + key, new byte[1 << 20]);
     }
 

@@ -50,7 +50,7 @@ class OddRequestsTest {
                         everyRequestIsSlow));
         Services services = new Services(
                 member, new Identities(member, new TokenScheme.Simple(new SecureRandom()), false), 4 << 20, 128, -1);
-        methods = new KvService(services, Runnable::run).methods();
+        methods = new KvService(services, Runnable::run, KvService.LOOP_KEYS_MAX).methods();
     }
 
     private String told(String method, Bytes message) throws Exception {
