@@ -1,6 +1,7 @@
 package io.binnacle.etcd;
 
 import io.binnacle.backend.BackendConfig;
+import io.binnacle.base.HeapShares;
 import io.binnacle.etcd.config.AuthTokenFlag;
 import io.binnacle.etcd.config.CheckFlags;
 import io.binnacle.etcd.config.GrpcFlags;
@@ -36,9 +37,6 @@ import org.slf4j.LoggerFactory;
 final class MemberFactory {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberFactory.class);
-    /** Maximum size of the in-memory Raft log. */
-    private static final long LOG_BYTES_MAX =
-            Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 8);
     /** Each batch holds 1,000 keys. */
     private static final int READ_AHEAD_BATCHES = 4;
 
@@ -176,7 +174,7 @@ final class MemberFactory {
                         config.snapshots().maxSnapshots(),
                         config.snapshots().catchupEntries(),
                         config.snapshots().maxWals(),
-                        LOG_BYTES_MAX),
+                        HeapShares.PROCESS.logBytes()),
                 new MemberSetup.Storage(
                         config.directories().dataDir(),
                         config.storage().quotaBytes(),
