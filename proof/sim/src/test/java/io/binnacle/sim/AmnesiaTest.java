@@ -121,7 +121,7 @@ class AmnesiaTest {
         three.start(three.hosts.getLast());
 
         three.until("it stops", () -> three.deaths.containsKey(wiped));
-        assertThat(three.deaths.get(wiped)).hasMessageContaining("has already been bootstrapped");
+        assertThat(three.deaths.get(wiped)).hasMessageContaining("must not use its id again");
         assertThat(three.member(three.hosts.getLast()).consensus().leaderChanges())
                 .isZero();
     }

@@ -57,11 +57,12 @@ class WriterTest {
         return run;
     }
 
-    /** Returns the failures. */
+    /** Returns the failures. The run may have tried another member before it ended, so one may repeat. */
     private static List<String> fail(World world, ModelSite site, Keyring keys)
             throws IOException, InterruptedException {
         World.Run run = world.run(site, keys, NO_FLAGS);
         assertThat(run.once(false)).isFalse();
+        assertThat(run.failures).isNotEmpty();
         return run.failures;
     }
 
@@ -110,7 +111,7 @@ class WriterTest {
             if (!difference.startsWith("went")) write(world, site, 6);
             if (difference.startsWith("are")) site.cluster.compactRevision = 6;
 
-            assertThat(fail(world, site, world.keys)).singleElement().asString().contains(difference);
+            assertThat(fail(world, site, world.keys)).allMatch(line -> line.contains(difference));
             assertThat(world.store.names()).isEqualTo(stored);
         });
     }
@@ -224,6 +225,7 @@ class WriterTest {
             ModelSite other = world.sites.getLast();
             write(world, other, 3);
             World.Run service = serve(world, site);
+            world.scheduler.pass(Duration.ofSeconds(7)); // between two audits, which would fill the store again
             for (StoredObject object : world.store.list("", "")) world.store.delete(object.name());
             backUp(world, other);
             write(world, site, 1);
@@ -264,7 +266,7 @@ class WriterTest {
     void aRunWhoseObjectsCannotBeFoundAgainFails(String folder) throws InterruptedException {
         play((world, site) -> {
             world.dropped = folder;
-            assertThat(fail(world, site, world.keys)).isNotEmpty();
+            fail(world, site, world.keys);
             assertThat(serve(world, site).readiness.isGreen()).isFalse();
         });
     }
@@ -274,10 +276,7 @@ class WriterTest {
         play((world, site) -> {
             backUp(world, site);
             List<String> stored = world.store.names();
-            assertThat(fail(world, site, Keyring.NONE))
-                    .singleElement()
-                    .asString()
-                    .contains("--encryption-key-file");
+            assertThat(fail(world, site, Keyring.NONE)).allMatch(line -> line.contains("--encryption-key-file"));
             assertThat(world.store.names()).isEqualTo(stored);
 
             world.archive().acceptOtherKey();
