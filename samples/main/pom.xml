@@ -43,6 +43,8 @@
         <version>3.3.0</version>
         <configuration>
           <version>[25,)</version>
+          <!-- Without a toolchain, the sample would be run with the java on the PATH. -->
+          <useJdk>Never</useJdk>
         </configuration>
         <executions>
           <execution>
