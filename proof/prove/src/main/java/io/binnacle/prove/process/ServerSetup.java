@@ -3,6 +3,7 @@ package io.binnacle.prove.process;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -108,7 +109,7 @@ public record ServerSetup(
             // The probe must not listen: a process that is being started inherits it, and would keep the server out.
             try (Socket probe = new Socket(Proxy.NO_PROXY)) {
                 probe.setReuseAddress(true);
-                probe.bind(new InetSocketAddress(LOOPBACK, port));
+                probe.bind(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), port));
                 return port;
             } catch (BindException taken) {
                 // try the next port

@@ -120,9 +120,8 @@ final class SimGroup {
         void start(RemoteCluster remote) throws StartError, IOException {
             SimClock clock = new SimClock(time, 1_700_000_000_000L + time.nanos() / 1_000_000);
             Function<MemberThread, Waker> wakers = thread -> () -> {
-                if (thread.ordinal() < handles.size()) {
-                    handles.get(thread.ordinal()).wake();
-                }
+                int at = List.of(MemberThread.values()).indexOf(thread);
+                if (at < handles.size()) handles.get(at).wake();
             };
             BackendConfig backend = BackendConfig.defaults(
                             wakers.apply(MemberThread.COMMITTER),
