@@ -58,12 +58,12 @@ class RandomMishapTest {
                     draw + ": all know of an alarm",
                     () -> script.hosts.stream()
                             .noneMatch(host -> named(script, host).isEmpty()));
-            script.leaderOtherThan(victim);
 
             for (Host host : script.hosts) {
                 assertThat(named(script, host)).as("%s: the alarm names", draw).containsExactly(id);
                 if (host != victim) draw.assertKeys(host, draw.keys);
             }
+            script.leaderOtherThan(victim);
             // The simulated transport reports a status that no sound member may send as a violation.
             assertThatThrownBy(() -> draw.assertKeys(victim, draw.keys), "%s: the damaged member refuses", draw)
                     .hasMessageContaining("etcdserver: corrupt cluster");
