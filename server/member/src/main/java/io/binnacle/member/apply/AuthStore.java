@@ -298,8 +298,10 @@ public final class AuthStore {
         return bytes(a).compareTo(bytes(b));
     }
 
-    /** Decodes the base64 bcrypt hash in a request; returns null if it is not valid base64. */
-    private static @Nullable ByteString hashOf(String base64) {
+    /** Decodes the hash in a request, or returns null. Like etcd members, it skips line breaks and demands padding. */
+    private static @Nullable ByteString hashOf(String text) {
+        String base64 = text.replace("\r", "").replace("\n", "");
+        if (base64.length() % 4 != 0) return null;
         try {
             return ByteString.copyFrom(Base64.getDecoder().decode(base64));
         } catch (IllegalArgumentException notBase64) {

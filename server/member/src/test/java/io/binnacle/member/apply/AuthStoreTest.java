@@ -42,6 +42,22 @@ class AuthStoreTest {
     }
 
     @Test
+    void aHashMayHaveLineBreaksAndMustBePadded() {
+        for (String hash : List.of("YW\r\nJj\n", "YQ")) {
+            state.apply(
+                    Kind.AUTH_USER_ADD,
+                    AuthUserAddRequest.newBuilder()
+                            .setName(hash)
+                            .setHashedPassword(hash)
+                            .build());
+        }
+
+        assertThat(state.auth.view().users().values())
+                .extracting(user -> user.getPassword().toStringUtf8())
+                .containsExactly("abc");
+    }
+
+    @Test
     void theTableOfEvaluationsHolds() {
         addRootAndEnable();
         user("ac", read("a", "c"));
