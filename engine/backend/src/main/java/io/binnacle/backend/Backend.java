@@ -99,6 +99,12 @@ public interface Backend extends AutoCloseable {
      */
     boolean full();
 
+    /**
+     * Holds back the commits and checkpoints of entries after this index, until a later call raises it. The file must
+     * never get ahead of the log. Without a call there is no limit. Called by one thread at a time.
+     */
+    void commitUpTo(long index);
+
     /** Logical size of the file in bytes, as committed (what etcd calls size). */
     long sizeBytes();
 

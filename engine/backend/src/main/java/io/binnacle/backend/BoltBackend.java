@@ -272,6 +272,11 @@ public final class BoltBackend implements Backend {
     }
 
     @Override
+    public void commitUpTo(long index) {
+        queue.commitUpTo(index);
+    }
+
+    @Override
     public long sizeBytes() {
         return committer.generation().file().sizeBytes();
     }

@@ -59,6 +59,9 @@ final class BufferQueue {
      * only by the holder of the file.
      */
     private FilePin pin;
+    /** The last entry whose writes may be committed. */
+    private long commitLimit = Long.MAX_VALUE;
+
     /** The live bytes of {@link #pin} less {@link #committedBytes}; written under the monitor. */
     private volatile long usedOffset;
     /** The number of times {@link #pin} has been replaced; written under the monitor. */
@@ -152,12 +155,29 @@ final class BufferQueue {
         return checkpoint;
     }
 
+    // Called by the log's writer.
+
+    void commitUpTo(long index) {
+        boolean released;
+        synchronized (this) {
+            WriteBuffer oldest = sealed.peek();
+            released = oldest != null && !mayCommit(oldest) && oldest.lastIndex() <= index;
+            commitLimit = index;
+        }
+        if (released) config.committerWaker().wake();
+    }
+
+    /** A received file may be ahead of the limit already. Call with the monitor held. */
+    private boolean mayCommit(WriteBuffer buffer) {
+        return buffer.lastIndex() <= Math.max(commitLimit, pin.index());
+    }
+
     // Called by the committer.
 
     /**
-     * Takes the oldest buffers for one transaction, up to the size limit or the next checkpoint. If any are returned,
-     * the caller must finish with {@link #committed} or {@link #idle()}. Returns an empty list if another thread has
-     * claimed the file.
+     * Takes the oldest buffers for one transaction, up to the size limit, the commit limit or the next checkpoint. If
+     * any are returned, the caller must finish with {@link #committed} or {@link #idle()}. Returns an empty list if
+     * another thread has claimed the file.
      */
     synchronized List<WriteBuffer> take(long nowNanos, boolean all) {
         if (ended || busy) return List.of();
@@ -165,7 +185,7 @@ final class BufferQueue {
         List<WriteBuffer> batch = new ArrayList<>();
         long bytes = 0;
         for (WriteBuffer next : sealed) {
-            if (!batch.isEmpty() && bytes + next.bytes() > config.commitBytesMax()) break;
+            if (!mayCommit(next) || (!batch.isEmpty() && bytes + next.bytes() > config.commitBytesMax())) break;
             batch.add(next);
             bytes += next.bytes();
             if (!next.checkpoints().isEmpty()) break;

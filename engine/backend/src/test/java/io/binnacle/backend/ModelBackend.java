@@ -209,6 +209,11 @@ public final class ModelBackend implements Backend {
     }
 
     @Override
+    public void commitUpTo(long index) {
+        throw new UnsupportedOperationException("the model has no log");
+    }
+
+    @Override
     public synchronized boolean full() {
         return uncommittedBytes >= uncommittedBytesMax;
     }
