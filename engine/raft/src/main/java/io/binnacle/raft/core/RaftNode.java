@@ -339,6 +339,20 @@ public final class RaftNode {
         return core.isLeader() && core.transferee() != NodeId.NONE;
     }
 
+    /** The last entry that is both applied and known to be in the storage. */
+    public long appliedAndStable() {
+        return Math.min(applied(), core.log.stableIndex());
+    }
+
+    /**
+     * Sets whether committed entries are handed out before this member has persisted them. A quorum has, so their
+     * results may be shown. The owner must persist no effect of an entry before the entry. Asynchronous mode only.
+     */
+    public void applyUnstable(boolean allowed) {
+        Check.that(core.options.asyncStorageWrites(), "applyUnstable() in synchronous mode");
+        core.log.applyUnstable(allowed);
+    }
+
     /** Whether this member is the leader and has committed in its term, so that its applied state is current. */
     public boolean leadsWithCommit() {
         return core.isLeader() && core.hasCommittedInTerm();

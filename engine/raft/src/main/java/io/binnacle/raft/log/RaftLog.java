@@ -29,8 +29,8 @@ public final class RaftLog {
     private final UnstableLog unstable;
 
     private final RaftLogger logger;
-    /** Whether unstable entries may be handed out. Safe only if the owner persists each batch before applying it. */
-    private final boolean applyUnstable;
+    /** Whether unstable entries may be handed out. Safe only if the owner persists them before their effects. */
+    private boolean applyUnstable;
     /** The limit on {@link #applyingBytes}; positive. */
     private final long applyingBytesMax;
 
@@ -292,7 +292,17 @@ public final class RaftLog {
         unstable.stableSnapshotTo(index);
     }
 
+    /** The last index up to which the storage holds this log's entries. */
+    public long stableIndex() {
+        return unstable.offset() - 1;
+    }
+
     // Applying.
+
+    /** Sets whether committed entries are handed out before they are persisted here. */
+    public void applyUnstable(boolean allowed) {
+        applyUnstable = allowed;
+    }
 
     /** Whether there are committed entries to hand out, as far as can be determined without reading them. */
     public boolean hasNextCommitted() {
@@ -308,7 +318,7 @@ public final class RaftLog {
     }
 
     private long maxAppliable() {
-        return applyUnstable ? committed : Math.min(committed, unstable.offset() - 1);
+        return applyUnstable ? committed : Math.min(committed, stableIndex());
     }
 
     /** Marks these entries as handed out to be applied. */
