@@ -52,6 +52,7 @@ final class Connections {
     private boolean sweeps; // guarded by this
     private volatile boolean serving;
     private volatile boolean draining;
+    private volatile boolean shedding;
 
     Connections(
             RpcLoops loops,
@@ -156,7 +157,10 @@ final class Connections {
     private void http2(ChannelHandlerContext ctx, NettyLoop loop, WriteGate writes) {
         Peer peer = Peer.of(ctx.channel());
         HttpHandler handler = http;
-        if (handler != null && !peer.secure() && tables.get(loop.index()).isEmpty()) {
+        if (shedding
+                || (handler != null
+                        && !peer.secure()
+                        && tables.get(loop.index()).isEmpty())) {
             ctx.close();
             return;
         }
@@ -209,6 +213,17 @@ final class Connections {
         }
         if (open.isEmpty()) gone.complete(null);
         return gone;
+    }
+
+    /** See {@link RpcServer#shed}. */
+    void shed(boolean now) {
+        shedding = now;
+        if (!now) return;
+        for (Channel channel : open.keySet()) {
+            channel.eventLoop().execute(() -> {
+                if (served(channel) instanceof GrpcConnection) cut(channel);
+            });
+        }
     }
 
     /** Closes every socket without a last word. */

@@ -219,6 +219,14 @@ public final class RpcServer implements AutoCloseable {
         return gone.whenComplete((_, _) -> timer.cancel(false));
     }
 
+    /**
+     * Begins or ends a time in which all HTTP/2 connections are dropped, the open ones too. A gRPC client prefers
+     * another server only if it cannot connect. HTTP/1 is still served. Thread-safe.
+     */
+    public void shed(boolean now) {
+        connections.shed(now);
+    }
+
     /** Drops all connections without a last word, as a dying process does. Does not wait; call {@link #close} next. */
     public void abort() {
         connections.abort();
