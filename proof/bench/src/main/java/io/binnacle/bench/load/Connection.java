@@ -97,6 +97,13 @@ public final class Connection implements AutoCloseable {
         call.halfClose();
     }
 
+    /** Makes a unary call, and completes with its status. */
+    public CompletableFuture<Status> ended(Request request) {
+        CompletableFuture<Status> ended = new CompletableFuture<>();
+        call(request.method(), request.message(), (status, _) -> ended.complete(status));
+        return ended;
+    }
+
     private Metadata metadata() {
         Metadata metadata = new Metadata();
         if (!token.isEmpty()) metadata.put(TOKEN, token);

@@ -23,6 +23,12 @@ public final class Connections implements AutoCloseable {
         return of(count, () -> Connection.paced(port, token));
     }
 
+    /** One connection for a paced load to each of several servers. */
+    public static Connections paced(List<Integer> ports) {
+        return new Connections(
+                ports.stream().map(port -> Connection.paced(port, "")).toList());
+    }
+
     private static Connections of(int count, Supplier<Connection> next) {
         return new Connections(Stream.generate(next).limit(count).toList());
     }

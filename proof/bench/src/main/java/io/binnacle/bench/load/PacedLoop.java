@@ -33,7 +33,16 @@ public final class PacedLoop implements AutoCloseable {
 
     /** Starts immediately with a logged-in user's token, or an empty token for anonymous access. */
     public PacedLoop(int port, String token, Request request, long keys, int perSecond) {
-        this.connections = Connections.paced(port, 4, token);
+        this(Connections.paced(port, 4, token), request, keys, perSecond);
+    }
+
+    /** Starts immediately, and sends one request to these servers in turn. */
+    public PacedLoop(List<Integer> ports, Request request, int perSecond) {
+        this(Connections.paced(ports), request, 1, perSecond);
+    }
+
+    private PacedLoop(Connections connections, Request request, long keys, int perSecond) {
+        this.connections = connections;
         this.request = request;
         this.keys = keys;
         intervalNanos = TimeUnit.SECONDS.toNanos(1) / perSecond;

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -60,7 +61,7 @@ public final class ServerProcess implements AutoCloseable {
      * @throws IOException if it does not serve within two minutes
      */
     public static ServerProcess start(List<String> command, Path directory) throws IOException {
-        return start(command, List.of(directory), false).getFirst();
+        return start(_ -> command, List.of(directory), false).getFirst();
     }
 
     /** The data directory of a server started in this directory. */
@@ -71,9 +72,10 @@ public final class ServerProcess implements AutoCloseable {
     /**
      * Starts a cluster with one member per directory and waits until all are serving.
      *
+     * @param commands the command of each member, by its position
      * @param tls whether peers use automatic TLS, and each member also has an encrypted client port
      */
-    public static List<ServerProcess> start(List<String> command, List<Path> directories, boolean tls)
+    public static List<ServerProcess> start(IntFunction<List<String>> commands, List<Path> directories, boolean tls)
             throws IOException {
         String peerHost = tls ? "https://127.0.0.1:" : "http://127.0.0.1:";
         int[] ports = freePorts(2 * directories.size());
@@ -85,7 +87,7 @@ public final class ServerProcess implements AutoCloseable {
             for (int member = 0; member < directories.size(); member++) {
                 String client = "http://127.0.0.1:" + ports[2 * member];
                 String peer = peerHost + ports[2 * member + 1];
-                List<String> line = new ArrayList<>(command);
+                List<String> line = new ArrayList<>(commands.apply(member));
                 line.addAll(List.of(
                         "--name",
                         "bench" + member,
@@ -101,7 +103,7 @@ public final class ServerProcess implements AutoCloseable {
                         peer,
                         "--initial-cluster",
                         cluster));
-                if (!command.contains(QUOTA)) line.addAll(List.of(QUOTA, Long.toString(8L << 30)));
+                if (!line.contains(QUOTA)) line.addAll(List.of(QUOTA, Long.toString(8L << 30)));
                 if (tls) line.addAll(List.of("--auto-tls", "--peer-auto-tls"));
                 members.add(
                         new ServerProcess(new Launch(List.copyOf(line), ports[2 * member], directories.get(member))));

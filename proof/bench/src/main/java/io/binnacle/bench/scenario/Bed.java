@@ -14,6 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,9 +62,14 @@ public record Bed(
 
     /** The same, optionally with automatic TLS. */
     List<ServerProcess> cluster(int size, boolean tls) throws IOException {
+        return cluster(size, tls, _ -> command);
+    }
+
+    /** The same, with a command of its own for each member. */
+    List<ServerProcess> cluster(int size, boolean tls, IntFunction<List<String>> commands) throws IOException {
         Path run = emptyRun();
         return ServerProcess.start(
-                command,
+                commands,
                 IntStream.range(0, size)
                         .mapToObj(member -> run.resolve("member" + member))
                         .toList(),

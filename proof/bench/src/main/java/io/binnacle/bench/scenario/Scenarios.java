@@ -138,6 +138,7 @@ public final class Scenarios {
                         false),
                 new ClusterStart(),
                 new LeaderKilled(),
+                new Disks(),
                 new CatchUp());
     }
 

@@ -1,0 +1,120 @@
+package io.binnacle.bench.scenario;
+
+import io.binnacle.bench.load.ClosedLoop;
+import io.binnacle.bench.load.Connections;
+import io.binnacle.bench.load.LoadResult;
+import io.binnacle.bench.load.PacedLoop;
+import io.binnacle.bench.load.Request;
+import io.binnacle.bench.load.WatchCrowd;
+import io.binnacle.bench.process.ServerProcess;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Measures what clients feel of disks that are slow everywhere, slow on one member, or stalled on the leader. */
+final class Disks implements Scenario {
+
+    private static final String PREFIX = "bench/disks/";
+    private static final int VALUE_BYTES = 2048;
+    private static final Request PUT = Request.put(PREFIX, VALUE_BYTES);
+    private static final Request UPDATE = Request.guardedUpdate(PREFIX, VALUE_BYTES);
+    private static final int PER_SECOND = 100;
+    private static final long USUAL_MILLIS = 2;
+    private static final long SETTLE_MILLIS = 1_000;
+    private static final long PHASE_MILLIS = 15_000;
+    private static final long WRITES = 60_000;
+    private static final long PROBE_MILLIS = 33;
+
+    @Override
+    public String name() {
+        return "disks";
+    }
+
+    @Override
+    public String about() {
+        return "three members whose syncs are delayed by 2 ms, or as each figure says; 100 guarded updates of 2 KB and"
+                + " 100 linearizable gets a second, spread over all, and a watch on each; 15 s from a second after each"
+                + " change. A client \"waits\" if it has no response or error after a second; 15 s means to the end";
+    }
+
+    @Override
+    public Figures run(Bed bed) throws IOException, InterruptedException {
+        Figures figures = new Figures();
+        try (SlowDisks disks = new SlowDisks(bed)) {
+            disks.delayAll(USUAL_MILLIS);
+            saturate(bed, disks, figures);
+            paced(bed, disks, figures);
+            disks.delayAll(USUAL_MILLIS);
+            disks.delay(true, TimeUnit.HOURS.toMillis(1));
+            figures.less("leader stalls: until no client waits s", secondsOfWaiting(bed, disks));
+        }
+        return figures;
+    }
+
+    /** Also warms the members up. */
+    private static void saturate(Bed bed, SlowDisks disks, Figures figures) throws IOException, InterruptedException {
+        ServerProcess leader = ThreeMembers.member(disks.members(), true);
+        try (ClosedLoop writers = ClosedLoop.random(leader.clientPort(), 10, 20, PUT, 1)) {
+            writers.run(leader, bed.scale().count(WRITES));
+            LoadResult result = writers.run(leader, bed.scale().count(WRITES));
+            figures.check(result.failed() == 0, result.failed() + " puts failed, " + result.firstFailure());
+            figures.more("200 writers: requests/s", result.perSecond());
+        }
+    }
+
+    private static void paced(Bed bed, SlowDisks disks, Figures figures) throws IOException, InterruptedException {
+        List<WatchCrowd> watches = new ArrayList<>();
+        int rate = bed.scale().rate(PER_SECOND);
+        try (PacedLoop writes = new PacedLoop(disks.ports(), UPDATE, rate);
+                PacedLoop reads = new PacedLoop(disks.ports(), Request.get(PREFIX, false), rate)) {
+            for (int port : disks.ports()) watches.add(new WatchCrowd(port, PREFIX, 1, 1, 60));
+            Phases phases = new Phases(bed.scale(), writes, reads, figures);
+            disks.delayAll(10);
+            phases.measure("all 10 ms");
+            disks.delayAll(USUAL_MILLIS);
+            disks.delay(false, 100);
+            phases.measure("a follower's 100 ms");
+            disks.delayAll(USUAL_MILLIS);
+            disks.delay(true, 100);
+            phases.measure("the leader's 100 ms");
+        } finally {
+            watches.forEach(WatchCrowd::close);
+        }
+    }
+
+    private record Phases(Scale scale, PacedLoop writes, PacedLoop reads, Figures figures) {
+        void measure(String disks) throws InterruptedException {
+            TimeUnit.MILLISECONDS.sleep(scale.millis(SETTLE_MILLIS));
+            var _ = writes.phase();
+            var _ = reads.phase();
+            TimeUnit.MILLISECONDS.sleep(scale.millis(PHASE_MILLIS));
+            LoadResult written = writes.phase();
+            LoadResult read = reads.phase();
+            figures.less(disks + ": write p50 ms", written.millis(50));
+            figures.less(disks + ": write p99 ms", written.millis(99));
+            figures.less(disks + ": read p50 ms", read.millis(50));
+            figures.less(disks + ": read p99 ms", read.millis(99));
+            figures.less(disks + ": requests failed", (double) (written.failed() + read.failed()));
+        }
+    }
+
+    /** When the last update began that kept its client waiting. Every member gets ten a second. */
+    private static double secondsOfWaiting(Bed bed, SlowDisks disks) throws InterruptedException {
+        List<CompletableFuture<Double>> waits = new ArrayList<>();
+        long began = System.nanoTime();
+        try (Connections connections = Connections.paced(disks.ports())) {
+            for (long number = 0; number * PROBE_MILLIS < bed.scale().millis(PHASE_MILLIS); number++) {
+                double sentSeconds = (System.nanoTime() - began) / 1e9;
+                waits.add(connections
+                        .of(number)
+                        .ended(UPDATE)
+                        .thenApply(_ -> 0.0)
+                        .completeOnTimeout(sentSeconds, 1, TimeUnit.SECONDS));
+                TimeUnit.MILLISECONDS.sleep(PROBE_MILLIS);
+            }
+            return waits.stream().mapToDouble(CompletableFuture::join).max().orElseThrow();
+        }
+    }
+}
