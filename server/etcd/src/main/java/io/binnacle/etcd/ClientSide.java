@@ -72,6 +72,11 @@ final class ClientSide {
         apart = ClientListeners.bind(webUrls, () -> port(List.of(), http), tls, binding, NO_CERTIFICATE);
     }
 
+    /** Drops the gRPC clients, or takes them again. Call from any thread that was started after {@link #bind}. */
+    void shed(boolean now) {
+        Check.present(listeners).shed(now);
+    }
+
     private ClientHttp http(List<RpcMethod> methods, List<String> commandLine, Offload offload) {
         boolean certificates =
                 config.clientTls().clientCertAuth() && config.http().grpcGateway();

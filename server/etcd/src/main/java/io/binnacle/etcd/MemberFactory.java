@@ -7,11 +7,12 @@ import io.binnacle.etcd.config.CheckFlags;
 import io.binnacle.etcd.config.GrpcFlags;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.discovery.Founders;
-import io.binnacle.io.Disk;
 import io.binnacle.io.ThreadReadAhead;
+import io.binnacle.io.WatchedDisk;
 import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.cluster.CompactionPolicy;
 import io.binnacle.member.consensus.MemberLimits;
+import io.binnacle.member.consensus.MemberListener;
 import io.binnacle.member.consensus.MemberSetup;
 import io.binnacle.member.consensus.MemberThread;
 import io.binnacle.member.consensus.MemberWorld;
@@ -41,14 +42,19 @@ final class MemberFactory {
     private static final int READ_AHEAD_BATCHES = 4;
 
     private final ServerConfig config;
-    private final Disk disk;
+    private final WatchedDisk disk;
     private final Machine machine;
     private final MemberThreads threads;
     private final RpcLoops loops;
     private final PeerSide peerSide;
 
     MemberFactory(
-            ServerConfig config, Disk disk, Machine machine, MemberThreads threads, RpcLoops loops, PeerSide peerSide) {
+            ServerConfig config,
+            WatchedDisk disk,
+            Machine machine,
+            MemberThreads threads,
+            RpcLoops loops,
+            PeerSide peerSide) {
         this.config = config;
         this.disk = disk;
         this.machine = machine;
@@ -63,7 +69,7 @@ final class MemberFactory {
             boolean restarted,
             CompactionPolicy compaction,
             SecureRandom secrets,
-            Runnable afterRemoval)
+            MemberListener listener)
             throws StartError, IOException, InterruptedException {
         TokenScheme tokens = AuthTokenFlag.read(config.auth().token(), secrets);
         StartNotes.early(config);
@@ -73,7 +79,7 @@ final class MemberFactory {
             }
             MemberSettings settings = new MemberSettings(
                     setup(founders.discovered(config, restarted)), calls(), auth(tokens), duties(compaction));
-            WiredMember wired = new WiredMember(settings, host(secrets, afterRemoval));
+            WiredMember wired = new WiredMember(settings, host(secrets, listener));
             StartNotes.late(config, tokens);
             return wired;
         } catch (StartError refused) {
@@ -112,16 +118,10 @@ final class MemberFactory {
                 config.gates().compactHashCheck() ? checks.compactHashCheckNanos() : 0);
     }
 
-    private MemberHost host(SecureRandom secrets, Runnable afterRemoval) {
+    private MemberHost host(SecureRandom secrets, MemberListener listener) {
         var listening = new AmnesiaGuard.Listening(machine.formerPeersNanos(), peerSide::hasConnections);
         return new MemberHost(
-                world(),
-                loops.loops(),
-                peerSide.calls(),
-                listening,
-                new SplittableRandom(),
-                secrets,
-                afterRemoval::run);
+                world(), disk, loops.loops(), peerSide.calls(), listening, new SplittableRandom(), secrets, listener);
     }
 
     private MemberWorld world() {

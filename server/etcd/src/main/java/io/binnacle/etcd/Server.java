@@ -22,11 +22,13 @@ import io.binnacle.io.Disk;
 import io.binnacle.io.Offload;
 import io.binnacle.io.SystemClock;
 import io.binnacle.io.SystemDisk;
+import io.binnacle.io.WatchedDisk;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.cluster.CompactionPolicy;
 import io.binnacle.member.cluster.LeadershipHandover;
 import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.MemberListener;
 import io.binnacle.member.start.DataDirectory;
 import io.binnacle.member.start.StartError;
 import io.binnacle.member.wiring.WiredMember;
@@ -97,8 +99,8 @@ public final class Server implements AutoCloseable {
             CompactionPolicy compaction = config.ops().autoCompaction();
             StartLine.log(config, restarted, founders, from == null ? "" : from.getHostAddress(), compaction);
             PeerSide peerSide = new PeerSide(config, peerTls, from, loops, shares, machine, disk, offload);
-            this.wired = new MemberFactory(config, disk, machine, threads, loops, peerSide)
-                    .open(founders, restarted, compaction, secrets, afterRemoval);
+            this.wired = new MemberFactory(config, new WatchedDisk(disk), machine, threads, loops, peerSide)
+                    .open(founders, restarted, compaction, secrets, listener(afterRemoval));
             this.member = wired.member();
 
             this.clients = new ClientSide(config, loops, shares, member, metrics(peerSide.series()), clientTls);
@@ -167,6 +169,20 @@ public final class Server implements AutoCloseable {
         peers.serveQuietly();
         wired.checkWithPeers(
                 config.cluster().enableV2(), restarted && config.gates().initialCorruptCheck());
+    }
+
+    private MemberListener listener(Runnable afterRemoval) {
+        return new MemberListener() {
+            @Override
+            public void removed() {
+                afterRemoval.run();
+            }
+
+            @Override
+            public void sheds(boolean now) {
+                clients.shed(now);
+            }
+        };
     }
 
     private Metrics metrics(PeerSeries peerSeries) {

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** The faults currently injected into one disk's operations. */
 final class DiskTrouble implements DiskFault.Plan {
 
+    private static final long USUAL_SYNC_NANOS_MAX = 4_000_000L;
     private static final long SLOW_NANOS_MAX = 150_000_000L;
     private static final long LONG_SYNC_NANOS = 10_000_000_000L;
     private static final int AFTER_RENAME_MAX = 10;
@@ -18,7 +19,11 @@ final class DiskTrouble implements DiskFault.Plan {
     private static final int META_BYTES = 2 * 4096;
 
     private final SplittableRandom random;
+    private final long usualSyncNanos;
     private boolean slow;
+    /** How long every sync takes while the disk is slow; 0 if it is erratic instead. */
+    private long slowSyncNanos;
+
     private boolean full;
     private boolean syncFails;
     private boolean powerFails;
@@ -39,6 +44,7 @@ final class DiskTrouble implements DiskFault.Plan {
 
     DiskTrouble(SplittableRandom random) {
         this.random = random;
+        this.usualSyncNanos = random.nextBoolean() ? 0 : random.nextLong(USUAL_SYNC_NANOS_MAX);
     }
 
     /** The currently flipped bit, or null. */
@@ -68,6 +74,7 @@ final class DiskTrouble implements DiskFault.Plan {
 
     void slow(boolean now) {
         slow = now;
+        slowSyncNanos = random.nextBoolean() ? 0 : random.nextLong(SLOW_NANOS_MAX);
     }
 
     void full(int after) {
@@ -196,8 +203,16 @@ final class DiskTrouble implements DiskFault.Plan {
             syncHangs = false;
             return new DiskFault.Delay(LONG_SYNC_NANOS);
         }
-        boolean waits = slow && operation.kind().mutates() && random.nextInt(4) == 0;
-        return waits ? new DiskFault.Delay(random.nextLong(SLOW_NANOS_MAX)) : null;
+        long nanos = delayNanos(operation.kind());
+        return nanos > 0 ? new DiskFault.Delay(nanos) : null;
+    }
+
+    private long delayNanos(DiskOperation.Kind kind) {
+        if (slow && slowSyncNanos == 0) {
+            return kind.mutates() && random.nextInt(4) == 0 ? random.nextLong(SLOW_NANOS_MAX) : 0;
+        }
+        if (kind != DiskOperation.Kind.SYNC) return 0;
+        return slow ? slowSyncNanos : usualSyncNanos;
     }
 
     private @Nullable DiskFault failure(DiskOperation.Kind kind) {

@@ -34,6 +34,8 @@ public enum FaultKind {
     FAILED_SYNC,
     /** A disk is slow for a while. */
     SLOW_DISK,
+    /** A disk turns slow, and the power fails while its member has applied more than it has stored. */
+    POWER_LOSS_AHEAD,
     /** One sync takes ten seconds. */
     LONG_SYNC,
     /** Disk reads fail. */

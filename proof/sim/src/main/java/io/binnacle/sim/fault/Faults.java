@@ -162,6 +162,7 @@ public final class Faults {
             case PAUSE -> pause(host);
             case STANDSTILL -> hold(host);
             case SLOW_DISK -> slow(host);
+            case POWER_LOSS_AHEAD -> slow(host) && failPowerAhead(host, random.nextLong(2 * SECOND), 100);
             case DRIFT -> drift(host);
             case CLOCK_JUMP -> jump(host);
             case CLIENT_CUT -> cutClient(host);
@@ -265,6 +266,17 @@ public final class Faults {
     private boolean slow(Host host) {
         trouble(host).slow(true);
         unlessOver(SECOND + random.nextLong(5 * SECOND), () -> trouble(host).slow(false));
+        return true;
+    }
+
+    private boolean failPowerAhead(Host host, long nanos, int looks) {
+        unlessOver(nanos, () -> {
+            Life life = host.life();
+            if (life == null || looks == 0) return;
+            boolean ahead =
+                    life.member().published().appliedIndex() > life.member().durableIndex();
+            var _ = ahead ? kill(host, true) : failPowerAhead(host, SECOND / 50, looks - 1);
+        });
         return true;
     }
 

@@ -6,6 +6,7 @@ import io.binnacle.base.Check;
 import io.binnacle.io.Agent;
 import io.binnacle.io.ReadAhead;
 import io.binnacle.io.Waker;
+import io.binnacle.io.WatchedDisk;
 import io.binnacle.io.sim.PowerLost;
 import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.consensus.LocalMember;
@@ -61,6 +62,7 @@ public final class Life {
     /** The minimum. Members identify users by their {@link User} certificate, so no salt reaches a trace. */
     private static final int PASSWORD_COST = 4;
 
+    private static final long SHED_NANOS = 1_000_000;
     private static final long OFFLOAD_NANOS_MAX = 3_000_000;
     private static final int SEGMENT_BYTES_MIN = 16 << 10;
     private static final int LOG_BUFFER_BYTES = 64 << 10;
@@ -73,6 +75,7 @@ public final class Life {
     private final LifeWatcher watcher;
     private final SplittableRandom random;
     private final Bounds bounds;
+    private final WatchedDisk watched;
     private final WiredMember wired;
     private final LocalMember member;
     private final HttpHandler peerRoutes;
@@ -99,6 +102,7 @@ public final class Life {
         this.watcher = watcher;
         this.random = random;
 
+        this.watched = new WatchedDisk(host.disk());
         Bounds given = host.bounds();
         this.bounds = given == null ? Bounds.draw(random) : given;
         BackendConfig backend = BackendConfig.defaults(
@@ -122,7 +126,7 @@ public final class Life {
         TokenScheme tokens = new TokenScheme.Simple(random.split());
         var listening = new AmnesiaGuard.Listening(AmnesiaGuard.LISTEN_NANOS, () -> false);
         MemberHost lent = new MemberHost(
-                around, loops, net.calls(this), listening, random.split(), new SecureRandom(), new Listener());
+                around, watched, loops, net.calls(this), listening, random.split(), new SecureRandom(), new Listener());
         this.wired = new WiredMember(settings(setup, tokens), lent);
         this.member = wired.member();
         this.peerRoutes = wired.peerRoutes();
@@ -156,6 +160,12 @@ public final class Life {
         @Override
         public void changed(List<EventBatch> batches) {
             watcher.changed(Life.this, batches);
+        }
+
+        @Override
+        public void sheds(boolean now) {
+            if (!now) return;
+            for (SimCall call : List.copyOf(calls)) call.breakOff(SHED_NANOS, SHED_NANOS);
         }
 
         @Override
@@ -341,7 +351,9 @@ public final class Life {
     }
 
     void delay(long nanos) {
-        if (running != null) running.delay(nanos);
+        if (running == null) return;
+        int operation = watched.begin(); // a simulated operation returns at once, and its thread waits afterwards
+        world.at(running.delay(nanos), () -> watched.end(operation));
     }
 
     /** Reports a fatal failure. Only the first one is kept. */
@@ -371,7 +383,9 @@ public final class Life {
 
     /** Shuts down gracefully, closing the agents and then the files. */
     void stop() throws Exception {
-        for (Agent agent : agents.reversed()) agent.onClose();
+        for (MemberThread thread : MemberThread.values()) {
+            for (Agent agent : wired.agents(thread).reversed()) agent.onClose();
+        }
         member.close();
     }
 

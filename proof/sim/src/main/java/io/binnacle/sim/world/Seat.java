@@ -31,6 +31,9 @@ final class Seat implements Waker {
     private long alarmNanos;
 
     private long busyUntilNanos;
+    /** The agent that goes on after the thread has waited for the disk; 0 between two cycles. */
+    private int next;
+
     private boolean inTurn;
 
     Seat(World world, Life life, int number, List<? extends Agent> agents, SplittableRandom random) {
@@ -59,9 +62,10 @@ final class Seat implements Waker {
         due(Math.max(world.now(), busyUntilNanos) + random.nextLong(TURN_NANOS_MAX));
     }
 
-    /** Accounts for time this thread spent waiting on the disk. */
-    void delay(long nanos) {
+    /** Accounts for time this thread spent waiting on the disk, and returns when the wait ends. */
+    long delay(long nanos) {
         busyUntilNanos = Math.max(busyUntilNanos, world.now()) + nanos;
+        return busyUntilNanos;
     }
 
     private void due(long nanos) {
@@ -88,6 +92,10 @@ final class Seat implements Waker {
             due(life.host().pausedUntilNanos());
             return;
         }
+        if (busyUntilNanos > world.now()) {
+            due(busyUntilNanos);
+            return;
+        }
         inTurn = true;
         int work = life.step(this, this::work);
         inTurn = false;
@@ -102,11 +110,16 @@ final class Seat implements Waker {
     }
 
     private int work() throws Exception {
-        boolean whole = agents.size() == 1 || random.nextInt(ONE_ONLY) != 0;
+        boolean whole = next > 0 || agents.size() == 1 || random.nextInt(ONE_ONLY) != 0;
         if (!whole) return 1 + work(random.nextInt(agents.size()));
         int work = 0;
-        for (int at = 0; at < agents.size() && !life.ending(); at++) work += work(at);
-        return work;
+        boolean resumed = next > 0;
+        while (next < agents.size() && !life.ending()) {
+            work += work(next++);
+            if (busyUntilNanos > world.now()) return work + 1;
+        }
+        next = 0;
+        return resumed ? work + 1 : work; // the agents before the wait may have been woken since
     }
 
     private int work(int agent) throws Exception {

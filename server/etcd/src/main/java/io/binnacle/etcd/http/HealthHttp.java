@@ -35,6 +35,7 @@ final class HealthHttp {
             "/readyz/non_learner");
     private static final Logger LOG = LoggerFactory.getLogger(HealthHttp.class);
     private static final String OK = "";
+    private static final String DISK_STALLED = "the disk has stalled";
 
     private final LocalMember member;
     private final Metrics metrics;
@@ -48,6 +49,7 @@ final class HealthHttp {
         Map<String, List<String>> query = query(exchange);
         boolean serializable = query.getOrDefault("serializable", List.of()).contains("true");
         String reason = alarmReason(query.getOrDefault("exclude", List.of()));
+        if (reason.isEmpty() && diskFails(serializable)) reason = "DISK STALLED";
         if (reason.isEmpty() && !serializable && member.consensus().leadership().leader() == 0) {
             reason = "RAFT NO LEADER";
         }
@@ -90,8 +92,9 @@ final class HealthHttp {
         Map<String, String> results = new LinkedHashMap<>();
         TreeSet<String> wanted = new TreeSet<>(only == null ? checks : List.of(only));
         if (only == null) exclude(wanted, query.getOrDefault("exclude", List.of()));
-        boolean linearizable = wanted.contains("linearizable_read");
-        for (String check : wanted) results.put(check, check.equals("linearizable_read") ? OK : run(check));
+        boolean stalled = diskFails(path.startsWith("/livez"));
+        boolean linearizable = wanted.contains("linearizable_read") && !stalled;
+        for (String check : wanted) results.put(check, stalled && check.endsWith("_read") ? DISK_STALLED : run(check));
         boolean verbose = query.containsKey("verbose");
         if (!linearizable) {
             answerProbe(exchange, results, verbose);
@@ -104,6 +107,11 @@ final class HealthHttp {
                     results.put("linearizable_read", result);
                     answerProbe(exchange, results, verbose);
                 }));
+    }
+
+    /** A probe of liveness fails later than one of readiness: a restart seldom cures a disk. */
+    private boolean diskFails(boolean liveness) {
+        return liveness ? member.diskHealth().isDead() : member.diskHealth().isStalled();
     }
 
     private static void exclude(Set<String> wanted, List<String> excluded) {
@@ -121,6 +129,7 @@ final class HealthHttp {
     private String run(String check) {
         return switch (check) {
             case "data_corruption" -> member.alarms().active().corrupt() ? "alarm activated: CORRUPT" : OK;
+            case "linearizable_read" -> OK; // until its result arrives
             case "serializable_read" -> readLocally("");
             case "non_learner" -> isLearner() ? "not supported for learner" : OK;
             default -> throw new IllegalArgumentException(check);

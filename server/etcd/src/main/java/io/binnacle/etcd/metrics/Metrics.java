@@ -68,6 +68,7 @@ public final class Metrics {
                 "counter",
                 "Number of WAL syncs required by entries, terms or votes.",
                 member.agents()::logSyncs);
+        disk(member);
         series.read(
                 "binnacle_leases",
                 "gauge",
@@ -163,6 +164,24 @@ public final class Metrics {
             Series.line(out, name, "code=\"200\"", (double) scrapes.sum());
             for (String code : new String[] {"500", "503"}) Series.line(out, name, "code=\"" + code + "\"", 0);
         });
+    }
+
+    private void disk(LocalMember member) {
+        series.read(
+                "binnacle_disk_slow",
+                "gauge",
+                "Whether syncs are so slow that the log is written on a thread of its own.",
+                () -> member.agents().logIsAside() ? 1 : 0);
+        series.read(
+                "binnacle_disk_stalled",
+                "gauge",
+                "Whether a write or sync has not ended for three election timeouts.",
+                () -> member.diskHealth().isStalled() ? 1 : 0);
+        series.read(
+                "binnacle_disk_leader_transfers_total",
+                "counter",
+                "Transfers of leadership that this member began because of its disk.",
+                member.counts().slowDiskTransfers::sum);
     }
 
     private void promotions(Reconfiguration changes) {

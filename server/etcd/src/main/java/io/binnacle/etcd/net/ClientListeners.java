@@ -145,6 +145,11 @@ public final class ClientListeners {
         return servers.containsValue(server);
     }
 
+    /** See {@link RpcServer#shed}. */
+    public void shed(boolean now) {
+        servers.values().forEach(server -> server.shed(now));
+    }
+
     /** Starts accepting clients. Call after TLS is set up. */
     public void serveQuietly() {
         servers.values().forEach(RpcServer::serve);

@@ -49,6 +49,8 @@ public final class MemberCounts {
     public final LongAdder failedProposals = new LongAdder();
     /** Heartbeats that this member, as leader, sent too late. */
     public final LongAdder lateHeartbeats = new LongAdder();
+    /** Transfers of leadership that this member began because of its disk. */
+    public final LongAdder slowDiskTransfers = new LongAdder();
     /** Watch streams that ended because an incoming message could not be read. */
     public final LongAdder watchReceiveFailures = new LongAdder();
     /** Keep-alive streams that ended for the same reason. */

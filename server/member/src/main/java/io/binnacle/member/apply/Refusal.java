@@ -74,6 +74,8 @@ public enum Refusal {
     INVALID_CLIENT_API_VERSION("etcdserver: invalid client api version"),
     /** No leader is known. */
     NO_LEADER("etcdserver: no leader"),
+    /** This member's disk does not answer, and others can serve the client. */
+    DISK_STALLED("etcdserver: the disk of this member has stalled; use another member"),
     /** This member is not the leader. */
     NOT_LEADER("etcdserver: not leader"),
     /** The leader changed while the call waited. */

@@ -6,7 +6,6 @@ import io.binnacle.io.Clock;
 import io.binnacle.io.Waker;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.transport.Transport;
-import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.MemoryStorage;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
@@ -42,7 +41,9 @@ public final class Consensus implements Agent {
 
     private final RaftNode raft;
     private final MemoryStorage log;
-    private final LogWriter logWriter;
+    private final LogHandoff handoff;
+    private final PendingAppends appends;
+    private final SlowLeader slowLeader;
     private final ApplyLoop apply;
     private final PendingCalls pending;
     private final ProposalQueue proposals;
@@ -59,14 +60,12 @@ public final class Consensus implements Agent {
     private final Pace pace;
     private final Clock clock;
     private final KeptLog kept;
+    private final LogFetches fetches;
     private final long timeoutNanos;
     private final long applyLagMax;
-    private final int storingMax;
 
     private final Queue<Runnable> inbox = new MpscVarHandleArrayQueue<>(INBOX_MAX);
-    private final Queue<Message> stored;
     private final Queue<AppliedBatch> appliedBatches = new MpscVarHandleArrayQueue<>(ApplyLoop.BATCHES_MAX);
-    private final Queue<Fetched> fetched = new MpscVarHandleArrayQueue<>(2 * LogWriter.READS_MAX);
     /** Batches waiting for space in the apply loop's queue. Bounded by the core's limit on unapplied bytes. */
     private final ArrayDeque<Message> toApply = new ArrayDeque<>();
     /**
@@ -75,11 +74,6 @@ public final class Consensus implements Agent {
      */
     private final ArrayDeque<Message> installing = new ArrayDeque<>();
 
-    /**
-     * Batches handed to the log writer and not yet taken from {@link #stored}. Counted here because an agent on another
-     * thread empties its own queue whether or not this one collects the results.
-     */
-    private int storing;
     /** Batches handed to the apply loop and not yet taken from {@link #appliedBatches}. */
     private int applying;
     /** The messages of the last Ready, until its commit index is durable; see {@link ChangeCommits}. */
@@ -89,14 +83,12 @@ public final class Consensus implements Agent {
 
     private volatile boolean closed;
 
-    private record Fetched(long low, EntrySlice entries, boolean gone) {}
-
     private record AppliedBatch(Message batch, List<ConfChange> changes, Runnable then) {}
 
     Consensus(
             RaftNode raft,
             MemoryStorage log,
-            LogWriter logWriter,
+            LogHandoff handoff,
             ApplyLoop apply,
             PendingCalls pending,
             PeerInbox fromPeers,
@@ -110,7 +102,9 @@ public final class Consensus implements Agent {
             Supplier<Admission.Policy> policy) {
         this.raft = raft;
         this.log = log;
-        this.logWriter = logWriter;
+        this.handoff = handoff;
+        this.appends = new PendingAppends(handoff.writer(), limits);
+        this.slowLeader = new SlowLeader(raft, clock, setup.timing(), ends.counts());
         this.apply = apply;
         this.pending = pending;
         this.proposals = new ProposalQueue(raft, pending, transport, clock, setup.timing(), ends);
@@ -121,6 +115,7 @@ public final class Consensus implements Agent {
         this.peers = peers;
         this.transport = transport;
         this.kept = new KeptLog(raft, log, clock, setup.log(), limits.catchupBytes());
+        this.fetches = new LogFetches(raft, log, handoff.writer(), kept);
         this.transfers = new SnapshotTransfers(raft, apply, transport, clock, waker, ends.counts(), kept);
         this.outbound = new Outbound(raft.id(), transport, transfers, heartbeats);
         this.changeCommits = new ChangeCommits(raft.committed(), raft.lastIndex());
@@ -129,8 +124,6 @@ public final class Consensus implements Agent {
         this.pace = new Pace(clock, setup.timing(), raft.id());
         this.timeoutNanos = setup.timing().requestTimeoutNanos();
         this.applyLagMax = limits.applyLag();
-        this.storingMax = limits.logBatches();
-        this.stored = new MpscVarHandleArrayQueue<>(limits.logBatches());
         this.committed = raft.committed();
         publishLeadership();
     }
@@ -227,23 +220,14 @@ public final class Consensus implements Agent {
 
     // Called by the other agents.
 
-    /** Delivers entries read back from the log; empty if the log no longer has them. Log writer only. */
-    void fetched(long low, EntrySlice entries) {
-        Check.that(
-                fetched.offer(new Fetched(low, entries, entries.isEmpty())),
-                "the log returned more fetch results than requested");
-    }
-
-    /** Reports that a log read could not be queued. Consensus agent only. */
-    void notFetched(long low) {
-        Check.that(
-                fetched.offer(new Fetched(low, EntrySlice.EMPTY, false)),
-                "the log returned more fetch results than requested");
+    /** Reads entries that are no longer in memory. Consensus agent only. */
+    LogFetches fetches() {
+        return fetches;
     }
 
     /** Reports that a batch is durable. Log writer only. */
     void stored(Message batch) {
-        Check.that(stored.offer(batch), "the log returned more batches than were submitted");
+        appends.stored(batch);
     }
 
     /**
@@ -263,26 +247,42 @@ public final class Consensus implements Agent {
 
     @Override
     public int doWork() {
+        int work = takeStored() + takeApplied() + fetches.deliver();
+        if (!held.isEmpty() && appends.isEmpty()) dispatch(held);
         // Tick first, so that messages received in the meantime reset the timeouts that the ticks advance.
-        int work = takeStored()
-                + takeApplied()
-                + takeFetched()
-                + tick()
-                + takeMessages()
-                + takeInbox()
-                + transfers.doWork();
+        if (!waitsForLog()) work += tick() + takeMessages() + takeInbox();
+        work += transfers.doWork();
         while (!toApply.isEmpty() && applyHasRoom()) hand(toApply.poll());
-        if (!held.isEmpty() && storing == 0) dispatch(held);
-        if (held.isEmpty() && storing < storingMax && logWriter.hasRoom() && raft.hasReady()) {
-            handle(raft.ready());
-            work++;
+        if (waitsForLog()) return work;
+        followDisk();
+        if (!raft.hasReady()) return work;
+        handle(raft.ready());
+        return work + 1;
+    }
+
+    /**
+     * Whether nothing more may be taken in until the disk has caught up. The member is then as silent as if this thread
+     * waited for the disk itself: input stays in its bounded queues, and a leader is replaced.
+     */
+    boolean waitsForLog() {
+        return !held.isEmpty() || appends.isFull();
+    }
+
+    /** Beside a slow disk, applies what a quorum has stored without waiting for the local copy. */
+    private void followDisk() {
+        boolean slow = handoff.isAside();
+        // A member publishes itself once it has applied a leader's entry, and must have stored one by then.
+        raft.applyUnstable(slow && log.term(log.lastIndex()) > 1);
+        if (slow) {
+            slowLeader.look();
+        } else {
+            slowLeader.forget();
         }
-        return work;
     }
 
     @Override
     public long nextDeadlineNanos() {
-        return pace.nextNanos();
+        return waitsForLog() ? Long.MAX_VALUE : pace.nextNanos();
     }
 
     @Override
@@ -309,9 +309,8 @@ public final class Consensus implements Agent {
 
     private int takeStored() {
         int work = 0;
-        for (Message batch = stored.poll(); batch != null; batch = stored.poll()) {
+        for (Message batch = appends.nextStored(); batch != null; batch = appends.nextStored()) {
             // the acknowledged data is durable even if a snapshot is not yet installed
-            storing--;
             outbound.send(batch.responses());
             if (batch.snapshot() != null) {
                 installing.add(batch);
@@ -372,21 +371,6 @@ public final class Consensus implements Agent {
         raft.applyConfChange(change);
         boolean leaderLeft = change.type() == ConfChangeType.REMOVE_NODE && change.nodeId() == raft.leader();
         if (leaderLeft && raft.leader() != raft.id()) raft.forgetLeader(); // anything forwarded to it would be lost
-    }
-
-    private int takeFetched() {
-        int work = 0;
-        for (Fetched next = fetched.poll(); next != null; next = fetched.poll()) {
-            if (next.entries().isEmpty()) {
-                log.fetchFailed(next.low());
-            } else {
-                log.supply(next.low(), next.entries());
-            }
-            if (next.gone()) kept.lost();
-            work++;
-        }
-        if (work > 0) raft.storageFetched();
-        return work;
     }
 
     /** Delivers a completed batch's local responses to the core. */
@@ -450,12 +434,11 @@ public final class Consensus implements Agent {
         for (Message message : ready.messages()) {
             if (message.to() != NodeId.APPEND_THREAD) continue;
             if (changeCommits.next(message)) {
-                logWriter.syncCommit(message.commit());
+                handoff.writer().syncCommit(message.commit());
                 held = ready.messages();
             }
-            Message batch = candidacy.isEmpty() ? message : message.andThen(candidacy);
-            Check.that(logWriter.offer(batch), "the log writer's queue is full");
-            storing++;
+            appends.submit(candidacy.isEmpty() ? message : message.andThen(candidacy));
+            if (handoff.isAside() && !message.entries().isEmpty()) slowLeader.appended(raft.lastIndex());
         }
         if (held.isEmpty()) dispatch(ready.messages());
     }

@@ -50,7 +50,7 @@ final class CoreLinks implements MemoryStorage.Fetcher {
      */
     void turnWithinEntry() throws IOException {
         listener.withinEntry();
-        member.parts().logWriter().turnWithinEntry();
+        member.parts().handoff().turnWithinEntry(member.consensus().waitsForLog());
         member.consensus().doWork();
     }
 
@@ -58,11 +58,8 @@ final class CoreLinks implements MemoryStorage.Fetcher {
         compactor.wake();
     }
 
-    /** Reads entries back through the log writer. If a read cannot be queued, the core retries. */
     @Override
     public void fetch(long low, long high, long maxBytes) {
-        Consensus consensus = member.consensus();
-        var read = new LogWriter.ReadTask(low, high, maxBytes, entries -> consensus.fetched(low, entries));
-        if (!member.parts().logWriter().offer(read)) consensus.notFetched(low);
+        member.consensus().fetches().begin(low, high, maxBytes);
     }
 }

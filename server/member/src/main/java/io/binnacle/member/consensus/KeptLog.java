@@ -114,7 +114,7 @@ final class KeptLog {
 
     /** Discards entries that every member has or that a snapshot can replace. */
     void trim() {
-        long keepFrom = raft.applied() - catchupEntries;
+        long keepFrom = raft.appliedAndStable() - catchupEntries;
         boolean needed = isNeeded(keepFrom); // always checked, since a member that has caught up may fall behind again
         if (!needed && keepFrom > log.firstIndex() + trimEntries) cut(keepFrom);
         log.evict(Math.min(raft.applied(), raft.sentToAll()), SPARE_BYTES);
@@ -127,7 +127,7 @@ final class KeptLog {
 
     /** Called when entries are no longer in the WAL; members that need them get a snapshot. */
     void lost() {
-        cut(Math.min(raft.applied(), log.firstInMemory() - 1));
+        cut(Math.min(raft.appliedAndStable(), log.firstInMemory() - 1));
     }
 
     /** Replaces all entries up to a received snapshot with that snapshot. */
@@ -139,7 +139,7 @@ final class KeptLog {
     private void cut(long upTo) {
         if (upTo < log.firstIndex()) return;
         // offered to members that need older entries
-        log.createSnapshot(raft.applied(), raft.confState(), null);
+        log.createSnapshot(raft.appliedAndStable(), raft.confState(), null);
         log.compact(upTo);
         firstIndex = log.firstIndex();
     }

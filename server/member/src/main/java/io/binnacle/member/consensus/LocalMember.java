@@ -38,6 +38,7 @@ public final class LocalMember {
     private final long id;
     private final long clusterId;
     private final MemberSetup setup;
+    private final DiskHealth diskHealth;
     private final MemberParts parts;
     private final Waker waker;
     private final Proposals proposals;
@@ -59,6 +60,7 @@ public final class LocalMember {
         this.id = id;
         this.clusterId = clusterId;
         this.setup = setup;
+        this.diskHealth = new DiskHealth(setup.timing());
         this.waker = waker;
         this.parts = assembly.parts(this);
         this.proposals = new Proposals(
@@ -123,6 +125,16 @@ public final class LocalMember {
     /** The latest published state. */
     public Published published() {
         return parts.apply().published();
+    }
+
+    /** Whether the disk answers. */
+    public DiskHealth diskHealth() {
+        return diskHealth;
+    }
+
+    /** The last entry that is both applied and in the log on disk. Peers may hold the member to no more than this. */
+    public long durableIndex() {
+        return Math.min(published().appliedIndex(), parts.logWriter().durableIndex());
     }
 
     /** A response header for the current state. */

@@ -5,8 +5,8 @@ import io.binnacle.api.raftpb.Entry;
 import io.binnacle.api.raftpb.HardState;
 import io.binnacle.api.raftpb.SnapshotMetadata;
 import io.binnacle.api.raftpb.WalSnapshot;
+import io.binnacle.backend.Backend;
 import io.binnacle.base.Bytes;
-import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.raft.EntrySlice;
@@ -26,10 +26,10 @@ import org.jctools.queues.varhandle.SpscVarHandleArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The agent that makes log records durable. All queued batches share one write and one sync, and the core is notified
- * only afterwards (thesis §10.2.1).
+ * Makes log records durable. All queued batches share one write and one sync, and the core and the database are
+ * notified only afterwards (thesis §10.2.1). Runs on the thread that {@link LogHandoff} chooses.
  */
-final class LogWriter implements Agent {
+final class LogWriter {
 
     /** Maximum queued reads of entry ranges. */
     static final int READS_MAX = 16;
@@ -44,23 +44,26 @@ final class LogWriter implements Agent {
     private final SnapFiles snapFiles;
     private final MemberCounts counts;
     private final Clock clock;
-    private final int batchesMax;
+    private final Backend backend;
     private final Queue<Message> batches;
     private final Queue<SnapshotTask> snapshots = new MpscVarHandleArrayQueue<>(16);
     private final Queue<ReadTask> reads = new SpscVarHandleArrayQueue<>(READS_MAX);
     private final List<Message> turn = new ArrayList<>();
     private final Supplier<Consensus> consensus;
     private long newestSnapshot;
-    /** While a large entry is being applied, writes are deferred until this time. */
-    private long restUntilNanos;
+    /** Stays set if a turn throws. Nothing may be written or acknowledged after that. */
+    private boolean interrupted;
 
     private volatile long syncs;
+    /** The committed entries up to this index are on disk. */
+    private volatile long durableIndex;
     /** A commit index that must not stay buffered; -1 for none. Written by the consensus agent. */
     private volatile long commitToSync = -1;
 
     /** Takes the index of the log's latest snapshot, {@code newestSnapshot}, and the capacity of the batch queue. */
     LogWriter(
             Wal wal,
+            Backend backend,
             SnapFiles snapFiles,
             long newestSnapshot,
             MemberCounts counts,
@@ -68,12 +71,11 @@ final class LogWriter implements Agent {
             int batchesMax,
             Supplier<Consensus> consensus) {
         this.consensus = consensus;
-        this.batchesMax = batchesMax;
+        this.backend = backend;
         this.batches = new SpscVarHandleArrayQueue<>(batchesMax);
         this.wal = wal;
         this.counts = counts;
         this.clock = clock;
-        this.restUntilNanos = clock.nanoTime();
         this.newestSnapshot = newestSnapshot;
         this.snapFiles = snapFiles;
     }
@@ -88,8 +90,14 @@ final class LogWriter implements Agent {
         commitToSync = commit;
     }
 
-    boolean hasRoom() {
-        return batches.size() < batchesMax - 2;
+    /** Whether anything is queued. Thread-safe. */
+    boolean hasWork() {
+        return !batches.isEmpty() || !snapshots.isEmpty() || !reads.isEmpty();
+    }
+
+    /** Whether {@link #write} has something to do. */
+    boolean hasBatches() {
+        return turn.isEmpty() && !batches.isEmpty();
     }
 
     /** Queues a snapshot. Returns false if the queue is full. Thread-safe. */
@@ -107,13 +115,20 @@ final class LogWriter implements Agent {
         return syncs;
     }
 
-    @Override
-    public String name() {
-        return "log-writer";
+    /** The index up to which the log on disk has the committed entries. Thread-safe. */
+    long durableIndex() {
+        return durableIndex;
     }
 
-    @Override
-    public int doWork() throws IOException {
+    /** Records that the log on disk has the committed entries up to this index, so that the database may follow. */
+    void reached(long commit) {
+        durableIndex = commit;
+        backend.commitUpTo(commit);
+    }
+
+    /** The first half of a turn: makes all queued batches durable. */
+    int write() throws IOException {
+        interrupted = true;
         for (Message batch = batches.poll(); batch != null; batch = batches.poll()) {
             if (batch.snapshot() != null) {
                 receive(batch, batch.snapshot());
@@ -122,18 +137,21 @@ final class LogWriter implements Agent {
             }
             turn.add(batch);
         }
-        int work = turn.size();
-        if (work > 0) {
-            if (wal.mustSync()) { // a commit index update alone usually stays buffered
-                wal.flush();
-                long done = syncs + 1; // this agent is the only writer
-                syncs = done;
-            }
-            if (turn.getLast().commit() == commitToSync) wal.persist();
-            Consensus core = consensus.get();
-            for (Message batch : turn) core.stored(batch);
-            turn.clear();
+        if (wal.mustSync()) { // a commit index update alone usually stays buffered
+            wal.flush();
+            long done = syncs + 1; // there is one writer at a time
+            syncs = done;
         }
+        if (turn.getLast().commit() == commitToSync) wal.persist();
+        interrupted = false;
+        return turn.size();
+    }
+
+    /** The second half: acknowledges those batches, then saves snapshots and reads entries back. */
+    int report() throws IOException {
+        int work = turn.size();
+        acknowledge();
+        interrupted = true;
         for (SnapshotTask task = snapshots.poll(); task != null; task = snapshots.poll()) {
             save(task);
             work++;
@@ -142,25 +160,29 @@ final class LogWriter implements Agent {
             read(task);
             work++;
         }
+        interrupted = false;
         return work;
     }
 
-    /**
-     * Runs a duty cycle in the middle of applying a large entry. Callers are waiting for that entry, so disk I/O gets
-     * at most half the time. The queue is never allowed to fill, though, because the core could then not even send
-     * heartbeats.
-     */
-    void turnWithinEntry() throws IOException {
-        long began = clock.nanoTime();
-        if (hasRoom() && began - restUntilNanos < 0) return;
-        doWork();
-        long ended = clock.nanoTime();
-        restUntilNanos = ended + (ended - began);
+    /** A batch never commits an entry that a later batch brings. */
+    private void acknowledge() {
+        long commit = durableIndex;
+        for (Message batch : turn) {
+            commit = Math.max(commit, batch.commit());
+            consensus.get().stored(batch);
+        }
+        turn.clear();
+        if (commit > durableIndex) reached(commit);
     }
 
-    @Override
-    public void onClose() throws IOException {
-        wal.close();
+    /** Writes what is queued, unless a turn has failed, so that the database can keep all that was applied. */
+    void close() throws IOException {
+        try (wal) {
+            if (interrupted) return;
+            acknowledge();
+            if (hasBatches()) write();
+            acknowledge();
+        }
     }
 
     /**

@@ -2,6 +2,7 @@ package io.binnacle.member.consensus;
 
 import io.binnacle.io.Agent;
 import io.binnacle.io.Waker;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A member's agents, for the code that gives them threads. */
@@ -19,7 +20,20 @@ public final class MemberAgents {
 
     /** The agents of {@link MemberThread#CORE}, in the order of their turns. */
     public List<Agent> core() {
-        return List.of(parts.consensus(), parts.logWriter(), parts.apply(), publication, parts.selfRemoval());
+        List<Agent> core = new ArrayList<>(List.of(parts.consensus()));
+        core.addAll(parts.handoff().onCore());
+        core.addAll(List.of(parts.apply(), publication, parts.selfRemoval()));
+        return core;
+    }
+
+    /** The agents of {@link MemberThread#WAL}. */
+    public List<Agent> log() {
+        return parts.handoff().onOwnThread();
+    }
+
+    /** Whether the log writer has left the core thread for a slow disk. */
+    public boolean logIsAside() {
+        return parts.handoff().isAside();
     }
 
     /** The agent of {@link MemberThread#COMPACTOR}. */

@@ -91,11 +91,14 @@ public final class MemberAssembly {
         RequestEnds ends = new RequestEnds(counts, slow, setup.timing().requestTimeoutNanos());
         long snapshotIndex = log.at().index();
         int batchesMax = world.limits().logBatches();
-        LogWriter logWriter =
-                new LogWriter(log.wal(), snapFiles, snapshotIndex, counts, clock, batchesMax, member::consensus);
+        LogWriter logWriter = new LogWriter(
+                log.wal(), backend, snapFiles, snapshotIndex, counts, clock, batchesMax, member::consensus);
+        LogHandoff handoff = new LogHandoff(
+                logWriter, clock, world.coreWaker(), world.wakers().apply(MemberThread.WAL));
 
         Membership.State members = replica.membership().state();
         MemoryStorage memory = storage(members, entries, commit, links);
+        logWriter.reached(memory.initialState().hardState().commit());
         ApplyLoop.Position from = startPosition(memory, members);
         Snapshots snapshots =
                 new Snapshots(backend, logWriter, world.coreWaker(), setup.log().snapshotCount(), snapshotIndex);
@@ -114,7 +117,7 @@ public final class MemberAssembly {
                 selfRemoval::refused,
                 install);
         Transport transport = world.transports().open(log.memberId(), log.clusterId(), fromPeers);
-        Consensus consensus = consensus(raft, memory, logWriter, apply, fromPeers, transport, ends);
+        Consensus consensus = consensus(raft, memory, handoff, apply, fromPeers, transport, ends);
         // a bootstrapping member must first apply its own addition
         if (!log.founded()) consensus.execute(consensus.admission()::campaignIfAlone);
         Agent compactor = new ReplicaCompactor(apply, clock, world.coreWaker());
@@ -124,6 +127,7 @@ public final class MemberAssembly {
                 quota,
                 apply,
                 logWriter,
+                handoff,
                 consensus,
                 transport,
                 selfRemoval,
@@ -161,7 +165,7 @@ public final class MemberAssembly {
     private Consensus consensus(
             RaftNode raft,
             MemoryStorage memory,
-            LogWriter logWriter,
+            LogHandoff handoff,
             ApplyLoop apply,
             PeerInbox fromPeers,
             Transport transport,
@@ -171,7 +175,7 @@ public final class MemberAssembly {
         return new Consensus(
                 raft,
                 memory,
-                logWriter,
+                handoff,
                 apply,
                 pending,
                 fromPeers,

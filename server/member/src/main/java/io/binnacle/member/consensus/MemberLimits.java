@@ -8,22 +8,23 @@ import io.binnacle.mvcc.StoreLimits;
  *
  * @param store the store's limits
  * @param logBatches maximum batches queued for the log writer
+ * @param logBytes maximum bytes in those batches, which the last one may exceed
  * @param applyLag maximum entries by which apply may trail commit before new requests are rejected, as in etcd
  * @param catchupBytes the log retained for a member receiving a snapshot is limited to this plus twice the database
  *     size; beyond that, another snapshot is faster and the transfer is aborted
  */
-public record MemberLimits(StoreLimits store, int logBatches, long applyLag, long catchupBytes) {
+public record MemberLimits(StoreLimits store, int logBatches, long logBytes, long applyLag, long catchupBytes) {
 
     /** The production limits. */
-    public static final MemberLimits DEFAULT = new MemberLimits(StoreLimits.DEFAULT, 256, 5000);
+    public static final MemberLimits DEFAULT = new MemberLimits(StoreLimits.DEFAULT, 4096, 5000);
 
     /** Checks that the limits allow progress. */
     public MemberLimits {
-        Check.that(logBatches >= 4 && applyLag > 0 && catchupBytes >= 0, "invalid member limits");
+        Check.that(logBatches >= 4 && logBytes > 0 && applyLag > 0 && catchupBytes >= 0, "invalid member limits");
     }
 
-    /** Uses the production limit for catching up. */
+    /** Allows 4 KiB a batch on average, and uses the production limit for catching up. */
     public MemberLimits(StoreLimits store, int logBatches, long applyLag) {
-        this(store, logBatches, applyLag, 1L << 30);
+        this(store, logBatches, logBatches * 4096L, applyLag, 1L << 30);
     }
 }

@@ -3,7 +3,7 @@ package io.binnacle.member.consensus;
 import io.binnacle.mvcc.EventBatch;
 import java.util.List;
 
-/** What a member reports to its owner. Called on the core thread, once that runs, and must not block. */
+/** What a member reports to its owner. Called on an agent's thread, and must not block. */
 @FunctionalInterface
 public interface MemberListener {
 
@@ -18,6 +18,9 @@ public interface MemberListener {
 
     /** Called when a newer state becomes readable without events for the changes that led to it. */
     default void replaced() {}
+
+    /** Called when clients should go to another member because the disk has stalled, and when they may return. */
+    default void sheds(boolean now) {}
 
     /** Called before each turn that other agents get within a large entry. The simulator lets time pass here. */
     default void withinEntry() {}

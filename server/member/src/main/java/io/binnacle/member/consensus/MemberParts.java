@@ -15,6 +15,7 @@ record MemberParts(
         Quota quota,
         ApplyLoop apply,
         LogWriter logWriter,
+        LogHandoff handoff,
         Consensus consensus,
 
         Transport transport,

@@ -155,7 +155,7 @@ public final class AmnesiaGuard implements Agent, Admission.Policy {
         saveNanos = now + SAVE_NANOS;
         Progress known = file.progress().only(admission.peers().keySet());
         if (!admission.peers().isEmpty()) {
-            known = known.with(member.id(), member.published().appliedIndex());
+            known = known.with(member.id(), member.durableIndex());
             file.foundedAlone(false);
         }
         file.progress(known);

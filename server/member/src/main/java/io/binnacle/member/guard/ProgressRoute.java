@@ -30,7 +30,7 @@ public final class ProgressRoute implements HttpHandler {
             otherwise.handle(exchange);
             return;
         }
-        Progress known = file.progress().with(member.id(), member.published().appliedIndex());
+        Progress known = file.progress().with(member.id(), member.durableIndex());
         exchange.respond(
                 200,
                 Metadata.of("Content-Type", "application/json", "X-Etcd-Cluster-Id", Member.hex(member.clusterId())),

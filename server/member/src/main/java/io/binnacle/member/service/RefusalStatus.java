@@ -105,6 +105,7 @@ public final class RefusalStatus {
                     LEARNER_NOT_READY,
                     NOT_SUPPORTED_FOR_LEARNER -> Code.FAILED_PRECONDITION;
             case NO_LEADER,
+                    DISK_STALLED,
                     LEADER_CHANGED,
                     STOPPED,
                     TIMEOUT,

@@ -131,8 +131,8 @@ public final class Services {
      * the message is read.
      */
     boolean admits(Call call, boolean served, boolean stream) {
-        if (!served) {
-            refuse(call, Refusal.NOT_SUPPORTED_FOR_LEARNER);
+        if (!served || member.diskHealth().sheds()) {
+            refuse(call, served ? Refusal.DISK_STALLED : Refusal.NOT_SUPPORTED_FOR_LEARNER);
             return false;
         }
         Bytes version = call.headers().raw("client-api-version");

@@ -1,5 +1,6 @@
 package io.binnacle.member.wiring;
 
+import io.binnacle.io.WatchedDisk;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.consensus.MemberListener;
 import io.binnacle.member.consensus.MemberWorld;
@@ -13,6 +14,7 @@ import java.util.SplittableRandom;
  * What the server or the simulator lends a member.
  *
  * @param world its disk, clock, transport and wakers
+ * @param disk sees the writes to that disk
  * @param loops the event loops that run its calls
  * @param peerCalls sends its HTTP requests to other members
  * @param listening how it waits for former peers if it is alone
@@ -21,6 +23,7 @@ import java.util.SplittableRandom;
  */
 public record MemberHost(
         MemberWorld world,
+        WatchedDisk disk,
         List<? extends Loop> loops,
         PeerCalls peerCalls,
         AmnesiaGuard.Listening listening,

@@ -7,6 +7,7 @@ import io.binnacle.io.Waker;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.auth.Passwords;
 import io.binnacle.member.cluster.AutoCompactor;
+import io.binnacle.member.cluster.DiskWatchdog;
 import io.binnacle.member.cluster.HashMonitor;
 import io.binnacle.member.cluster.HttpMembers;
 import io.binnacle.member.cluster.InitialHashCheck;
@@ -68,6 +69,7 @@ public final class WiredMember {
     private final OtherMembers others;
     private final LeaderCalls leader;
     private final Reconfiguration changes;
+    private final DiskWatchdog watchdog;
     private final Services services;
     private final WatchService watches;
     private final List<RpcMethod> methods;
@@ -94,6 +96,7 @@ public final class WiredMember {
             this.leader = new LeaderCalls(member, others);
             this.changes = new Reconfiguration(member, leader, settings.duties().strictReconfiguration());
 
+            this.watchdog = new DiskWatchdog(member, host.disk(), host.listener());
             MemberSettings.Calls calls = settings.calls();
             Identities identities = new Identities(
                     member, settings.auth().tokens(), settings.auth().certificatesName());
@@ -158,10 +161,12 @@ public final class WiredMember {
         return switch (thread) {
             case CORE ->
                 Stream.concat(member.agents().core().stream(), duties.stream()).toList();
+            case WAL -> member.agents().log();
             case COMMITTER -> List.of(member.backend().committer());
             case COMPACTOR -> List.of(member.agents().compactor());
             case LOG_FILES -> List.of(member.agents().logFiles());
             case WATCH -> List.of(watches.hub().catchUp());
+            case WATCHDOG -> List.of(watchdog);
         };
     }
 

@@ -26,6 +26,7 @@ import io.binnacle.member.transport.TransportFactory;
 import io.binnacle.raft.RaftLogger;
 import io.binnacle.wal.WalConfig;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
@@ -87,7 +88,9 @@ class AgentPlacementTest {
         SimDisk disk = new SimDisk(new Random(1));
         disk.createDirectories(Path.of("/d"));
         LocalMember member = sim.start(disk, SimMember.setup(10_000));
-        Agent logWriter = member.agents().core().get(1);
+        List<Agent> steps = new ArrayList<>(member.agents().core().subList(1, 3));
+        steps.addAll(member.agents().log());
+        Agent logWriter = new AgentGroup("log", steps);
         int batches = MemberLimits.DEFAULT.logBatches() * 3 / 4;
         Runnable queueBatches = () -> {
             for (int key = 0; key < batches; key++) {
@@ -113,6 +116,7 @@ class AgentPlacementTest {
         LocalMember member = open(data);
         List<Agent> agents = List.of(
                 member.backend().committer(),
+                new AgentGroup("log", member.agents().log()),
                 new AgentGroup("core", member.agents().core()));
         for (Agent agent : agents) threads.add(new AgentThread(agent, clock, (_, why) -> failures.add(why), 0));
         threads.forEach(AgentThread::start);

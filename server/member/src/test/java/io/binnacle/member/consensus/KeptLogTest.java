@@ -48,7 +48,7 @@ class KeptLogTest {
 
     @Test
     void aTransferThatTheLogOutgrowsIsAbortedAndRepeated() throws Exception {
-        group.limits = new MemberLimits(StoreLimits.DEFAULT, 256, 5000, 10_000);
+        group.limits = new MemberLimits(StoreLimits.DEFAULT, 256, 1 << 20, 5000, 10_000);
         group.found("m1", "m2", "m3");
         group.awaitReady();
         SimGroup.Node leader = group.awaitLeader();

@@ -163,6 +163,7 @@ final class SimGroup {
             Agent together = new AgentGroup("core " + name, agentsOfCore);
             agents = List.of(
                     together,
+                    new AgentGroup("log " + name, made.agents().log()),
                     made.backend().committer(),
                     made.agents().compactor(),
                     made.agents().logFiles());
@@ -223,7 +224,7 @@ final class SimGroup {
 
         /** Stalls or resumes database commits. */
         void stallCommits(boolean stall) {
-            handles.get(1).stall(stall);
+            handles.get(List.of(MemberThread.values()).indexOf(MemberThread.COMMITTER)).stall(stall);
         }
 
         long applied() {

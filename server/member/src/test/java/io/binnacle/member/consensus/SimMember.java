@@ -3,6 +3,7 @@ package io.binnacle.member.consensus;
 import io.binnacle.backend.BackendConfig;
 import io.binnacle.io.Agent;
 import io.binnacle.io.ReadAhead;
+import io.binnacle.io.WatchedDisk;
 import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
@@ -92,7 +93,14 @@ public final class SimMember {
         WiredMember wired = new WiredMember(
                 settings,
                 new MemberHost(
-                        world(disk), loops, nobody, listening, new SplittableRandom(1), secrets, MemberListener.NONE));
+                        world(disk),
+                        new WatchedDisk(disk),
+                        loops,
+                        nobody,
+                        listening,
+                        new SplittableRandom(1),
+                        secrets,
+                        MemberListener.NONE));
         member = wired.member();
         for (MemberThread thread : MemberThread.values()) agents.addAll(wired.agents(thread));
         wired.member().publish();
@@ -125,6 +133,7 @@ public final class SimMember {
         LocalMember made = new MemberStart(setup, world(disk)).start();
         member = made;
         agents.addAll(made.agents().core());
+        agents.addAll(made.agents().log());
         agents.addAll(List.of(
                 made.backend().committer(),
                 made.agents().compactor(),

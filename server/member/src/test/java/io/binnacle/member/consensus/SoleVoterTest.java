@@ -99,8 +99,7 @@ class SoleVoterTest {
         List<Agent> agents = node.member().agents().core();
         group.until(what, () -> {
             try {
-                agents.get(0).doWork();
-                agents.get(1).doWork();
+                for (Agent agent : agents.subList(0, 3)) agent.doWork();
             } catch (Exception failed) {
                 throw new AssertionError(failed);
             }

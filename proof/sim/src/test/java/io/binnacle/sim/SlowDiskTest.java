@@ -1,0 +1,207 @@
+package io.binnacle.sim;
+
+import static io.binnacle.sim.Script.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.etcdserverpb.PutResponse;
+import io.binnacle.base.Seed;
+import io.binnacle.io.sim.DiskFault;
+import io.binnacle.io.sim.DiskOperation;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.MemberLimits;
+import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.world.Host;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Three members, of which some have a slow or stalled disk. */
+class SlowDiskTest {
+
+    private static final long MILLI = SECOND / 1000;
+    private static final long SLOW = 200 * MILLI;
+    private static final String LOG = "/wal/";
+    private static final String DATABASE = "/snap/db";
+
+    private final Script script = new Script(Seed.value(), 3, 10_000);
+    private final Host leader = script.leader();
+    private final Host follower = script.follower();
+
+    SlowDiskTest() throws IOException {}
+
+    @BeforeAll
+    static void quiet() {
+        Sim.quietLogs();
+    }
+
+    @Test
+    void nobodyWaitsForTheDiskOfAMinorityNotEvenItsOwnClients() {
+        for (Host slow : List.of(follower, leader)) {
+            slow(slow, SLOW);
+            for (Host host : script.hosts) {
+                assertThat(nanosOf(() -> script.put(host, "k", "v"))).isLessThan(SLOW / 4);
+                assertThat(nanosOf(() -> script.get(host, "k"))).isLessThan(SLOW / 4);
+            }
+            slow.disk().faults(_ -> null);
+            script.run(SECOND);
+        }
+    }
+
+    @Test
+    void aWriteWaitsForTheDisksOfAMajorityAndAReadForNone() {
+        slow(leader, SLOW);
+        slow(follower, SLOW);
+        script.run(SECOND);
+
+        for (Host host : script.hosts) {
+            assertThat(nanosOf(() -> script.put(host, "k", "v"))).isGreaterThanOrEqualTo(SLOW);
+            script.send(host, "KV/Put", put("v"), PutResponse.parser(), SECOND);
+            assertThat(nanosOf(() -> script.get(host, "k"))).isLessThan(SLOW / 4);
+            script.run(SECOND);
+        }
+    }
+
+    @Test
+    void aSlowLeaderHandsOverOnceAndAllSlowOnesKeepLeading() {
+        slow(leader, SLOW);
+        write(follower, 6 * SECOND);
+        Host next = script.leader();
+        long term = script.member(next).consensus().leadership().term();
+        assertThat(next).isNotEqualTo(leader);
+
+        write(follower, 10 * SECOND);
+        for (Host host : script.hosts) slow(host, SLOW);
+        write(follower, 10 * SECOND);
+
+        assertThat(script.member(next).consensus().leadership().term()).isEqualTo(term);
+    }
+
+    @Test
+    void aPowerCutWhileApplyIsAheadLeavesADirectoryThatStartsAndIsNotTakenForAmnesia() {
+        slow(follower, SLOW);
+        delay(follower, LOG, 60 * SECOND);
+        write(leader, 2 * SECOND + SECOND / 2);
+        LocalMember ahead = script.member(follower);
+        assertThat(ahead.published().appliedIndex()).isGreaterThan(ahead.backend().consistentIndex() + 10);
+        write(leader, 3 * SECOND); // the peers ask how far it is
+
+        follower.kill(true);
+        follower.disk().faults(_ -> null);
+        script.start(follower);
+        script.run(SECOND);
+
+        assertThat(script.deaths).isEmpty();
+        script.converged();
+    }
+
+    @Test
+    void aMemberThatStopsWhileApplyIsAheadKeepsAllInItsDatabase() throws Exception {
+        slow(follower, SLOW);
+        script.puts(follower, "k", 5);
+        LocalMember stopped = script.member(follower);
+        long applied = stopped.published().appliedIndex();
+        assertThat(stopped.durableIndex()).isLessThan(applied);
+
+        follower.stop();
+
+        assertThat(stopped.backend().consistentIndex()).isEqualTo(applied);
+    }
+
+    @Test
+    void whatWaitsForAStalledDiskIsBoundedAndTheOthersGoOn() {
+        slow(follower, SLOW);
+        delay(follower, LOG, 600 * SECOND);
+        String value = "x".repeat(1 << 20);
+        long bound = MemberLimits.DEFAULT.logBytes() >> 20;
+        long before = script.member(follower).consensus().committed();
+
+        for (int put = 0; put < bound + 8; put++) script.put(leader, "k", value);
+
+        assertThat(script.member(follower).consensus().committed() - before).isBetween(1L, bound + 2);
+    }
+
+    @Test
+    void aLeaderWhoseLogStallsLeavesOfficeShedsItsClientsAndComesBack() {
+        slow(leader, 2 * MILLI);
+        stallAndRecover(LOG);
+    }
+
+    @Test
+    void soDoesOneWhoseDatabaseStalls() {
+        stallAndRecover(DATABASE);
+    }
+
+    private void stallAndRecover(String file) {
+        delay(leader, file, 40 * SECOND);
+        LocalMember stalled = script.member(leader);
+        write(follower, 5 * SECOND);
+
+        assertThat(script.leader()).isNotEqualTo(leader);
+        assertThat(script.ask(leader, "KV/Put", put("v"), PutResponse.parser()))
+                .isInstanceOf(Rpc.Failed.class)
+                .asString()
+                .contains("UNAVAILABLE", "the disk of this member has stalled");
+        assertThat(stalled.diskHealth().isDead()).isFalse();
+        leader.disk().faults(_ -> null);
+        script.until("it is given up", stalled.diskHealth()::isDead);
+
+        script.until("the disk works", () -> !stalled.diskHealth().isStalled());
+        script.put(leader, "k", "back");
+        script.converged();
+    }
+
+    @Test
+    void aPausedProcessIsNotTakenForAStalledDisk() {
+        slow(follower, SLOW);
+        delay(follower, LOG, 11 * SECOND);
+        script.put(leader, "k", "v");
+        script.run(SECOND / 2);
+        follower.disk().faults(_ -> null);
+        follower.pause(10 * SECOND);
+
+        for (int step = 0; step < 150; step++) {
+            script.run(SECOND / 10);
+            assertThat(script.member(follower).diskHealth().isStalled()).isFalse();
+        }
+    }
+
+    /** Slows all syncs of a host, and writes until its member has noticed. */
+    private void slow(Host host, long nanos) {
+        delay(host, "/", nanos);
+        for (int put = 0; !script.member(host).agents().logIsAside(); put++) {
+            assertThat(put).as("writes until the log leaves the core").isLessThan(20);
+            script.put(host, "k", "v");
+        }
+    }
+
+    private static void delay(Host host, String file, long nanos) {
+        host.disk()
+                .faults(operation -> operation.kind() == DiskOperation.Kind.SYNC
+                                && operation.path().toString().contains(file)
+                        ? new DiskFault.Delay(nanos)
+                        : null);
+    }
+
+    /** Twenty puts a second, whatever becomes of them. */
+    private void write(Host host, long nanos) {
+        for (long done = 0; done < nanos; done += 50 * MILLI) {
+            script.send(host, "KV/Put", put("v"), PutResponse.parser(), SECOND);
+            script.run(50 * MILLI);
+        }
+    }
+
+    private static PutRequest put(String value) {
+        return PutRequest.newBuilder()
+                .setKey(Script.utf8("k"))
+                .setValue(Script.utf8(value))
+                .build();
+    }
+
+    private long nanosOf(Runnable request) {
+        long began = script.world.now();
+        request.run();
+        return script.world.now() - began;
+    }
+}

@@ -1,0 +1,85 @@
+package io.binnacle.member.cluster;
+
+import io.binnacle.base.command.GoDuration;
+import io.binnacle.io.Agent;
+import io.binnacle.io.WatchedDisk;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.consensus.DiskHealth;
+import io.binnacle.member.consensus.Leadership;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.MemberListener;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Notices a write or sync that does not end. Heartbeats need no disk, so the others cannot tell. The member then gives
+ * up leading and sends its clients away, until the disk answers. Runs on a thread of its own.
+ */
+public final class DiskWatchdog implements Agent {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DiskWatchdog.class);
+
+    private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final LocalMember member;
+    private final WatchedDisk disk;
+    private final MemberListener listener;
+
+    private long dueNanos;
+    /** Once in a stall, or members whose disks all stall would pass leadership around for ever. */
+    private boolean transferred;
+
+    /** Watches a member's disk, and tells the listener when it begins and ceases to shed clients. */
+    public DiskWatchdog(LocalMember member, WatchedDisk disk, MemberListener listener) {
+        this.member = member;
+        this.disk = disk;
+        this.listener = listener;
+        this.dueNanos = member.clock().nanoTime() + PERIOD_NANOS;
+    }
+
+    @Override
+    public String name() {
+        return "watchdog";
+    }
+
+    @Override
+    public int doWork() {
+        long now = member.clock().nanoTime();
+        if (now - dueNanos < 0) return 0;
+        dueNanos = now + PERIOD_NANOS;
+        DiskHealth health = member.diskHealth();
+        boolean stalled = health.isStalled();
+        boolean shed = health.sheds();
+        long waitedNanos = health.waitedNanos();
+        health.waited(disk.look() * PERIOD_NANOS, member.membership().voters() > 2);
+        if (health.isStalled() != stalled) log(!stalled, Math.max(waitedNanos, health.waitedNanos()));
+        if (health.sheds() != shed) {
+            transferred = false;
+            listener.sheds(!shed);
+        }
+        if (health.sheds() && !transferred) transfer();
+        return 0;
+    }
+
+    private void transfer() {
+        Leadership now = member.consensus().leadership();
+        Member heir = now.local() ? LeadershipHandover.successor(member) : null;
+        if (heir == null) return;
+        transferred = true;
+        member.counts().slowDiskTransfers.increment();
+        member.raft().transferLeadership(heir.id(), now.term());
+    }
+
+    private void log(boolean stalled, long nanos) {
+        (stalled ? LOG.atError() : LOG.atWarn())
+                .addKeyValue("local-member-id", Member.hex(member.id()))
+                .addKeyValue("took", GoDuration.format(nanos))
+                .log(stalled ? "the disk has stalled: a write or sync does not end" : "the disk works again");
+    }
+
+    @Override
+    public long nextDeadlineNanos() {
+        return dueNanos;
+    }
+}
