@@ -452,7 +452,7 @@ public final class Archive implements Closeable {
     }
 
     void append(Fact fact) throws IOException {
-        journal().append(_ -> List.of(fact));
+        journal().append(unused -> List.of(fact));
     }
 
     Journal journal() throws IOException {

@@ -73,7 +73,7 @@ public final class ArchiveReader {
 
     /** Reads the file of an item that {@link #fetch} returned. */
     public DeltaReader openDelta(Item fetched, Path file) throws IOException {
-        return changes(new Unpacker(fetched.name(), null, Files.newInputStream(file), _ -> {}));
+        return changes(new Unpacker(fetched.name(), null, Files.newInputStream(file), unused -> {}));
     }
 
     /** Reads a delta straight from a store. */
@@ -115,7 +115,7 @@ public final class ArchiveReader {
     }
 
     Unpacker open(Item item) throws IOException {
-        return new Unpacker(item.name(), item.sha256(), stored(item), _ -> {});
+        return new Unpacker(item.name(), item.sha256(), stored(item), unused -> {});
     }
 
     private InputStream stored(Item item) throws IOException {

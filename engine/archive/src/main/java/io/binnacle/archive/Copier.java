@@ -94,7 +94,7 @@ public final class Copier {
         }
         for (Item copy : copies) there.put(copy.name().stem(), copy);
         List<Fact> news = news(source, target, ids, there);
-        to.journal().append(_ -> news);
+        to.journal().append(unused -> news);
         // What the source pruned in the meantime is no loss.
         if (!damaged.isEmpty()) {
             damaged.keySet().retainAll(new HashSet<>(from.catalog().items()));

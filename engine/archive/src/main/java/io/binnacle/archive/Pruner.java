@@ -173,7 +173,7 @@ public final class Pruner {
                     .toList();
             if (!gone.isEmpty()) done.add(new Fact.Pruned(batch.id(), left));
         });
-        if (!done.isEmpty()) archive.journal().append(_ -> done);
+        if (!done.isEmpty()) archive.journal().append(unused -> done);
         return archive.journal().known(Ledger::pruned).stream()
                 .flatMap(batch -> batch.names().stream())
                 .filter(name -> !failures.containsKey(name.path()))

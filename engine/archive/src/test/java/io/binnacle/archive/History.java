@@ -151,7 +151,7 @@ public final class History implements InstantSource {
     /** Reads a plan's objects and asserts that they lead to its revision within one history. */
     public void replay(Archive archive, Plan plan) throws IOException {
         Path file = Files.createTempFile(temp, "db", null);
-        archive.reader().readBase(plan.base(), file, false, _ -> {});
+        archive.reader().readBase(plan.base(), file, false, unused -> {});
         ByteBuffer base = ByteBuffer.wrap(Files.readAllBytes(file));
         Files.delete(file);
         long timeline = base.getLong();

@@ -34,7 +34,7 @@ final class HookedStore extends ForwardingStore {
 
     /** A store whose user dies between storing an object and recording it. */
     static HookedStore crashing(ObjectStore store) {
-        return once(store, "created v2/", _ -> {
+        return once(store, "created v2/", unused -> {
             throw new IOException("killed");
         });
     }

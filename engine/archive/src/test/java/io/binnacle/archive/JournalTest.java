@@ -38,7 +38,7 @@ class JournalTest extends ArchiveCase {
     @Test
     void theLoserOfARaceRemovesItsObject() throws IOException {
         history.begin(archive, 1);
-        Archive slow = history.open(HookedStore.once(store, "create binnacle", _ -> history.delta(archive, 2, 3)));
+        Archive slow = history.open(HookedStore.once(store, "create binnacle", unused -> history.delta(archive, 2, 3)));
         assertThat(history.delta(slow, 1, 2, 5, Observation.NONE)).isNull();
         assertThat(names("v2/Incr")).hasSize(1);
         assertThat(slow.idle(1, 0, 1, Observation.NONE)).isFalse();
@@ -50,7 +50,7 @@ class JournalTest extends ArchiveCase {
     @Test
     void theLoserLeavesAnObjectThatARestoreHasPinned() throws IOException {
         history.begin(archive, 1);
-        Archive slow = history.open(HookedStore.once(store, "created v2", _ -> {
+        Archive slow = history.open(HookedStore.once(store, "created v2", unused -> {
             archive.pin(plan(5), Duration.ofHours(1));
             history.delta(archive, 2, 3);
         }));
@@ -91,7 +91,7 @@ class JournalTest extends ArchiveCase {
     @Test
     void aWinnerThatIsOvertakenByACheckpointStillWins() throws IOException {
         write(3, 1);
-        Archive slow = history.open(HookedStore.once(store, "created binnacle", _ -> extend(3, 12)));
+        Archive slow = history.open(HookedStore.once(store, "created binnacle", unused -> extend(3, 12)));
         assertThat(history.delta(slow, 2, 2)).isNotNull();
         assertThat(restore().revision()).isEqualTo(12);
     }

@@ -71,13 +71,13 @@ class PrunerTest extends ArchiveCase {
     void theJournalOrdersAPinAndAPruning() throws IOException {
         Plan old = twoChains();
         verify();
-        Archive late = history.open(HookedStore.once(store, "create binnacle", _ -> archive.pin(old, MINUTE)));
+        Archive late = history.open(HookedStore.once(store, "create binnacle", unused -> archive.pin(old, MINUTE)));
         assertThat(History.pruner(late, NEWEST).prune().deleted()).isEmpty();
         history.pass(60);
         Archive early = history.open(HookedStore.once(
                 store,
                 "delete v2",
-                _ -> assertThatThrownBy(() -> archive.pin(old, MINUTE)).isInstanceOf(Unrestorable.class)));
+                unused -> assertThatThrownBy(() -> archive.pin(old, MINUTE)).isInstanceOf(Unrestorable.class)));
         assertThat(History.pruner(early, NEWEST).prune().deleted()).hasSize(2);
     }
 
@@ -111,7 +111,7 @@ class PrunerTest extends ArchiveCase {
         history.base(archive, 5);
         verify();
         store.protect(held.path());
-        Archive denied = history.open(HookedStore.once(store, "delete " + failing.path(), _ -> {
+        Archive denied = history.open(HookedStore.once(store, "delete " + failing.path(), unused -> {
             throw new IOException("denied");
         }));
         Pruner.Result result = History.pruner(denied, NEWEST).prune();
@@ -166,7 +166,7 @@ class PrunerTest extends ArchiveCase {
         assertThat(left.bases())
                 .map(base -> base.time().toString().substring(5, 10))
                 .containsExactly("12-31", "01-31", "02-11", "02-14", "02-15", "02-16", "02-17");
-        assertThat(left.spans(_ -> true).getLast()).hasToString("95-101");
+        assertThat(left.spans(unused -> true).getLast()).hasToString("95-101");
         assertThat(left.seen()).hasSizeLessThan(12);
         assertThat(plan(98).leases().ttls()).containsKey(49L);
     }

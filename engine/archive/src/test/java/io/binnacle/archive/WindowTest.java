@@ -47,7 +47,7 @@ class WindowTest extends ArchiveCase {
     private long hoursKept() throws IOException {
         return (revision
                         - Check.present(archive.catalog().current())
-                                .spans(_ -> true)
+                                .spans(unused -> true)
                                 .getLast()
                                 .from()
                                 .last())

@@ -103,7 +103,8 @@ public final class BoltBackend implements Backend {
     private static void create(Disk disk, Path path, BackendConfig config) throws IOException {
         Path scratch = path.resolveSibling(path.getFileName() + SCRATCH_SUFFIX);
         if (disk.exists(scratch)) removeScratch(disk, scratch);
-        try (BoltFile _ = openWithBuckets(disk, scratch, config)) {
+        BoltFile file = openWithBuckets(disk, scratch, config);
+        try (file) {
             if (disk.exists(path)) {
                 disk.delete(scratch); // another process won the race
                 return;
@@ -350,7 +351,7 @@ public final class BoltBackend implements Backend {
         });
         try {
             // If a commit takes longer (on a hung disk), it closes the file when it finishes.
-            var _ = fileClosed.await(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
+            var unused = fileClosed.await(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -339,7 +339,7 @@ final class BufferQueue {
 
     /** Call with the monitor held, and only between entries. */
     private void seal() {
-        var _ = active.capture(); // freezes the buffer
+        var unused = active.capture(); // freezes the buffer
         sealed.add(active);
         begin(active.lastIndex(), active.lastTerm());
     }

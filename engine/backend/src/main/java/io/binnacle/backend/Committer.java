@@ -152,7 +152,7 @@ final class Committer implements Agent {
                 if (bucket == Bucket.TEST) writer.createBucket(name);
                 writer.put(name, pairs.key(), pairs.value());
             } else if (bucket != Bucket.TEST || writer.hasBucket(name)) {
-                var _ = writer.delete(name, pairs.key());
+                var unused = writer.delete(name, pairs.key());
             }
         }
     }

@@ -214,7 +214,7 @@ final class Defragmentation implements DefragmentJob {
             if (!result.finished()) {
                 writer.commit();
                 committed = true;
-                var _ = pagesMoved.addAndGet(result.pagesMoved());
+                var unused = pagesMoved.addAndGet(result.pagesMoved());
             }
         } finally {
             if (!committed) writer.rollback();

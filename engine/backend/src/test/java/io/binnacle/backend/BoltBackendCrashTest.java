@@ -66,7 +66,7 @@ class BoltBackendCrashTest {
             } catch (BoltException | IOException e) {
                 stopped = true;
             }
-            disk.faults(_ -> null);
+            disk.faults(unused -> null);
         }
 
         private void settle(BoltBackend real, Checkpoint checkpoint) throws Exception {

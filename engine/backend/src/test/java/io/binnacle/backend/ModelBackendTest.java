@@ -60,7 +60,7 @@ class ModelBackendTest {
 
         assertThat(settled).containsExactly(Checkpoint.State.READY);
         List<Bytes> keys = new ArrayList<>();
-        checkpoint.scan(Bucket.KEY.bucketName(), Bytes.EMPTY, null, (key, _) -> keys.add(key));
+        checkpoint.scan(Bucket.KEY.bucketName(), Bytes.EMPTY, null, (key, unused) -> keys.add(key));
         assertThat(keys).containsExactly(RevisionKey.put(2, 0));
         assertThat(hash(StoreHash.ofMember(checkpoint), 1)).isEqualTo(hash(StoreHash.ofMember(checkpoint), 1000));
         assertThat(hash(StoreHash.ofMember(checkpoint), 1)).isNotEqualTo(hash(StoreHash.ofSnapshot(checkpoint), 1));
@@ -92,7 +92,7 @@ class ModelBackendTest {
 
     private static List<String> scan(BackendView view, Bucket bucket) {
         List<String> values = new ArrayList<>();
-        view.scan(bucket, Bytes.EMPTY, null, (_, value) -> values.add(value.toUtf8()));
+        view.scan(bucket, Bytes.EMPTY, null, (unused, value) -> values.add(value.toUtf8()));
         return values;
     }
 }

@@ -30,7 +30,7 @@ final class ModelContents {
 
     void apply(Bucket bucket, Bytes key, @Nullable Bytes value) {
         if (value != null) {
-            buckets.computeIfAbsent(bucket, _ -> new TreeMap<>()).put(key, value);
+            buckets.computeIfAbsent(bucket, unused -> new TreeMap<>()).put(key, value);
         } else if (buckets.containsKey(bucket)) {
             pairs(bucket).remove(key);
         }

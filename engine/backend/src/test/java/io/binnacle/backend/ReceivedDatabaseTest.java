@@ -62,7 +62,8 @@ class ReceivedDatabaseTest {
             disk.faults(operation -> operation.kind() == DiskOperation.Kind.PAGE_READ && left[0]-- == 0
                     ? new DiskFault.IoError()
                     : null);
-            try (BoltBackend _ = BoltBackend.openReceived(disk, RECEIVED, config, clock)) {
+            try {
+                BoltBackend.openReceived(disk, RECEIVED, config, clock).close();
                 opened = true;
             } catch (BoltException failed) {
                 assertThat(failed).hasMessageContaining("Input/output error");
@@ -82,7 +83,7 @@ class ReceivedDatabaseTest {
             BoltBackend opened = BoltBackend.openReceived(disk, RECEIVED, config, clock);
             disk.faults(operation -> {
                 if (operation.kind() != moment || !operation.path().equals(RECEIVED)) return null;
-                disk.faults(_ -> null);
+                disk.faults(unused -> null);
                 try {
                     disk.rename(other, RECEIVED);
                 } catch (IOException failed) {

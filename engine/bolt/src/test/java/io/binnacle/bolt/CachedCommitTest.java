@@ -45,7 +45,7 @@ final class CachedCommitTest {
             assertThat(fails(dying, "three")).isTrue();
             disk.processCrash();
 
-            disk.faults(_ -> null);
+            disk.faults(unused -> null);
             BoltFile next = BoltFile.open(disk, DB, BoltOptions.defaults());
             assertThat(value(next)).isEqualTo("three");
             boolean confirmed = random.nextBoolean();
@@ -54,7 +54,7 @@ final class CachedCommitTest {
             fails(next, "four");
             disk.powerLoss(random);
 
-            disk.faults(_ -> null);
+            disk.faults(unused -> null);
             try (BoltFile left = BoltFile.open(disk, DB, BoltOptions.defaults());
                     BoltSnapshot snapshot = left.snapshot()) {
                 assertThat(left.check(snapshot)).as("seed %d", seed).isEmpty();

@@ -52,7 +52,7 @@ class LateDamageTest {
                     for (boolean more = cursor.first(); more; more = cursor.next()) cursor.valueSegment();
                 },
                 () -> {
-                    if (cursor.first()) cursor.rest(null, (_, _) -> true);
+                    if (cursor.first()) cursor.rest(null, (key, value) -> true);
                 });
         int failures = 0;
         for (Runnable read : reads) {

@@ -40,7 +40,7 @@ final class DuplicateKeys {
             of(request.success());
             of(request.failure());
             return false;
-        } catch (Found _) {
+        } catch (Found failed) {
             return true;
         }
     }

@@ -118,7 +118,8 @@ final class OpExecution {
                 header(txn.revision());
                 deleted(deleted, previous);
             }
-            case Txn _, Op.None _ -> throw new Check.BrokenInvariant("cannot execute an empty operation");
+            case Txn unused -> throw new Check.BrokenInvariant("cannot execute an empty operation");
+            case Op.None unused -> throw new Check.BrokenInvariant("cannot execute an empty operation");
         }
     }
 

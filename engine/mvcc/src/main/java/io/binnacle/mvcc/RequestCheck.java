@@ -112,7 +112,7 @@ public final class RequestCheck {
                 case Put put -> put(put);
                 case DeleteRange delete -> deleteRange(delete);
                 case Txn txn -> head(txn, open.nestedOpsMax);
-                case Op.None _ -> KvRefusal.KEY_NOT_FOUND;
+                case Op.None unused -> KvRefusal.KEY_NOT_FOUND;
             };
             if (op instanceof Txn txn) open = lists(txn, open.nestedOpsMax, open);
         }

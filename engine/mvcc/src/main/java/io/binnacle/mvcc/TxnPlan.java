@@ -98,7 +98,9 @@ record TxnPlan(boolean succeeded, List<Op> ops, List<TxnPlan> nested) {
             KvRefusal refusal = switch (op) {
                 case Range range -> RangeRead.refusalInTxn(state, range);
                 case Put put -> refusal(state, leases, put);
-                case DeleteRange _, Txn _, Op.None _ -> null;
+                case DeleteRange unused -> null;
+                case Txn unused -> null;
+                case Op.None unused -> null;
                 case null -> null;
             };
             if (refusal != null) return refusal;

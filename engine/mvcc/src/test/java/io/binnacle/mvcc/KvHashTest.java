@@ -54,7 +54,8 @@ class KvHashTest {
             }
             MvccView view = store.view();
             for (long revision = Math.max(1, view.compactRevision()); revision <= view.revision(); revision++) {
-                if (!(store.hash(view, revision) instanceof HashAnswer.Hash(int hash, long of, long above, long _))) {
+                if (!(store.hash(view, revision)
+                        instanceof HashAnswer.Hash(int hash, long of, long above, long unused))) {
                     continue;
                 }
                 Integer before = known.putIfAbsent(new Place(of, above), hash);

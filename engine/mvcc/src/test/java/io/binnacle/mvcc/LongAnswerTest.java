@@ -206,7 +206,7 @@ class LongAnswerTest {
                 },
                 "small stack",
                 256 << 10);
-        small.setUncaughtExceptionHandler((_, thrown) -> found.add(thrown));
+        small.setUncaughtExceptionHandler((unused, thrown) -> found.add(thrown));
         small.start();
         small.join();
         publish();

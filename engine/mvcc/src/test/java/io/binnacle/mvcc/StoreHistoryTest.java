@@ -226,7 +226,7 @@ class StoreHistoryTest {
             NaiveStore.Answer expected = naive.range(request, at.revision(), at.compactRevision());
             switch (KvExecutor.range(at, request)) {
                 case Outcome.Refused(KvRefusal why) -> assertThat(why).isEqualTo(expected.refusal());
-                case Outcome.Done(long header, ResponseBody body, EventBatch _) -> {
+                case Outcome.Done(long header, ResponseBody body, EventBatch unused) -> {
                     assertThat(RangeResponse.parseFrom(drained(body)))
                             .as("%s", request)
                             .isEqualTo(expected.message());

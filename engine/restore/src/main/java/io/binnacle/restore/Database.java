@@ -102,7 +102,7 @@ public final class Database implements Closeable {
 
     /** Throws {@link MalformedDatabase} unless every record can be decoded. */
     public void checkRecords() throws IOException {
-        records(Long.MAX_VALUE, (_, _, record) -> KeyValue.decode(record));
+        records(Long.MAX_VALUE, (ordinal, key, record) -> KeyValue.decode(record));
     }
 
     /** Visits all leases. */
@@ -233,7 +233,7 @@ public final class Database implements Closeable {
      */
     BitSet survivors(long revision, boolean withDeletes, Path scratch) throws IOException {
         BitSet ordinals = new BitSet();
-        try (NewestRecords newest = newest(revision, _ -> true, scratch)) {
+        try (NewestRecords newest = newest(revision, unused -> true, scratch)) {
             for (NewestRecords.Entry entry; (entry = newest.next()) != null; ) {
                 if (!entry.tombstone() || (withDeletes && entry.main() == revision)) ordinals.set(entry.ordinal());
             }

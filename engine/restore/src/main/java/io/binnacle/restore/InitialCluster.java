@@ -79,7 +79,7 @@ public record InitialCluster(List<Founder> members, long clusterId) {
         for (String part : text.split(",", -1)) {
             int equals = part.indexOf('=');
             String name = equals < 0 ? part : part.substring(0, equals);
-            StringBuilder urls = joined.computeIfAbsent(name.strip(), _ -> new StringBuilder());
+            StringBuilder urls = joined.computeIfAbsent(name.strip(), unused -> new StringBuilder());
             urls.append(urls.isEmpty() ? "" : ",").append(equals < 0 ? "" : part.substring(equals + 1));
         }
         Map<String, List<String>> byName = new TreeMap<>();

@@ -177,7 +177,7 @@ public final class Rewrite {
 
     private void delete(BitSet ordinals) throws IOException {
         long[] sub = {0};
-        source.records(goal.revision(), (ordinal, _, record) -> {
+        source.records(goal.revision(), (ordinal, unused, record) -> {
             if (!ordinals.get(ordinal)) return;
             Bytes at = RevisionKey.tombstone(goal.revision() + 1, sub[0]++);
             batches.put(RECORDS, at, Replay.tombstone(KeyValue.key(record)));

@@ -118,7 +118,8 @@ final class DataDirectoryTest {
             assertThatThrownBy(directory::claim).hasMessageContaining("a member is running");
             assertThatThrownBy(() -> directory.setAside(Instant.EPOCH)).hasMessageContaining("a member is running");
         }
-        try (var _ = directory.claim()) {
+        var claim = directory.claim();
+        try (claim) {
             assertThatThrownBy(directory::claim).hasMessageContaining("another restore");
         }
     }
@@ -146,7 +147,8 @@ final class DataDirectoryTest {
     }
 
     private static void restore(DataDirectory directory) throws IOException, CommandFailure {
-        try (var _ = directory.claim()) {
+        var claim = directory.claim();
+        try (claim) {
             Files.writeString(directory.stageDatabase(), "new");
             directory.stageLog(InitialCluster.of("a=http://127.0.0.1:2380", "token"), "a");
             directory.install(Instant.EPOCH);

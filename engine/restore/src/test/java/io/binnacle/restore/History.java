@@ -40,7 +40,7 @@ final class History implements LeaseBook {
     private final Random random;
     private final int keys;
     private final ModelBackend backend = new ModelBackend();
-    private final MvccStore store = MvccStore.restore(backend, MvccConfig.DEFAULT, (_, _) -> {});
+    private final MvccStore store = MvccStore.restore(backend, MvccConfig.DEFAULT, (key, lease) -> {});
     private final Map<Bytes, KeyValue> pairs = new TreeMap<>();
     private final Map<Long, Step> steps = new HashMap<>();
 
@@ -63,7 +63,7 @@ final class History implements LeaseBook {
                         ? KeyValue.decode(event.keyValue())
                         : new KeyValue(event.key(), 0, batch.revision(), 0, Bytes.EMPTY, 0);
                 changes.add(new Change(!event.put(), pair));
-                pairs.compute(pair.key(), (_, _) -> event.put() ? pair : null);
+                pairs.compute(pair.key(), (key, old) -> event.put() ? pair : null);
             }
             if (random.nextInt(8) == 0) store.compact(Math.max(1, store.revision() - random.nextInt(4)));
             backend.entryApplied(store.revision(), 1);
@@ -113,9 +113,9 @@ final class History implements LeaseBook {
 
     /** What a member answers that starts on this file. */
     static HashAnswer.Hash hash(Path path) throws IOException, InterruptedException {
-        BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, _ -> {});
+        BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, unused -> {});
         try (BoltBackend file = BoltBackend.open(SystemDisk.unsynced(), path, config, new SystemClock(), () -> {})) {
-            return hash(MvccStore.restore(file, MvccConfig.DEFAULT, (_, _) -> {}));
+            return hash(MvccStore.restore(file, MvccConfig.DEFAULT, (key, lease) -> {}));
         }
     }
 

@@ -169,7 +169,7 @@ final class ReplayTest {
     }
 
     private Rewrite.Result rewrite(Database database, Rewrite.Goal goal) throws IOException {
-        return Rewrite.write(database, goal, null, target, _ -> {});
+        return Rewrite.write(database, goal, null, target, unused -> {});
     }
 
     private static Database replayed(Path file, KeyValue... puts) throws IOException {
@@ -186,7 +186,7 @@ final class ReplayTest {
 
     private List<KeyValue> pairs(Database database, long revision) throws IOException {
         List<KeyValue> all = new ArrayList<>();
-        try (OrderedPairs pairs = database.pairs(revision, _ -> true, temp)) {
+        try (OrderedPairs pairs = database.pairs(revision, unused -> true, temp)) {
             for (KeyValue pair; (pair = pairs.next()) != null; ) all.add(pair);
         }
         return all;

@@ -100,7 +100,7 @@ public final class MembershipDocument {
     }
 
     private Node directory(Node parent, String name) {
-        return parent.children.computeIfAbsent(name, _ -> new Node(index, null));
+        return parent.children.computeIfAbsent(name, unused -> new Node(index, null));
     }
 
     private Bytes write() {

@@ -33,7 +33,7 @@ record SegmentName(long sequence, long index) {
         try {
             return new SegmentName(
                     Long.parseUnsignedLong(name, 0, HEX, 16), Long.parseUnsignedLong(name, HEX + 1, HEX + 1 + HEX, 16));
-        } catch (NumberFormatException _) {
+        } catch (NumberFormatException invalid) {
             return null; // an unrelated file with a similar name; ignore it
         }
     }

@@ -127,7 +127,7 @@ public final class SnapFiles {
             Snapshot snapshot;
             try {
                 snapshot = read(name);
-            } catch (Damaged _) {
+            } catch (Damaged failed) {
                 disk.rename(directory.resolve(name), directory.resolve(name + ".broken"));
                 continue; // as in 3.6, try an older one; the log covers it or reports an error
             }
@@ -170,7 +170,7 @@ public final class SnapFiles {
             }
             try {
                 if (Long.compareUnsigned(Long.parseUnsignedLong(name, 0, HEX, 16), index) >= 0) continue;
-            } catch (NumberFormatException _) {
+            } catch (NumberFormatException invalid) {
                 continue; // an unrelated file
             }
             delete(name);
@@ -182,7 +182,7 @@ public final class SnapFiles {
         try {
             disk.delete(directory.resolve(name));
             return true;
-        } catch (NoSuchFileException _) {
+        } catch (NoSuchFileException absent) {
             return false;
         }
     }

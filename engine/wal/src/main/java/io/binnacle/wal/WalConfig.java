@@ -27,7 +27,7 @@ public record WalConfig(
 
     /** For a log whose pipeline has no thread of its own. */
     public WalConfig(long segmentBytes, int bufferBytes) {
-        this(segmentBytes, bufferBytes, () -> {}, _ -> {});
+        this(segmentBytes, bufferBytes, () -> {}, unused -> {});
     }
 
     /** The same sizes, for a log whose pipeline has a thread. */

@@ -100,7 +100,7 @@ final class WalOpening {
         Held last = held.getLast();
         FrameReader reader = new FrameReader(last.file(), last.name().toString(), true, 0);
         try {
-            WalReading.readAll(reader, last.name(), (_, _, _, _) -> {});
+            WalReading.readAll(reader, last.name(), (segment, offset, crc, record) -> {});
             return false; // an earlier segment is truncated, which cannot be repaired
         } catch (WalException torn) {
             if (torn.kind() != WalException.Kind.UNEXPECTED_END) return false;

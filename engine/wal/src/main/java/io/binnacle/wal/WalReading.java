@@ -84,7 +84,7 @@ public final class WalReading {
         List<SegmentName> names = SegmentName.among(disk.list(directory));
         List<WalSnapshot> snapshots = new ArrayList<>();
         HardState[] last = {new HardState(0, 0, 0)};
-        scan(disk, directory, names, true, (segment, offset, _, record) -> {
+        scan(disk, directory, names, true, (segment, offset, unused, record) -> {
             Bytes data = Objects.requireNonNullElse(record.data(), Bytes.EMPTY);
             try {
                 if (record.type() == RecordType.SNAPSHOT) {

@@ -46,10 +46,10 @@ class FailedCutTest {
             disk.faults(operation -> operation.number() == failing ? new DiskFault.IoError() : null);
             try {
                 wal.flush();
-            } catch (IOException _) {
+            } catch (IOException cause) {
                 failed = true;
             }
-            disk.faults(_ -> null);
+            disk.faults(unused -> null);
         }
         for (String name : disk.list(DIRECTORY)) {
             try (DiskFile file = disk.open(DIRECTORY.resolve(name), Disk.Open.WRITE)) {

@@ -189,7 +189,7 @@ class WalCrashTest {
             } catch (PowerLost expected) {
                 // expected
             }
-            disk.faults(_ -> null);
+            disk.faults(unused -> null);
             disk.powerLoss(random);
         }
         try (Wal wal = Wal.open(disk, DIRECTORY, START, SMALL)) {
@@ -228,7 +228,7 @@ class WalCrashTest {
             } catch (IOException failed) {
                 assertThat(failed).as(context).hasMessageContaining("/m/wal");
             }
-            disk.faults(_ -> null);
+            disk.faults(unused -> null);
             if (random.nextInt(2) == 0) disk.processCrash();
             recover(disk, history, random, context);
         }

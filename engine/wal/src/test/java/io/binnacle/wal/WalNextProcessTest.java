@@ -94,7 +94,7 @@ class WalNextProcessTest {
             assertThat(failed).as(context).hasMessageContaining("/m");
             return false;
         } finally {
-            disk.faults(_ -> null);
+            disk.faults(unused -> null);
             disk.processCrash();
         }
     }

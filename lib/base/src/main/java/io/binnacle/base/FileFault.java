@@ -17,11 +17,11 @@ public final class FileFault {
     /** The OS error text as etcd prints it, without the operation and path. */
     public static String reason(IOException failed) {
         return switch (failed) {
-            case NoSuchFileException _ -> "no such file or directory";
-            case AccessDeniedException _ -> "permission denied";
-            case FileAlreadyExistsException _ -> "file exists";
-            case DirectoryNotEmptyException _ -> "directory not empty";
-            case NotDirectoryException _ -> "not a directory";
+            case NoSuchFileException unused -> "no such file or directory";
+            case AccessDeniedException unused -> "permission denied";
+            case FileAlreadyExistsException unused -> "file exists";
+            case DirectoryNotEmptyException unused -> "directory not empty";
+            case NotDirectoryException unused -> "not a directory";
             case FileSystemException other when other.getReason() != null -> small(other.getReason());
             default -> failed.getMessage() == null ? failed.getClass().getSimpleName() : small(failed.getMessage());
         };

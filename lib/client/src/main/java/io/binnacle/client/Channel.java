@@ -258,7 +258,7 @@ public final class Channel implements AutoCloseable {
                 // or the endpoint would never be dialed again
                 why = "transport: Error while dialing: " + e.getMessage();
             } catch (RuntimeException | Error unexpected) {
-                var _ = entered(null, "transport: Error while dialing: " + unexpected);
+                var unused = entered(null, "transport: Error while dialing: " + unexpected);
                 throw unexpected;
             }
             if (entered(made, why)) {

@@ -135,7 +135,8 @@ final class Connection implements AutoCloseable {
             probed = true;
             link.socket().setSoTimeout(keepaliveTimeoutMillis);
             // other threads may be stuck writing
-            try (Alarm _ = new Alarm(TimeUnit.MILLISECONDS.toNanos(keepaliveTimeoutMillis), link::cut)) {
+            Alarm alarm = new Alarm(TimeUnit.MILLISECONDS.toNanos(keepaliveTimeoutMillis), link::cut);
+            try (alarm) {
                 writer.frameNow(FrameWriter.PING, 0, 0, PROBE, 0, PROBE.length);
             }
         }
@@ -211,7 +212,8 @@ final class Connection implements AutoCloseable {
             int from = Math.max(0, at);
             int flags = last && at + bytes == message.length ? FrameWriter.END_STREAM : 0;
             boolean quick = unheardBytes.addAndGet(bytes) <= QUICK_BYTES || call.deadline() == Call.FOREVER;
-            try (Alarm _ = quick ? null : new Alarm(call.deadline() - System.nanoTime(), () -> overdue(call))) {
+            Alarm alarm = quick ? null : new Alarm(call.deadline() - System.nanoTime(), () -> overdue(call));
+            try (alarm) {
                 writer.data(flags, call.id(), head, message, from, bytes - ahead);
                 writer.flush(); // the server only replenishes the window for data it has received
                 at += bytes;

@@ -38,7 +38,7 @@ public final class HttpPage {
     private static void read(ChannelSettings settings, String path, CompletableFuture<String> page) {
         Endpoint endpoint = settings.endpoints().getFirst();
         try (Link link = Dialer.dial(endpoint, settings, Dialer.HTTP1)) {
-            var _ = page.whenComplete((_, _) -> link.cut());
+            var unused = page.whenComplete((answer, failure) -> link.cut());
             String request = "GET " + path + " HTTP/1.0\r\nHost: " + settings.authority(endpoint) + "\r\nUser-Agent: "
                     + settings.userAgent() + HEAD_END;
             link.socket().getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 final class ThreadFailureTest {
     private final BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
     private final ThreadFactory threads =
-            Threads.virtual("test", (_, cause) -> failures.add(cause)).factory();
+            Threads.virtual("test", (unused, cause) -> failures.add(cause)).factory();
 
     @Test
     void anEndpointWhoseDialingThreadDiedIsDialedAgain() throws Exception {
@@ -57,7 +57,8 @@ final class ThreadFailureTest {
         }));
         threads.newThread(setting).start();
 
-        try (Alarm _ = setting.get()) {
+        Alarm alarm = setting.get();
+        try (alarm) {
             assertThat(List.of(failures.take(), failures.take())).containsOnly(fault);
         }
     }

@@ -84,7 +84,7 @@ final class TunnelTest {
 
     @Test
     void anEndlessResponseIsGivenUp() {
-        var _ = responding("HTTP/1.1 200 OK\r\n" + "Via: x\r\n".repeat(3000));
+        var unused = responding("HTTP/1.1 200 OK\r\n" + "Via: x\r\n".repeat(3000));
 
         assertThatThrownBy(() -> dial("etcd.test:2379", PATIENCE_MILLIS)).hasMessageContaining("longer than");
     }

@@ -21,9 +21,9 @@ record Operation(String action, String location) {
         } catch (IOException e) {
             String message = "cannot " + action + " " + location + ": " + e.getMessage();
             throw switch (e) {
-                case InterruptedIOException _ -> e;
-                case NoSuchFileException _ -> new NoSuchFileException(null, null, message);
-                case AccessDeniedException _ -> new AccessDeniedException(null, null, message);
+                case InterruptedIOException unused -> e;
+                case NoSuchFileException unused -> new NoSuchFileException(null, null, message);
+                case AccessDeniedException unused -> new AccessDeniedException(null, null, message);
                 case Refusal refusal
                 when refusal.is(401) || refusal.is(403) -> new AccessDeniedException(null, null, message);
                 default -> new IOException(message);

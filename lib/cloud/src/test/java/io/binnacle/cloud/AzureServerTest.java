@@ -57,7 +57,8 @@ final class AzureServerTest extends ServerContract {
         assertThat(names(open("p"), "", "")).containsExactly("b");
 
         byte[] denied = Gateway.reply(403, "", "x-ms-error-code: AuthorizationPermissionMismatch");
-        Gateway gateway = setup.gateway((request, _) -> request.target().contains("tags") ? denied : forward(request));
+        Gateway gateway =
+                setup.gateway((request, unused) -> request.target().contains("tags") ? denied : forward(request));
         assertThat(names(through(gateway), "", "")).containsExactly("a", "b");
         assertThat(setup.warnings).hasSize(1);
     }

@@ -35,8 +35,8 @@ final class LoginTest {
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {
         setup = new StoreSetup(folder);
-        server = setup.secureGateway((_, _) -> Gateway.reply(200, "<content/>", Gateway.FROM_AZURE));
-        metadata = setup.gateway((request, _) ->
+        server = setup.secureGateway((request, client) -> Gateway.reply(200, "<content/>", Gateway.FROM_AZURE));
+        metadata = setup.gateway((request, unused) ->
                 Gateway.reply(200, request.target().matches(".*(api/token|credentials/)") ? "role" : """
                     {"access_token":"machine","expires_in":"3600",
                      "AccessKeyId":"machine","SecretAccessKey":"s","Token":"t","Expiration":"2999-01-01T00:00:00Z"}
@@ -81,7 +81,7 @@ final class LoginTest {
     @EnumSource(names = {"S3", "GCS", "ABS"})
     void theMachineLogsInWhenItIsNamed(Provider provider) throws IOException {
         setup.machineLogin = true;
-        Gateway proxy = setup.gateway((_, _) -> Gateway.reply(403, ""));
+        Gateway proxy = setup.gateway((request, client) -> Gateway.reply(403, ""));
         setup.variables.put("HTTP_PROXY", proxy.url());
         assertThat(authorization(open(provider))).contains("machine");
         assertThat(proxy.requests).isEmpty();
@@ -126,7 +126,7 @@ final class LoginTest {
     @Test
     void amazonTakesAWebIdentity() throws IOException {
         var count = new AtomicInteger();
-        Gateway sts = setup.gateway((_, _) -> Gateway.reply(
+        Gateway sts = setup.gateway((request, client) -> Gateway.reply(
                 200, """
                     <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>
                     <AccessKeyId>granted%d</AccessKeyId><SecretAccessKey>s</SecretAccessKey><SessionToken>t</SessionToken>
@@ -194,7 +194,7 @@ final class LoginTest {
 
     @Test
     void aRefusedLoginIsNotAMissingObject() throws Exception {
-        setup.serviceAccount(setup.gateway((_, _) -> Gateway.reply(404, "unknown \u001b[31maccount")));
+        setup.serviceAccount(setup.gateway((request, client) -> Gateway.reply(404, "unknown \u001b[31maccount")));
         ObjectStore store = open(Provider.GCS);
         assertThatThrownBy(() -> authorization(store))
                 .isInstanceOf(AccessDeniedException.class)
@@ -205,8 +205,8 @@ final class LoginTest {
 
     @Test
     void keystoneNamesTheStoreAndReplacesARevokedToken() throws IOException {
-        Gateway swift = setup.gateway(
-                (request, _) -> Gateway.reply(request.header("X-Auth-Token").equals("granted1") ? 401 : 200, "x"));
+        Gateway swift = setup.gateway((request, unused) ->
+                Gateway.reply(request.header("X-Auth-Token").equals("granted1") ? 401 : 200, "x"));
         Gateway keystone = setup.keystone(swift.url() + "/v1/AUTH_project");
         ObjectStore store = setup.open(Provider.SWIFT, "", "p");
         assertThat(StoreContract.text(store, "a")).isEqualTo("x");

@@ -68,7 +68,8 @@ final class QuirksTest {
     @ParameterizedTest
     @CsvSource({"/p/a, s3://bucket//p", "p/a, s3://bucket/p"})
     void aLeadingSlashCountsOnlyWhereObjectsHaveIt(String stored, String location) throws IOException {
-        Gateway gateway = setup.gateway((request, _) -> asks(request, "versioning") ? UNVERSIONED : listing(stored));
+        Gateway gateway =
+                setup.gateway((request, unused) -> asks(request, "versioning") ? UNVERSIONED : listing(stored));
         ObjectStore store = setup.open(Provider.S3, gateway.url(), "/p");
         assertThat(names(store, "", "")).containsExactly("a");
         assertThat(store.location()).isEqualTo(location);
@@ -76,7 +77,7 @@ final class QuirksTest {
 
     @Test
     void aStoreThatDeniesAbsentKeysIsAskedForItsListing() throws IOException {
-        ObjectStore store = s3(setup.gateway((request, _) -> {
+        ObjectStore store = s3(setup.gateway((request, unused) -> {
             if (asks(request, "versioning")) return UNVERSIONED;
             if (asks(request, "list-type")) return listing("p/taken");
             return request.method().equals("PUT") ? reply(200, "") : DENIED;
@@ -90,7 +91,7 @@ final class QuirksTest {
     @Test
     void withoutTheRightToAskAVersionIdProvesVersioning() throws IOException {
         var written = new AtomicBoolean();
-        Gateway gateway = setup.gateway((request, _) -> {
+        Gateway gateway = setup.gateway((request, unused) -> {
             if (asks(request, "versioning")) return DENIED;
             if (asks(request, "versions")) return written.get() ? versions("2", "1") : versions();
             if (request.method().equals("HEAD")) return reply(404, "");
@@ -106,7 +107,7 @@ final class QuirksTest {
 
     @Test
     void aWriterThatCannotSeeVersionsWarnsAndDoesNotReuseADeletedName() throws IOException {
-        ObjectStore store = s3(setup.gateway((request, _) -> switch (request.method()) {
+        ObjectStore store = s3(setup.gateway((request, unused) -> switch (request.method()) {
             case "HEAD" ->
                 reply(404, "", "x-amz-delete-marker: " + request.target().endsWith("used"));
             case "PUT" -> reply(200, "", "x-amz-version-id: 1");
@@ -118,7 +119,7 @@ final class QuirksTest {
     }
 
     private ObjectStore refusingToDelete(String objectHeader) throws IOException {
-        return s3(setup.gateway((request, _) -> {
+        return s3(setup.gateway((request, unused) -> {
             if (asks(request, "versioning")) return DENIED;
             if (asks(request, "versions")) return versions("1");
             return request.method().equals("HEAD") ? reply(200, "", objectHeader) : DENIED;
@@ -139,7 +140,7 @@ final class QuirksTest {
     @ValueSource(strings = {"SnapshotsPresent", "LeaseIdMissing"})
     void aBlobWithASnapshotOrLeaseIsProtected(String code) throws IOException {
         setup.variables.putAll(Map.of("AZURE_STORAGE_ACCOUNT", "account", "AZURE_STORAGE_KEY", "AAAA"));
-        Gateway gateway = setup.gateway((_, _) -> reply(409, "", "x-ms-error-code: " + code));
+        Gateway gateway = setup.gateway((request, client) -> reply(409, "", "x-ms-error-code: " + code));
         assertThat(setup.open(Provider.ABS, gateway.url() + "/account", "p").delete("a"))
                 .isFalse();
     }
@@ -147,7 +148,7 @@ final class QuirksTest {
     @Test
     void swiftTellsAManifestThatIsListedAsEmptyFromAnEmptyObject() throws IOException {
         String row = "{\"name\":\"p/%s\",\"bytes\":0,\"last_modified\":\"2026-01-01T00:00:00\"}";
-        Gateway swift = setup.gateway((request, _) -> {
+        Gateway swift = setup.gateway((request, unused) -> {
             if (request.method().equals("HEAD")) {
                 return reply(200, request.target().endsWith("manifest") ? "12345" : "");
             }

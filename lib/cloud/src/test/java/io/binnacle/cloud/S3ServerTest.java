@@ -50,7 +50,7 @@ class S3ServerTest extends ServerContract {
     void theConditionStopsAWriterThatFoundTheNameFreeAndItsPartsAreRemoved() throws Exception {
         put(open("p"), "a", "first");
         ObjectStore late = through(setup.gateway(
-                (request, _) -> request.method().equals("HEAD") ? Gateway.reply(404, "") : forward(request)));
+                (request, unused) -> request.method().equals("HEAD") ? Gateway.reply(404, "") : forward(request)));
         assertThat(put(late, "a", "second")).isFalse();
         assertThat(late.create("a", out -> out.write(new byte[largeBytes()]))).isFalse();
         assertThat(text(late, "a")).isEqualTo("first");
@@ -62,7 +62,7 @@ class S3ServerTest extends ServerContract {
     @Test
     void aStoreWithoutConditionsOrVersionsWorksWithAWarning() throws IOException {
         ObjectStore store =
-                through(setup.gateway((request, _) -> request.headers().containsKey("If-None-Match")
+                through(setup.gateway((request, unused) -> request.headers().containsKey("If-None-Match")
                                 || request.target().contains("?versioning")
                         ? Gateway.reply(501, "")
                         : forward(request)));
@@ -124,7 +124,7 @@ class S3ServerTest extends ServerContract {
     @Test
     void theCustomerKeyGoesWithEveryRequestForContent() throws Exception {
         setup.credentials("AWS", "sseCustomerKey=" + "k".repeat(31) + "\n", "sseCustomerAlgorithm=AES256");
-        Gateway gateway = setup.secureGateway((request, _) -> forward(request));
+        Gateway gateway = setup.secureGateway((request, unused) -> forward(request));
         assertWorks(through(gateway), 10);
         assertWorks(through(gateway), largeBytes());
         assertThat(gateway.requests)
@@ -136,7 +136,7 @@ class S3ServerTest extends ServerContract {
 
     @Test
     void alibabaGetsItsOwnCondition() throws IOException {
-        Gateway gateway = setup.gateway((request, _) -> forward(request));
+        Gateway gateway = setup.gateway((request, unused) -> forward(request));
         setup.credentials(
                 "ALICLOUD", "storageEndpoint=" + gateway.url(), "accessKeyID=s3key", "accessKeySecret=s3secret");
         assertWorks(setup.open(Provider.OSS, "", "p"), 10);

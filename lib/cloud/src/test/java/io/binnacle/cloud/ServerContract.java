@@ -106,7 +106,7 @@ abstract class ServerContract extends StoreContract {
         List<String> names =
                 IntStream.range(0, 10_000).mapToObj("v2/%05d"::formatted).toList();
         plant(names.stream().map("p/"::concat).toList());
-        Gateway gateway = setup.gateway((request, _) -> forward(request));
+        Gateway gateway = setup.gateway((request, unused) -> forward(request));
         assertThat(names(through(gateway), "v2/", "")).isEqualTo(names);
         assertThat(gateway.requests).hasSizeBetween(10, 12);
         assertThat(names(open("p"), "v2/", "v2/08499")).isEqualTo(names.subList(8500, 10_000));
@@ -123,7 +123,7 @@ abstract class ServerContract extends StoreContract {
     @Test
     void everyThrottledRequestIsRepeated() throws IOException {
         var count = new AtomicInteger();
-        ObjectStore store = through(setup.gateway((request, _) -> switch (count.incrementAndGet() % 3) {
+        ObjectStore store = through(setup.gateway((request, unused) -> switch (count.incrementAndGet() % 3) {
             case 1 -> Gateway.reply(429, "");
             case 2 -> Gateway.reply(503, "");
             default -> forward(request);
@@ -136,7 +136,7 @@ abstract class ServerContract extends StoreContract {
     @Test
     void aStoreThatRejectsNewChecksumHeadersWorks() throws IOException {
         Pattern modern = Pattern.compile("(?i)x-amz-(sdk-)?checksum|x-amz-trailer|aws-chunked|STREAMING-|crc64");
-        ObjectStore store = through(setup.gateway((request, _) ->
+        ObjectStore store = through(setup.gateway((request, unused) ->
                 modern.matcher(request.headers().toString()).find() ? Gateway.reply(501, "") : forward(request)));
         assertWorks(store, 10);
         assertWorks(store, largeBytes());
@@ -162,8 +162,8 @@ abstract class ServerContract extends StoreContract {
     @Test
     void aStoreThatFillsUpInTheMiddleOfAnObjectKeepsNothing() throws IOException {
         var parts = new AtomicInteger();
-        ObjectStore store =
-                through(setup.gateway((request, _) -> request.body().length() > 1 << 20 && parts.incrementAndGet() > 1
+        ObjectStore store = through(
+                setup.gateway((request, unused) -> request.body().length() > 1 << 20 && parts.incrementAndGet() > 1
                         ? Gateway.reply(507, "")
                         : forward(request)));
         assertThatThrownBy(() -> store.create("a", out -> out.write(new byte[largeBytes()])))
@@ -176,7 +176,7 @@ abstract class ServerContract extends StoreContract {
         ObjectStore observer = open("p");
         for (int size : new int[] {10, largeBytes()}) {
             var lost = new AtomicBoolean();
-            ObjectStore store = through(setup.gateway((request, _) -> {
+            ObjectStore store = through(setup.gateway((request, unused) -> {
                 byte[] response = forward(request);
                 return observer.list("", "").isEmpty() || lost.getAndSet(true) ? response : new byte[0];
             }));
@@ -202,7 +202,7 @@ abstract class ServerContract extends StoreContract {
 
     @Test
     void aCertificateIsAcceptedOnlyWithItsAuthority() throws Exception {
-        Gateway gateway = setup.secureGateway((request, _) -> forward(request));
+        Gateway gateway = setup.secureGateway((request, unused) -> forward(request));
         ObjectStore trusting = through(gateway);
         setup.authorities = null;
         assertThatThrownBy(() -> through(gateway).list("", "")).hasMessageContaining("is not trusted");
@@ -213,8 +213,8 @@ abstract class ServerContract extends StoreContract {
 
     @Test
     void requestsGoThroughTheProxy() throws IOException {
-        Gateway proxy = setup.gateway(
-                (request, _) -> request.forward(URI.create(request.target()).getPort()));
+        Gateway proxy = setup.gateway((request, unused) ->
+                request.forward(URI.create(request.target()).getPort()));
         setup.variables.put("HTTP_PROXY", proxy.url());
         assertWorks(open("p"), 10);
         assertThat(proxy.requests).anyMatch(request -> request.method().equals("DELETE"));
@@ -223,7 +223,7 @@ abstract class ServerContract extends StoreContract {
     @Test
     void aMissingBucketOrAnotherKindOfServerIsNotAnEmptyStore() throws IOException {
         for (String page : List.of("<html><body>Welcome</body></html>", "{}", "")) {
-            ObjectStore store = through(setup.gateway((_, _) -> Gateway.reply(200, page)));
+            ObjectStore store = through(setup.gateway((request, client) -> Gateway.reply(200, page)));
             assertThatThrownBy(() -> store.list("", ""), "the page '%s'", page).isInstanceOf(IOException.class);
         }
         setup.container = "missing";
@@ -237,7 +237,7 @@ abstract class ServerContract extends StoreContract {
     }
 
     boolean deleteAnsweredWith(byte[] reply) throws IOException {
-        return through(setup.gateway((request, _) -> request.method().equals("DELETE") ? reply : forward(request)))
+        return through(setup.gateway((request, unused) -> request.method().equals("DELETE") ? reply : forward(request)))
                 .delete("a");
     }
 

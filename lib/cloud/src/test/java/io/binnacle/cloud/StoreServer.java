@@ -62,7 +62,8 @@ final class StoreServer implements AutoCloseable {
     }
 
     private boolean listens() throws IOException {
-        try (var _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
+        try {
+            new Socket(InetAddress.getLoopbackAddress(), port).close();
             return true;
         } catch (ConnectException e) {
             return false;

@@ -122,7 +122,7 @@ final class StoreSetup implements Closeable {
     /** An OAuth endpoint that grants {@code granted1}, {@code granted2} and so on, each for an hour. */
     static Gateway.Handler grants() {
         var count = new AtomicInteger();
-        return (_, _) -> Gateway.reply(200, """
+        return (request, client) -> Gateway.reply(200, """
             {"access_token":"granted%d","expires_in":3600,"token_type":"Bearer","issued_token_type":"access"}
             """.formatted(count.incrementAndGet()));
     }
@@ -155,7 +155,7 @@ final class StoreSetup implements Closeable {
     /** Sets up a Keystone that lists this account in region {@code two}, and numbers its tokens. */
     Gateway keystone(String account) throws IOException {
         var count = new AtomicInteger();
-        Gateway keystone = gateway((_, _) -> Gateway.reply(
+        Gateway keystone = gateway((request, client) -> Gateway.reply(
                 201,
                 """
                 {"token":{"expires_at":"%s","catalog":[{"type":"object-store","endpoints":[

@@ -60,7 +60,7 @@ final class TransferTest {
 
     @Test
     void retriesBackOffAndEnd() throws IOException {
-        Gateway gateway = setup.gateway((_, _) -> Gateway.reply(503, "busy"));
+        Gateway gateway = setup.gateway((request, client) -> Gateway.reply(503, "busy"));
         assertThatThrownBy(() -> open(gateway).read("a", 0)).hasMessage("cannot read abs://bucket/p/a: HTTP 503 busy");
         assertThat(gateway.requests).hasSize(5);
         assertThat(setup.pausesNanos).hasSize(4).isSorted();
@@ -81,7 +81,7 @@ final class TransferTest {
     @Test
     void anInterruptEndsAStalledUpload() throws IOException {
         Thread writer = Thread.currentThread();
-        Gateway gateway = setup.gateway((_, client) -> {
+        Gateway gateway = setup.gateway((unused, client) -> {
             writer.interrupt();
             return Gateway.stall(client);
         });
@@ -95,7 +95,7 @@ final class TransferTest {
     void partsArriveInOrderAndAFailedOneIsNeverPassedOver() throws IOException {
         byte[] bytes = StoreContract.noise((24 << 20) + 1);
         var received = new ByteArrayOutputStream();
-        Gateway gateway = setup.gateway((request, _) -> {
+        Gateway gateway = setup.gateway((request, unused) -> {
             if (request.target().contains("blockid")) {
                 received.write(request.body().array());
             }
@@ -104,7 +104,7 @@ final class TransferTest {
         assertThat(open(gateway).create("a", out -> out.write(bytes))).isTrue();
         assertThat(Arrays.mismatch(received.toByteArray(), bytes)).isEqualTo(-1);
 
-        Gateway full = setup.gateway((_, _) -> Gateway.reply(507, ""));
+        Gateway full = setup.gateway((request, client) -> Gateway.reply(507, ""));
         ObjectStore.Content careless =
                 out -> assertThatThrownBy(() -> out.write(bytes)).isInstanceOf(IOException.class);
         assertThatThrownBy(() -> open(full).create("a", careless)).hasMessageEndingWith("HTTP 507");
@@ -132,7 +132,7 @@ final class TransferTest {
 
     @Test
     void aReadResumesAsLongAsItAdvancesInTheSameObject() throws IOException {
-        assertThat(readByteByByte("0123456789", _ -> "same")).isEqualTo("0123456789");
+        assertThat(readByteByByte("0123456789", unused -> "same")).isEqualTo("0123456789");
         assertThatThrownBy(() -> readByteByByte("0123456789", offset -> offset < 5 ? "old" : "new"))
                 .hasMessageContaining("was replaced");
     }
@@ -144,20 +144,20 @@ final class TransferTest {
         "206, Content-Length: 9, cannot read"
     })
     void aDoubtfulDownloadFails(int status, String header, String error) throws IOException {
-        Gateway gateway = setup.gateway((_, _) ->
+        Gateway gateway = setup.gateway((request, client) ->
                 ("HTTP/1.1 " + status + " -\r\n" + header + "\r\n" + Gateway.FROM_AZURE + "\r\n\r\n").getBytes(UTF_8));
         assertThatThrownBy(() -> StoreContract.bytes(open(gateway), "a", 1)).hasMessageContaining(error);
     }
 
     @Test
     void aListingThatRunsInACircleFails() {
-        assertThatThrownBy(() -> Pages.readAll(_ -> "again")).hasMessageContaining("does not end");
+        assertThatThrownBy(() -> Pages.readAll(unused -> "again")).hasMessageContaining("does not end");
     }
 
     @Test
     void tlsIsTunnelledThroughAProxyWhosePasswordTheStoreNeverSees() throws Exception {
-        Gateway server = setup.secureGateway((_, _) -> Gateway.reply(200, "x", Gateway.FROM_AZURE));
-        Gateway proxy = setup.gateway((_, client) -> {
+        Gateway server = setup.secureGateway((request, client) -> Gateway.reply(200, "x", Gateway.FROM_AZURE));
+        Gateway proxy = setup.gateway((unused, client) -> {
             try (var upstream = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
                 client.getOutputStream().write("HTTP/1.1 200 -\r\n\r\n".getBytes(UTF_8));
                 Thread.startVirtualThread(

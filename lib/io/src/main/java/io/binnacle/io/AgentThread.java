@@ -146,7 +146,7 @@ public final class AgentThread implements Waker, AutoCloseable {
         while (thread.isAlive() && deadline - clock.nanoTime() > 0) {
             try {
                 thread.join(TimeUnit.NANOSECONDS.toMillis(deadline - clock.nanoTime()) + 1);
-            } catch (InterruptedException _) {
+            } catch (InterruptedException cause) {
                 interrupted = true; // keep waiting so the agent's files get closed; restored below
             }
         }

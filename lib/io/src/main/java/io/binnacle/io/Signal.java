@@ -60,7 +60,7 @@ public enum Signal {
                             line.substring(prefix.length()).strip(), 16))
                     .findFirst()
                     .orElse(0);
-        } catch (IOException _) {
+        } catch (IOException failed) {
             return 0; // not Linux: leave signals unchanged
         }
     }
@@ -71,10 +71,11 @@ public enum Signal {
             // Uses reflection, since direct use causes a compiler warning.
             Class<?> signal = Class.forName("sun.misc.Signal");
             Class<?> handler = Class.forName("sun.misc.SignalHandler");
-            Object end = Proxy.newProxyInstance(handler.getClassLoader(), new Class<?>[] {handler}, (_, _, _) -> {
-                Runtime.getRuntime().exit(128 + number);
-                return null;
-            });
+            Object end = Proxy.newProxyInstance(
+                    handler.getClassLoader(), new Class<?>[] {handler}, (proxy, method, arguments) -> {
+                        Runtime.getRuntime().exit(128 + number);
+                        return null;
+                    });
             signal.getMethod("handle", signal, handler)
                     .invoke(null, signal.getConstructor(String.class).newInstance(name.substring(3)), end);
         } catch (ReflectiveOperationException without) {

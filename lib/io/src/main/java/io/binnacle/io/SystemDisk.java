@@ -200,10 +200,11 @@ public final class SystemDisk implements Disk {
      */
     static IOException named(String operation, Path path, IOException failed) {
         IOException named = switch (failed) {
-            case NoSuchFileException _ ->
+            case NoSuchFileException unused ->
                 new NoSuchFileException(path.toString(), null, operation + ": No such file or directory");
-            case NotDirectoryException _ -> new NotDirectoryException(operation + " " + path + ": Not a directory");
-            case FileAlreadyExistsException _ ->
+            case NotDirectoryException unused ->
+                new NotDirectoryException(operation + " " + path + ": Not a directory");
+            case FileAlreadyExistsException unused ->
                 new FileAlreadyExistsException(path.toString(), null, operation + ": File exists");
             default -> new IOException(operation + " " + path + ": " + FileFault.reason(failed));
         };

@@ -11,7 +11,9 @@ public final class VirtualThreadOffload implements Offload {
      * Threads are named {@code name}-0 and so on. {@code fatal} receives anything a task throws, on that task's thread.
      */
     public VirtualThreadOffload(String name, Consumer<Throwable> fatal) {
-        threads = Thread.ofVirtual().name(name + "-", 0).uncaughtExceptionHandler((_, thrown) -> fatal.accept(thrown));
+        threads = Thread.ofVirtual()
+                .name(name + "-", 0)
+                .uncaughtExceptionHandler((unused, thrown) -> fatal.accept(thrown));
     }
 
     @Override

@@ -26,7 +26,7 @@ class AgentThreadTest {
                 },
                 Long.MAX_VALUE);
         AtomicReference<Throwable> fatal = new AtomicReference<>();
-        try (AgentThread thread = new AgentThread(agent, clock, (_, why) -> fatal.set(why), 20).start()) {
+        try (AgentThread thread = new AgentThread(agent, clock, (unused, why) -> fatal.set(why), 20).start()) {
             for (int round = 0; round < 20_000; round++) {
                 CountDownLatch done = new CountDownLatch(1);
                 queue.add(done);
@@ -62,7 +62,8 @@ class AgentThreadTest {
                 return next[0];
             }
         };
-        try (AgentThread _ = new AgentThread(agent, clock, (_, _) -> {}, 0).start()) {
+        AgentThread thread = new AgentThread(agent, clock, (stopped, failure) -> {}, 0).start();
+        try (thread) {
             assertThat(turns.await(30, TimeUnit.SECONDS)).isTrue();
         }
     }
@@ -88,7 +89,7 @@ class AgentThreadTest {
             }
         };
         AgentGroup group = new AgentGroup("group", List.of(failing));
-        try (AgentThread thread = new AgentThread(group, clock, (_, why) -> fatal.set(why), 0).start()) {
+        try (AgentThread thread = new AgentThread(group, clock, (unused, why) -> fatal.set(why), 0).start()) {
             assertThat(closed.await(30, TimeUnit.SECONDS)).isTrue();
             assertThat(fatal.get()).hasMessage("broken");
             thread.wake();
@@ -108,10 +109,10 @@ class AgentThreadTest {
                                 },
                                 Long.MAX_VALUE),
                         clock,
-                        (_, _) -> {},
+                        (stopped, failure) -> {},
                         0)
                 .start();
-        AgentThread other = new AgentThread(agent(() -> 0, Long.MAX_VALUE), clock, (_, _) -> {}, 0).start();
+        AgentThread other = new AgentThread(agent(() -> 0, Long.MAX_VALUE), clock, (stopped, failure) -> {}, 0).start();
         inTurn.await();
 
         assertThat(AgentThread.end(List.of(hangs, other), TimeUnit.SECONDS.toNanos(1)))
@@ -126,7 +127,7 @@ class AgentThreadTest {
     @Test
     void offloadedWorkRunsOnAThreadOfItsOwn() throws Exception {
         CountDownLatch done = new CountDownLatch(1);
-        new VirtualThreadOffload("hash", _ -> {}).run(() -> {
+        new VirtualThreadOffload("hash", unused -> {}).run(() -> {
             if (Thread.currentThread().isVirtual()) done.countDown();
         });
         assertThat(done.await(30, TimeUnit.SECONDS)).isTrue();

@@ -89,7 +89,8 @@ public final class FolderStore implements ObjectStore {
     public boolean create(String name, Content content) throws IOException {
         Path target = root.resolve(ObjectNames.checked(name));
         Path temporary = explained("write", target, this::newTemporary);
-        try (Closeable _ = () -> Files.deleteIfExists(temporary);
+        Closeable cleanup = () -> Files.deleteIfExists(temporary);
+        try (cleanup;
                 FileChannel file = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
             OutputStream out = new BufferedOutputStream(output(file, target), BLOCK_BYTES);
             content.writeTo(out);
@@ -269,9 +270,9 @@ public final class FolderStore implements ObjectStore {
         } catch (IOException e) {
             String message = "cannot " + action + " " + file + ": " + FileFault.reason(e);
             throw switch (e) {
-                case InterruptedIOException _ -> e;
-                case NoSuchFileException _ -> new NoSuchFileException(null, null, message);
-                case AccessDeniedException _ ->
+                case InterruptedIOException unused -> e;
+                case NoSuchFileException unused -> new NoSuchFileException(null, null, message);
+                case AccessDeniedException unused ->
                     new AccessDeniedException(
                             null,
                             null,

@@ -33,7 +33,7 @@ final class FolderStoreTest extends StoreContract {
     final class WithoutHardLinks extends StoreContract {
         @Override
         protected ObjectStore open(String prefix) {
-            return new FolderStore(folder, prefix, (link, _) -> {
+            return new FolderStore(folder, prefix, (link, unused) -> {
                 throw new FileSystemException(link.toString(), null, "Operation not permitted");
             });
         }

@@ -9,6 +9,6 @@ final class MemoryStoreTest extends StoreContract {
 
     @Override
     protected ObjectStore open(String prefix) {
-        return new FaultyStore(stores.computeIfAbsent(prefix, _ -> new MemoryStore()));
+        return new FaultyStore(stores.computeIfAbsent(prefix, unused -> new MemoryStore()));
     }
 }

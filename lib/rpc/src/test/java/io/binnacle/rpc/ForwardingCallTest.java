@@ -34,7 +34,7 @@ class ForwardingCallTest {
 
     private <T> T stub(Class<T> type) {
         return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
+                type.getClassLoader(), new Class<?>[] {type}, (unused, method, arguments) -> {
                     if (method.getName().equals("toString")) return type.getSimpleName();
                     heard.add(method.getName() + (arguments == null ? "[]" : Arrays.toString(arguments)));
                     return value(method.getReturnType());

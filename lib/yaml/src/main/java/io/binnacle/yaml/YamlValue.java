@@ -85,8 +85,9 @@ public record YamlValue(@Nullable Object value) {
         return switch (value) {
             case null -> "null";
             case String text -> GoQuote.quote(text);
-            case List<?> _ -> elements().stream().map(YamlValue::inFlow).collect(Collectors.joining(", ", "[", "]"));
-            case Map<?, ?> _ ->
+            case List<?> unused ->
+                elements().stream().map(YamlValue::inFlow).collect(Collectors.joining(", ", "[", "]"));
+            case Map<?, ?> unused ->
                 fields().entrySet().stream()
                         .map(field -> GoQuote.quote(field.getKey()) + ": "
                                 + field.getValue().inFlow())

@@ -30,12 +30,15 @@ final class BugPatterns {
 
     private BugPatterns() {}
 
-    /** Returns every warning and error in the files, which must compile against the class path. */
-    static List<String> check(List<Path> files, String classPath) throws IOException {
+    /** Returns every warning and error in the files, which must compile with that class path and release. */
+    static List<String> check(List<Path> files, String classPath, int release) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
         List<String> options = List.of(
                 "-proc:none",
+                "-Xlint:-options",
+                "-source",
+                String.valueOf(release),
                 "-XDcompilePolicy=simple",
                 "--should-stop=ifError=FLOW",
                 "-XDaddTypeAnnotationsToSymbol=true",

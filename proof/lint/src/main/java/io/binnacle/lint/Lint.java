@@ -94,15 +94,20 @@ public final class Lint {
         Map<Path, List<Path>> trees = files.stream()
                 .filter(file -> !file.startsWith("samples")) // their poms are a user's, and record no class path
                 .collect(Collectors.groupingBy(
-                        file -> file.subpath(0, MODULE_DEPTH + 2), TreeMap::new, Collectors.toList()));
+                        file -> file.subpath(0, MODULE_DEPTH + 3), TreeMap::new, Collectors.toList()));
         List<String> found = new ArrayList<>();
         for (Map.Entry<Path, List<Path>> tree : trees.entrySet()) {
             Path target = root.resolve(tree.getKey().subpath(0, MODULE_DEPTH)).resolve("target");
             String classPath = target.resolve("classes") + ":" + target.resolve("test-classes") + ":"
                     + Files.readString(target.resolve("classpath"));
             found.addAll(BugPatterns.check(
-                    tree.getValue().stream().map(root::resolve).toList(), classPath));
+                    tree.getValue().stream().map(root::resolve).toList(), classPath, release(tree.getKey())));
         }
         return found;
+    }
+
+    /** The Java release that a source folder is written for. What can be embedded must run on 21. */
+    private static int release(Path folder) {
+        return folder.endsWith("java") && Stream.of("lib", "engine", "server").anyMatch(folder::startsWith) ? 21 : 25;
     }
 }

@@ -53,7 +53,7 @@ class LintTest {
             class A { String f() { int idle = 1; return null; } }
             """);
 
-        assertThat(String.join("\n", BugPatterns.check(List.of(file), System.getProperty("java.class.path"))))
+        assertThat(String.join("\n", BugPatterns.check(List.of(file), System.getProperty("java.class.path"), 21)))
                 .contains("[NullAway]", "[UnusedVariable]");
     }
 }

@@ -259,7 +259,7 @@ public final class EtcdCluster implements AutoCloseable {
          * @return this builder
          */
         public Builder withMemberArgs(int index, String... args) {
-            memberFlags.computeIfAbsent(index, _ -> new ArrayList<>()).addAll(List.of(args));
+            memberFlags.computeIfAbsent(index, unused -> new ArrayList<>()).addAll(List.of(args));
             return this;
         }
 

@@ -63,7 +63,7 @@ final class Footprint implements AutoCloseable {
         makeDirectories(Check.present(directory.getParent()));
         try {
             owned.add(Files.createDirectory(directory));
-        } catch (FileAlreadyExistsException _) {
+        } catch (FileAlreadyExistsException failed) {
             return false;
         }
         DISK.chmod(directory, 0700);

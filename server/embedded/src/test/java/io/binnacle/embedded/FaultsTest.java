@@ -79,7 +79,8 @@ class FaultsTest {
             Socket syncing = unansweredPut(member, "sync");
             Wait.until("the write to arrive", () -> member.local().consensus().pendingProposals() > 0);
             member.pause();
-            try (Socket _ = unansweredPut(member, "lost")) {
+            Socket waiting = unansweredPut(member, "lost");
+            try (waiting) {
                 member.kill();
             }
             assertThat(answer(syncing)).isEmpty();

@@ -25,7 +25,7 @@ final class BootDefragmentation {
         long size = backend.sizeBytes();
         long used = backend.sizeInUseBytes();
         if (size - used >= threshold) {
-            var _ = member.database().defragment(); // no need to wait for completion
+            var unused = member.database().defragment(); // no need to wait for completion
             return;
         }
         LOG.atInfo()

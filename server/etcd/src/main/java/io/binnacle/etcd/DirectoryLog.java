@@ -33,7 +33,7 @@ final class DirectoryLog {
             names = entries.map(entry -> entry.getFileName().toString())
                     .sorted()
                     .toList();
-        } catch (NoSuchFileException _) {
+        } catch (NoSuchFileException absent) {
             names = List.of();
         } catch (IOException failed) {
             String operation = failed instanceof NotDirectoryException ? "readdirent " : "open ";

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  */
 final class Ending {
 
-    private volatile Consumer<Optional<Signal>> close = _ -> {};
+    private volatile Consumer<Optional<Signal>> close = unused -> {};
 
     private Ending() {}
 

@@ -60,8 +60,8 @@ public final class InProcessMember implements AutoCloseable {
      */
     public static InProcessMember start(List<String> flags) throws IOException, InterruptedException {
         try {
-            InProcessMember member = start(configure(flags), flags, Machine.REAL, _ -> {});
-            var _ = member.ready.thenRun(() -> InitDaemon.ready(System.getenv("NOTIFY_SOCKET")));
+            InProcessMember member = start(configure(flags), flags, Machine.REAL, unused -> {});
+            var unused = member.ready.thenRun(() -> InitDaemon.ready(System.getenv("NOTIFY_SOCKET")));
             return member;
         } catch (FlagError | ConfigError refused) {
             throw new IOException(refused.getMessage(), refused);
@@ -95,7 +95,7 @@ public final class InProcessMember implements AutoCloseable {
 
     /** Validates flags, and leaves the log as it is. */
     public static ServerConfig configure(List<String> flags) throws FlagError, ConfigError {
-        return Etcd.configure(Flags.parse(EtcdFlags.all(), flags), Map.of(), _ -> {});
+        return Etcd.configure(Flags.parse(EtcdFlags.all(), flags), Map.of(), unused -> {});
     }
 
     private void failed(String message, Throwable cause) {

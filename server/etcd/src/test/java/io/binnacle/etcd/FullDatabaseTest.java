@@ -38,7 +38,8 @@ class FullDatabaseTest {
     @Test
     void aCompactionMakesRoom(@TempDir Path directory) throws Exception {
         int port = Ports.reserve();
-        try (EmbeddedMember _ = MemberUnderTest.start(directory, 0, port, "--quota-backend-bytes=" + QUOTA)) {
+        EmbeddedMember member = MemberUnderTest.start(directory, 0, port, "--quota-backend-bytes=" + QUOTA);
+        try (member) {
             for (int round = 0; round < 5; round++) {
                 assertThat(fill(port, 30_000)).as("puts in round %d", round).isGreaterThan(90);
                 String revision = MemberUnderTest.ask(port, "kv/range", "{\"key\":\"YQ==\",\"keys_only\":true}")
@@ -64,8 +65,9 @@ class FullDatabaseTest {
     @Test
     void valuesOfOneMebibyteFillMostOfTheQuota(@TempDir Path directory) throws Exception {
         int port = Ports.reserve();
-        try (EmbeddedMember _ = MemberUnderTest.start(
-                directory, 0, port, "--quota-backend-bytes=" + (64 << 20), "--backend-batch-limit=1")) {
+        EmbeddedMember member = MemberUnderTest.start(
+                directory, 0, port, "--quota-backend-bytes=" + (64 << 20), "--backend-batch-limit=1");
+        try (member) {
             assertThat(fill(port, 1 << 20)).isBetween(55, 64);
         }
     }

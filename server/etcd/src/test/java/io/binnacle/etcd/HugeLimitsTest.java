@@ -33,7 +33,8 @@ class HugeLimitsTest {
                 .map(name -> "--" + name + "=" + limit)
                 .toArray(String[]::new);
         int port = Ports.reserve();
-        try (EmbeddedMember _ = MemberUnderTest.start(directory, 0, port, flags)) {
+        EmbeddedMember member = MemberUnderTest.start(directory, 0, port, flags);
+        try (member) {
             JsonNode put = MemberUnderTest.ask(port, "kv/put", "{\"key\":\"YQ==\"}");
             assertThat(put.at("/header/revision").asText()).as("%s", put).isEqualTo("2");
         }

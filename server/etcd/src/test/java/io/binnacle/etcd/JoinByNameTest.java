@@ -28,13 +28,14 @@ class JoinByNameTest {
         String told = storedByName ? address : name;
         int first = Ports.reserve();
         int firstClient = Ports.reserve();
-        try (EmbeddedMember _ = MemberUnderTest.start(
+        EmbeddedMember member = MemberUnderTest.start(
                 directory.resolve("first"),
                 first,
                 firstClient,
                 "--listen-peer-urls=" + address + first,
                 "--initial-advertise-peer-urls=" + stored + first,
-                "--initial-cluster=default=" + stored + first)) {
+                "--initial-cluster=default=" + stored + first);
+        try (member) {
             int second = Ports.reserve();
             int secondClient = Ports.reserve();
             JsonNode added = MemberUnderTest.ask(
@@ -43,7 +44,7 @@ class JoinByNameTest {
                     "{\"isLearner\":true,\"peerURLs\":[\"" + stored + second + "\"]}");
             MemberUnderTest.awaitClusterVersion(firstClient);
 
-            try (EmbeddedMember _ = MemberUnderTest.start(
+            EmbeddedMember joiner = MemberUnderTest.start(
                     directory.resolve("second"),
                     second,
                     secondClient,
@@ -51,7 +52,8 @@ class JoinByNameTest {
                     "--listen-peer-urls=" + address + second,
                     "--initial-advertise-peer-urls=" + told + second,
                     "--initial-cluster-state=existing",
-                    "--initial-cluster=default=" + told + first + ",second=" + told + second)) {
+                    "--initial-cluster=default=" + told + first + ",second=" + told + second);
+            try (joiner) {
                 JsonNode status = MemberUnderTest.ask(secondClient, "maintenance/status", "{}");
                 assertThat(status.at("/header/member_id").asText())
                         .isNotEmpty()

@@ -41,7 +41,7 @@ class OldFlagsTest {
     };
 
     private static ServerConfig configured(List<String> arguments, Map<String, String> environment) throws Exception {
-        return Etcd.configure(Flags.parse(EtcdFlags.all(), arguments), environment, _ -> {});
+        return Etcd.configure(Flags.parse(EtcdFlags.all(), arguments), environment, unused -> {});
     }
 
     private static ServerConfig configured(String... arguments) throws Exception {
@@ -93,7 +93,7 @@ class OldFlagsTest {
             experimental-watch-progress-notify-interval: 5000000000
             experimental-snapshot-catch-up-entries: 77
             """);
-        file.takeOldNames((_, _) -> {});
+        file.takeOldNames((old, current) -> {});
         ServerConfig filed = ServerConfig.of(file);
 
         for (ServerConfig config : new ServerConfig[] {variables, filed}) {

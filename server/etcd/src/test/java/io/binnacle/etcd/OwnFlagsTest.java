@@ -38,7 +38,7 @@ class OwnFlagsTest {
         log.setLevel(Level.WARN);
         log.addAppender(lines);
         try {
-            return Etcd.configure(Flags.parse(EtcdFlags.all(), List.of(arguments)), environment, _ -> {})
+            return Etcd.configure(Flags.parse(EtcdFlags.all(), List.of(arguments)), environment, unused -> {})
                     .ops()
                     .keepCompilerPriority();
         } finally {

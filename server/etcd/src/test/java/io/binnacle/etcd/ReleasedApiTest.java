@@ -13,12 +13,14 @@ class ReleasedApiTest {
     @Test
     void aMemberStartedThroughItKeepsItsDataOverARestart(@TempDir Path directory) throws Exception {
         int port = Ports.reserve();
-        try (EmbeddedMember _ = MemberUnderTest.start(directory, 0, port)) {
+        EmbeddedMember member = MemberUnderTest.start(directory, 0, port);
+        try (member) {
             MemberUnderTest.ask(port, "kv/put", "{\"key\":\"YQ==\",\"value\":\"Yg==\"}");
         }
 
         int next = Ports.reserve();
-        try (EmbeddedMember _ = MemberUnderTest.start(directory, 0, next)) {
+        EmbeddedMember restarted = MemberUnderTest.start(directory, 0, next);
+        try (restarted) {
             assertThat(MemberUnderTest.ask(next, "kv/range", "{\"key\":\"YQ==\"}")
                             .at("/kvs/0/value")
                             .asText())

@@ -57,7 +57,8 @@ class StoredExtremesTest {
     @Test
     void extremesOfEveryKindAreServedBeforeAndAfterAStart() throws Exception {
         String learner;
-        try (EmbeddedMember _ = start()) {
+        EmbeddedMember member = start();
+        try (member) {
             refused("auth/role/add", "{\"name\":\"" + LONGEST + "k\"}", "etcdserver: request is too large");
             refused(
                     "auth/user/add",
@@ -94,7 +95,8 @@ class StoredExtremesTest {
                     .asText();
             done("kv/put", "{\"key\":\"YQ==\"}");
         }
-        try (EmbeddedMember _ = start()) {
+        EmbeddedMember restarted = start();
+        try (restarted) {
             assertThat(ask("auth/role/list", "{}").get("roles").get(0).asText()).isEqualTo(LONGEST);
             assertThat(ask("lease/leases", "{}").get("leases")).hasSize(2);
             assertThat(ask("maintenance/alarm", "{}").get("alarms")).hasSize(1);
@@ -119,7 +121,8 @@ class StoredExtremesTest {
                 text("{\"id\":5,\"peerURLs\":[\"::\",\"\"],\"isLearner\":true,\"x\":[{}]}"));
         write(Bucket.CLUSTER, text("downgrade"), text("{\"target-version\":\"x\",\"y\":1}"));
 
-        try (EmbeddedMember _ = start()) {
+        EmbeddedMember member = start();
+        try (member) {
             assertThat(ask("auth/user/list", "{}").get("users")).hasSize(1);
             assertThat(ask("cluster/member/list", "{}").get("members")).hasSize(2);
             assertThat(ask("lease/timetolive", "{\"ID\":\"7\"}")

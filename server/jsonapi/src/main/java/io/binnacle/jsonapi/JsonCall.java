@@ -121,8 +121,8 @@ final class JsonCall implements Call, HttpBody {
     private void readOnly() {
         switch (values.next()) {
             case JsonValues.Value(Bytes json) -> only = parsed(json);
-            case JsonValues.Unfinished _ -> {}
-            case JsonValues.End _ -> only = Bytes.EMPTY;
+            case JsonValues.Unfinished unused -> {}
+            case JsonValues.End unused -> only = Bytes.EMPTY;
             case JsonValues.Broken(String reason) -> refuse(new Status(Code.INVALID_ARGUMENT, reason));
             case JsonValues.TooLong(int bytes) -> refuse(tooLong(bytes));
         }

@@ -13,7 +13,8 @@ public final class MessageJson {
     /** Formats a message with its declared field names. If it cannot be parsed, only its length is shown. */
     public static String of(Descriptor type, Bytes message) {
         try {
-            var _ = DynamicMessage.parseFrom(type, message.toByteArray()); // the code below assumes a valid message
+            var unused =
+                    DynamicMessage.parseFrom(type, message.toByteArray()); // the code below assumes a valid message
         } catch (InvalidProtocolBufferException other) {
             return message.length() + " unparsable bytes";
         }

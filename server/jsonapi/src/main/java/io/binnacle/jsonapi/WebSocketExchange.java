@@ -146,7 +146,7 @@ final class WebSocketExchange implements HttpExchange {
                 outer.write(answer);
                 left();
             }
-            case WebSocketFrames.Ended _ -> left();
+            case WebSocketFrames.Ended unused -> left();
         }
     }
 

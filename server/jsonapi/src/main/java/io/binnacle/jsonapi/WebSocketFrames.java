@@ -162,7 +162,7 @@ final class WebSocketFrames implements HttpBody {
     }
 
     private void dropMessage() {
-        var _ = holds.test(-message.size());
+        var unused = holds.test(-message.size());
         message = new ByteArrayOutputStream();
     }
 

@@ -220,7 +220,7 @@ public final class Catalog {
     public Predicate<Item> superseded() {
         Timeline current = current();
         Item proven = current == null ? null : proven(current);
-        if (proven == null) return _ -> false;
+        if (proven == null) return unused -> false;
         return item -> item.timeline() != proven.timeline()
                 || (item.name().base() ? Item.BY_REVISION.compare(item, proven) < 0 : item.last() <= proven.last());
     }

@@ -111,7 +111,7 @@ final class Listing {
         for (StoredObject object : objects) {
             ObjectName owner = ObjectName.ownerOfChunk(object.name());
             if (owner != null) {
-                chunks.computeIfAbsent(owner, _ -> new ArrayList<>()).add(object.name());
+                chunks.computeIfAbsent(owner, unused -> new ArrayList<>()).add(object.name());
             }
         }
         return chunks;

@@ -86,10 +86,11 @@ public final class Planner {
     /** Whether the target leads to the stranger's data without naming it. */
     private boolean chooses(Target target, Takeover takeover) {
         return switch (target) {
-            case Target.Latest _, Target.Revision _ -> true;
+            case Target.Latest unused -> true;
+            case Target.Revision unused -> true;
             case Target.Time(Instant time) ->
                 newestAt(time).id() > takeover.displaced().id();
-            case Target.Base _ -> false;
+            case Target.Base unused -> false;
         };
     }
 

@@ -189,7 +189,7 @@ public final class Profile {
 
     private Profile with(String name, String value) {
         Map<String, String> changed = new HashMap<>(values);
-        changed.compute(name, (_, _) -> value.isEmpty() ? null : value);
+        changed.compute(name, (key, old) -> value.isEmpty() ? null : value);
         return new Profile(recorded, Map.copyOf(changed), tip);
     }
 }

@@ -100,7 +100,7 @@ public record Retention(Policy policy, Duration deltas, Duration window, Duratio
                 if (rule.matches()) rules.put(rule.group(1), Long.parseLong(rule.group(2)));
             }
             Map<Period, Long> counts = new EnumMap<>(Period.class);
-            for (Period period : Period.values()) counts.compute(period, (_, _) -> rules.get(period.word()));
+            for (Period period : Period.values()) counts.compute(period, (key, old) -> rules.get(period.word()));
             Policy policy = new Policy(text.startsWith(THINNING), rules.getOrDefault(NEWEST, 0L), Map.copyOf(counts));
             return !text.isEmpty() && policy.encoded().equals(text) ? policy : null;
         }

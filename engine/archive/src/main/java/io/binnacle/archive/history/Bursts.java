@@ -82,7 +82,7 @@ public final class Bursts {
         if (deletions == null) return;
         if (kind == Entry.Kind.DELETED) podsGone.merge(group, 1L, Long::sum);
         if (kind != Entry.Kind.CREATED || !podsGone.containsKey(group)) return;
-        podsGone.computeIfPresent(group, (_, count) -> count == 1 ? null : count - 1);
+        podsGone.computeIfPresent(group, (unused, count) -> count == 1 ? null : count - 1);
         deletions.offset();
         Check.present(series.get(new Subject(Entry.Kind.DELETED, Burst.Group.ALL)))
                 .offset();
@@ -117,7 +117,7 @@ public final class Bursts {
         Subject subject = new Subject(edit.kind(), group);
         boolean fits = series.size() < SERIES_MAX && group.name().length() <= NAME_CHARS_MAX;
         if (fits || group.equals(Burst.Group.ALL) || series.containsKey(subject)) {
-            series.computeIfAbsent(subject, _ -> new Series(edit.kind(), group, this::keep))
+            series.computeIfAbsent(subject, unused -> new Series(edit.kind(), group, this::keep))
                     .add(origin, edit.at());
         }
     }

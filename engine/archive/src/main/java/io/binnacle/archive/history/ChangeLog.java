@@ -94,7 +94,7 @@ public final class ChangeLog {
         return all.stream()
                 .mapToLong(Item::last)
                 .filter(last -> last < all.getLast().last())
-                .reduce(0, (_, last) -> last + 1);
+                .reduce(0, (unused, last) -> last + 1);
     }
 
     /** Visits a span's changes of some keys, and the places where changes or their times are missing. */

@@ -97,7 +97,7 @@ public final class DeletionSearch {
             case Entry.Edit edit when scope.shape() == Scope.Shape.KEY -> follow(edit);
             case Entry.Edit edit -> bursts.add(edit);
             case Entry.Gap missing -> gap = missing;
-            case Entry.Undated _ -> {} // the stamps tell
+            case Entry.Undated unused -> {} // the stamps tell
         }
     }
 

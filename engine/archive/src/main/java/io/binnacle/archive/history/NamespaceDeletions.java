@@ -27,14 +27,14 @@ final class NamespaceDeletions {
     boolean add(Entry.Edit edit, KubernetesKey object) {
         String name = object.namespace();
         if (edit.kind() == Entry.Kind.DELETED) {
-            marked.computeIfPresent(name, (_, deletion) -> deletion.and(edit.at()));
-            encrypted.computeIfPresent(name, (_, old) -> new Suspect(old.deletion.and(edit.at()), old.updated));
+            marked.computeIfPresent(name, (unused, deletion) -> deletion.and(edit.at()));
+            encrypted.computeIfPresent(name, (unused, old) -> new Suspect(old.deletion.and(edit.at()), old.updated));
         }
         if (!object.isNamespace()) return marked.containsKey(name);
         Burst.Group group = new Burst.Group(Burst.Type.WHOLE_NAMESPACE, name);
         boolean fits = marked.size() + encrypted.size() < OPEN_MAX;
         if (edit.kind() == Entry.Kind.TERMINATING) {
-            if (fits) marked.computeIfAbsent(name, _ -> Burst.marked(group, edit));
+            if (fits) marked.computeIfAbsent(name, unused -> Burst.marked(group, edit));
             return true;
         }
         Burst ended = marked.remove(name);

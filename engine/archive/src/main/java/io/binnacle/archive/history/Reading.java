@@ -102,7 +102,7 @@ final class Reading {
     private void fromBase(Item base, long last) throws IOException {
         Path file = scratch.resolve("base");
         try {
-            reader.readBase(base, file, false, _ -> {});
+            reader.readBase(base, file, false, unused -> {});
             try (BaseHistory history = bases.open(file)) {
                 gap(Math.min(history.compactRevision(), last), "they were compacted, and no delta holds them");
                 if (next > last) return;

@@ -145,7 +145,7 @@ public final class Ledger {
         for (Item delta : deltas.values()) deltasFrom.merge(delta.timeline(), delta.first() - 1, Math::min);
         Map<Long, NavigableMap<Long, Instant>> taken = new HashMap<>();
         for (Item base : bases.values()) {
-            taken.computeIfAbsent(base.timeline(), _ -> new TreeMap<>()).putIfAbsent(base.last(), base.time());
+            taken.computeIfAbsent(base.timeline(), unused -> new TreeMap<>()).putIfAbsent(base.last(), base.time());
         }
         seen.removeIf(one -> {
             if (one.revision() >= deltasFrom.getOrDefault(one.timeline(), Long.MAX_VALUE)) return false;

@@ -31,7 +31,7 @@ class FormatTest {
     Path temp;
 
     private static Unpacker open(ObjectName name, byte[] stored) throws IOException {
-        return new Unpacker(name, null, new ByteArrayInputStream(stored), _ -> {})
+        return new Unpacker(name, null, new ByteArrayInputStream(stored), unused -> {})
                 .decrypt(() -> History.keys("a"))
                 .expand();
     }

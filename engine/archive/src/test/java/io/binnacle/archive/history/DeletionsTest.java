@@ -25,7 +25,9 @@ final class DeletionsTest {
     }
 
     private List<Long> starts(Scope scope) throws IOException {
-        return DeletionSearch.find(story.log(), scope, story.revision(), story.clock.now, _ -> {}).candidates().stream()
+        return DeletionSearch.find(story.log(), scope, story.revision(), story.clock.now, unused -> {})
+                .candidates()
+                .stream()
                 .map(burst -> burst.first().revision())
                 .toList();
     }

@@ -22,7 +22,7 @@ import java.util.Map;
 
 /** A made-up cluster's changes, one a revision, and their backup. */
 final class Story {
-    static final Scope ALL = new Scope(_ -> true, Scope.Shape.RANGE, "/registry/");
+    static final Scope ALL = new Scope(unused -> true, Scope.Shape.RANGE, "/registry/");
 
     final MemoryStore store = new MemoryStore();
     final History clock;
@@ -109,7 +109,7 @@ final class Story {
     ChangeLog log() throws IOException {
         if (saved < changes.size()) delta();
         Timeline timeline = archive.catalog().timelines().getLast();
-        return new ChangeLog(archive.reader(), timeline, _ -> new Inside(), temp);
+        return new ChangeLog(archive.reader(), timeline, unused -> new Inside(), temp);
     }
 
     private final class Inside implements BaseHistory {

@@ -81,9 +81,9 @@ final class LateWatchers {
             Watcher watcher = served.entry().watcher();
             if (!watcher.is(State.SCANNED)) continue;
             switch (served) {
-                case CatchUpRound.Compacted(var _, long revision) -> watcher.stream.compacted(watcher, revision);
-                case CatchUpRound.Broken(var _, RuntimeException why) -> watcher.stream.fail(why);
-                case CatchUpRound.Read(var _, CatchUpRound.Found found) -> give(watcher, found, result.revision());
+                case CatchUpRound.Compacted(var unused, long revision) -> watcher.stream.compacted(watcher, revision);
+                case CatchUpRound.Broken(var unused, RuntimeException why) -> watcher.stream.fail(why);
+                case CatchUpRound.Read(var unused, CatchUpRound.Found found) -> give(watcher, found, result.revision());
             }
         }
         count = waiting.size();

@@ -71,8 +71,8 @@ public final class WatchStream {
             switch (request) {
                 case WatchRequest.Create create -> create(create);
                 case WatchRequest.Cancel cancel -> cancel(cancel.watchId());
-                case WatchRequest.Progress _ -> askReport();
-                case WatchRequest.None _ -> {} // ignored, as in etcd
+                case WatchRequest.Progress unused -> askReport();
+                case WatchRequest.None unused -> {} // ignored, as in etcd
             }
         });
     }

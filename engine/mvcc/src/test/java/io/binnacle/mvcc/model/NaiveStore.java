@@ -193,7 +193,7 @@ public final class NaiveStore {
                     for (Op inner : holds ? t.success() : t.failure()) txn.addResponses(run(inner));
                     response.setResponseTxn(txn);
                 }
-                case Op.None _ -> throw new IllegalStateException();
+                case Op.None unused -> throw new IllegalStateException();
             }
             return response.build();
         }

@@ -37,11 +37,11 @@ public sealed interface Op permits Range, Put, DeleteRange, Txn, Op.None {
     /** This operation's field number in RequestOp and ResponseOp: 1 range, 2 put, 3 delete_range, 4 txn, 0 none. */
     default int field() {
         return switch (this) {
-            case Range _ -> 1;
-            case Put _ -> 2;
-            case DeleteRange _ -> 3;
-            case Txn _ -> 4;
-            case None _ -> 0;
+            case Range unused -> 1;
+            case Put unused -> 2;
+            case DeleteRange unused -> 3;
+            case Txn unused -> 4;
+            case None unused -> 0;
         };
     }
 

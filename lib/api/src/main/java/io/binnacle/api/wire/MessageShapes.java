@@ -150,7 +150,7 @@ final class MessageShapes {
     }
 
     private Shape shape(String name) {
-        return byName.computeIfAbsent(name, _ -> new Shape());
+        return byName.computeIfAbsent(name, unused -> new Shape());
     }
 
     private static int wireType(int type) {

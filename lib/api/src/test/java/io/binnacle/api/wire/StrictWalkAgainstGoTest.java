@@ -107,18 +107,18 @@ class StrictWalkAgainstGoTest {
             Bytes by37 = read37.get(index);
             Bytes by36 = read36.get(index);
             String found = switch (one.verdict) {
-                case StrictWalk.Ok _ -> {
+                case StrictWalk.Ok unused -> {
                     verdicts[0]++;
                     yield disagreement(one, by37, by36, entry37.get(index), entry36.get(index));
                 }
-                case StrictWalk.Reencode _ -> {
+                case StrictWalk.Reencode unused -> {
                     verdicts[1]++;
                     if (by36 == null || (one.type.kind != null && !same(one.type.descriptor, by37, by36))) {
                         reencodeNeeded++;
                     }
                     yield by37 == null ? "3.7 refuses it" : "";
                 }
-                case StrictWalk.Malformed _ -> {
+                case StrictWalk.Malformed unused -> {
                     verdicts[2]++;
                     yield by37 != null ? "3.7 accepts it" : "";
                 }

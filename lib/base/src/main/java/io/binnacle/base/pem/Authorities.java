@@ -18,7 +18,7 @@ public final class Authorities {
     /** The log message for a file that could not be reloaded. */
     public static final String WARNING = "failed to reload the CA file; using the previous one";
 
-    private static final Authorities SYSTEM = new Authorities(null, _ -> {});
+    private static final Authorities SYSTEM = new Authorities(null, unused -> {});
 
     private final @Nullable Path file;
     private final boolean rereadable; // a pipe, such as a shell's <(…), is not

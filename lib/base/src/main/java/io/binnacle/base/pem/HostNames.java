@@ -30,7 +30,8 @@ public final class HostNames {
     private static final int BMP_STRING = 30;
 
     private static final int LISTED_MAX = 100;
-    private static final Pattern LITERAL = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-fA-F:]*:[0-9a-fA-F:.]*");
+    private static final Pattern IPV4 = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
+    private static final Pattern LITERAL = Pattern.compile(IPV4 + "|[0-9a-fA-F:]*:[0-9a-fA-F:.]*");
 
     private HostNames() {}
 
@@ -126,9 +127,33 @@ public final class HostNames {
     public static @Nullable InetAddress literal(String text) {
         if (!LITERAL.matcher(text).matches()) return null;
         try {
-            return InetAddress.ofLiteral(text);
+            return address(text);
         } catch (IllegalArgumentException malformed) {
             return null; // a name that looks like an address
+        }
+    }
+
+    /**
+     * Parses an IP literal, which for IPv6 may have brackets and a zone. Performs no DNS lookup.
+     *
+     * @throws IllegalArgumentException if it is none
+     */
+    public static InetAddress address(String literal) {
+        try {
+            // In brackets, the JDK does not take it for a name.
+            if (!IPV4.matcher(literal).matches()) {
+                return InetAddress.getByName(literal.startsWith("[") ? literal : "[" + literal + "]");
+            }
+            String[] parts = literal.split("\\.", -1);
+            byte[] bytes = new byte[parts.length];
+            for (int index = 0; index < parts.length; index++) {
+                int part = Integer.parseInt(parts[index]);
+                if (part > 255) throw new UnknownHostException(literal);
+                bytes[index] = (byte) part;
+            }
+            return InetAddress.getByAddress(bytes);
+        } catch (UnknownHostException malformed) {
+            throw new IllegalArgumentException("not an IP address: " + literal, malformed);
         }
     }
 

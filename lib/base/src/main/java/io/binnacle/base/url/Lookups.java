@@ -83,7 +83,7 @@ public final class Lookups<K, V> {
     private static Found<InetAddress> addresses(String host) {
         try {
             return Found.of(List.of(InetAddress.getAllByName(host)));
-        } catch (UnknownHostException _) {
+        } catch (UnknownHostException failed) {
             return new Found<>(List.of(), "lookup " + host + ": no such host", KEPT_NANOS_MIN);
         }
     }
@@ -116,7 +116,7 @@ public final class Lookups<K, V> {
                 next = waiting.remove();
             }
             try {
-                Threads.platform("lookup", (_, thrown) -> {
+                Threads.platform("lookup", (unused, thrown) -> {
                             fail(next, thrown);
                             startWaiting();
                         })

@@ -102,10 +102,10 @@ class JsonValuesTest {
         while (true) {
             switch (values.next()) {
                 case JsonValues.Value(Bytes json) -> found.add(json.toUtf8());
-                case JsonValues.Unfinished _ -> {
+                case JsonValues.Unfinished unused -> {
                     return;
                 }
-                case JsonValues.End _ -> {
+                case JsonValues.End unused -> {
                     found.add("end");
                     return;
                 }

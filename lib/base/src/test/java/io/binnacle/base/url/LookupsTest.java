@@ -46,7 +46,7 @@ class LookupsTest {
     @CsvSource({"0, 60000, 1000", "1500, 60000, 4000", "9000, 60000, 5000", "1500, 300, 300"})
     void aSlowAnswerIsKeptLongerButNeverBeyondItsLife(long tookMillis, long lifeMillis, long keptMillis) {
         Lookups<String, Integer> lookups = new Lookups<>(
-                _ -> {
+                unused -> {
                     nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(tookMillis));
                     return new Found<>(List.of(asked.incrementAndGet()), "", TimeUnit.MILLISECONDS.toNanos(lifeMillis));
                 },
@@ -75,7 +75,7 @@ class LookupsTest {
 
     @Test
     void aSourceThatThrowsFailsOnlyItsLookupAndLosesNoThread() {
-        Lookups<String, String> lookups = new Lookups<>(_ -> {
+        Lookups<String, String> lookups = new Lookups<>(unused -> {
             throw new IllegalStateException("broken");
         });
         for (int round = 0; round <= Lookups.THREADS_MAX; round++) {

@@ -50,7 +50,7 @@ record Answer(int code, boolean lame, List<SrvRecord> records, List<String> name
                     && name(in).equalsIgnoreCase(question.name())
                     && unsigned(in) == question.type()
                     && unsigned(in) == Question.INTERNET;
-        } catch (Garbled | BufferUnderflowException | IllegalArgumentException _) {
+        } catch (Garbled | BufferUnderflowException | IllegalArgumentException invalid) {
             return false;
         }
     }
@@ -70,7 +70,7 @@ record Answer(int code, boolean lame, List<SrvRecord> records, List<String> name
             int answers = unsigned(in);
             in.position(10);
             int others = unsigned(in);
-            var _ = name(in);
+            var unused = name(in);
             in.position(in.position() + 4);
             List<SrvRecord> records = new ArrayList<>();
             List<String> names = new ArrayList<>();
@@ -85,7 +85,7 @@ record Answer(int code, boolean lame, List<SrvRecord> records, List<String> name
 
     /** Consumes one record, keeping it if it is an SRV or PTR record. Returns its time to live in seconds. */
     private static int record(ByteBuffer in, List<SrvRecord> records, List<String> names) throws Garbled {
-        var _ = name(in);
+        var unused = name(in);
         int type = unsigned(in);
         in.position(in.position() + 2); // class
         int life = Math.max(0, in.getInt()); // RFC 2181 §8

@@ -46,7 +46,7 @@ final class NameServers {
                 }
                 if (answer.code() == 0 && !answer.lame()) return new Outcome(answer, "");
                 trouble = said + (answer.lame() && answer.code() == 0 ? "lame referral" : "server misbehaving");
-            } catch (Garbled _) {
+            } catch (Garbled failed) {
                 trouble = said + "cannot unmarshal DNS message";
             } catch (IOException unanswered) {
                 trouble = said + unanswered.getMessage();

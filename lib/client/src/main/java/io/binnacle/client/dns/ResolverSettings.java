@@ -1,7 +1,7 @@
 package io.binnacle.client.dns;
 
+import io.binnacle.base.pem.HostNames;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,7 +45,7 @@ public record ResolverSettings(
     static List<String> lines(String file) {
         try {
             return Files.readAllLines(Path.of(file), StandardCharsets.ISO_8859_1);
-        } catch (IOException _) {
+        } catch (IOException failed) {
             return List.of(); // use the C library's defaults
         }
     }
@@ -109,8 +109,8 @@ public record ResolverSettings(
     private static void addServer(String address, List<InetSocketAddress> servers) {
         if (servers.size() == SERVERS_MAX) return;
         try {
-            servers.add(new InetSocketAddress(InetAddress.ofLiteral(address), PORT));
-        } catch (IllegalArgumentException _) {
+            servers.add(new InetSocketAddress(HostNames.address(address), PORT));
+        } catch (IllegalArgumentException invalid) {
             // Ignore a host name: there is no server to resolve it with.
         }
     }

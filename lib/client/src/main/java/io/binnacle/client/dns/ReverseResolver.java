@@ -41,7 +41,7 @@ public final class ReverseResolver {
                 .lookUp(address);
         if (!found.values().isEmpty()) return found;
         // a fresh object, since each one remembers its name
-        String name = InetAddress.ofLiteral(HostNames.text(address)).getCanonicalHostName();
+        String name = HostNames.address(HostNames.text(address)).getCanonicalHostName();
         return HostNames.literal(name) == null ? Found.of(List.of(relative(name))) : found;
     }
 

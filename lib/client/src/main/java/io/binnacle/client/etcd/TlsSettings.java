@@ -76,7 +76,7 @@ public record TlsSettings(boolean configured, String certificate, String key, St
         RotatingKey own = new RotatingKey(
                 console.file(certificate),
                 console.file(key),
-                _ -> {},
+                unused -> {},
                 reason -> warn.accept(RotatingKey.WARNING, reason));
         return new KeyManager[] {new OwnKey(own)};
     }

@@ -30,12 +30,12 @@ class AnswerTest {
                 message[at] = (byte) (random.nextBoolean() ? 0xc0 + random.nextInt(2) : random.nextInt(256));
             }
             message = Arrays.copyOf(message, random.nextInt(8) == 0 ? random.nextInt(message.length) : message.length);
-            var _ = Answer.answers(message, QUESTION);
+            var unused = Answer.answers(message, QUESTION);
             try {
                 Answer answer = Answer.of(message);
                 assertThat(answer.records().size()).isLessThanOrEqualTo(message.length / 17);
                 read++;
-            } catch (Garbled _) {
+            } catch (Garbled failed) {
                 refused++;
             }
         }

@@ -22,7 +22,7 @@ class NameCacheTest {
             } else {
                 NameCache.disable();
             }
-            var _ = NameCache.lookUp("127.0.0.1"); // must not make the JVM read its settings
+            var unused = NameCache.lookUp("127.0.0.1"); // must not make the JVM read its settings
             for (String hosts : List.of("", "127.0.0.2 member.test", "127.0.0.3 member.test")) {
                 Files.writeString(Path.of(System.getProperty("jdk.net.hosts.file")), hosts);
                 try {

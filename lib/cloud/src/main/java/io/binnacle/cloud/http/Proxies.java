@@ -49,7 +49,7 @@ public final class Proxies extends ProxySelector {
 
     private Optional<Forwarder> proxy(URI target) {
         return Optional.ofNullable(target.getScheme().equals("https") ? https : http)
-                .filter(_ -> !rules.exempts(target.getHost(), port(target)));
+                .filter(unused -> !rules.exempts(target.getHost(), port(target)));
     }
 
     private static int port(URI url) {

@@ -36,7 +36,7 @@ public final class Retries {
 
     /** For requests that are sent without a provider's client. */
     public Retries(Pause pause) {
-        this(pause, _ -> null);
+        this(pause, unused -> null);
     }
 
     /** For the requests of a client. */

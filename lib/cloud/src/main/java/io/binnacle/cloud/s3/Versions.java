@@ -161,12 +161,14 @@ final class Versions {
             ListObjectVersionsResponse page = retries.run(() -> client.listObjectVersions(next == null ? first : next));
             if (page.isTruncated() == null) throw S3Bucket.notAListing();
             for (ObjectVersion version : page.versions()) {
-                History history = found.computeIfAbsent(version.key(), _ -> new History());
+                History history = found.computeIfAbsent(version.key(), unused -> new History());
                 history.versionsNewestFirst.add(version.versionId());
                 history.oldest = new StoredObject(version.key(), version.size(), version.lastModified());
             }
             for (DeleteMarkerEntry marker : page.deleteMarkers()) {
-                found.computeIfAbsent(marker.key(), _ -> new History()).markers.add(marker.versionId());
+                found.computeIfAbsent(marker.key(), unused -> new History())
+                        .markers
+                        .add(marker.versionId());
             }
             if (!page.isTruncated()) return null;
             return first.toBuilder()

@@ -42,7 +42,8 @@ final class Claims {
             long startNanos = System.nanoTime();
             String own = rivals + UUID.randomUUID();
             container.put(own, Bytes.EMPTY, Map.of());
-            try (Closeable _ = () -> container.delete(own)) {
+            Closeable release = () -> container.delete(own);
+            try (release) {
                 if (liveClaims(rivals).equals(List.of(own))) return creation.run();
             }
             // Scaled to the time that a claim was held, so that writers drift apart on a store of any speed.

@@ -146,7 +146,7 @@ final class SimContent {
         } else {
             visible.put(sector, bytes);
         }
-        dirty.computeIfAbsent(sector, _ -> new ArrayList<>()).add(new Version(sequence, bytes, truncation));
+        dirty.computeIfAbsent(sector, unused -> new ArrayList<>()).add(new Version(sequence, bytes, truncation));
         sequence++;
     }
 
@@ -186,7 +186,8 @@ final class SimContent {
     private void dropPastEnd() {
         durable.keySet().removeIf(sector -> sector * SECTOR >= durableLength);
         int kept = (int) (durableLength % SECTOR);
-        durable.computeIfPresent(durableLength / SECTOR, (_, edge) -> Arrays.copyOf(Arrays.copyOf(edge, kept), SECTOR));
+        durable.computeIfPresent(
+                durableLength / SECTOR, (unused, edge) -> Arrays.copyOf(Arrays.copyOf(edge, kept), SECTOR));
     }
 
     private void settle(RandomGenerator random) {

@@ -25,8 +25,8 @@ public final class SimDisk implements Disk {
     private final RandomGenerator random;
     private SimNode root = new SimNode(null, 0700);
     private SimJournal journal = new SimJournal();
-    private DiskFault.Plan plan = _ -> null;
-    private LongConsumer delays = _ -> {};
+    private DiskFault.Plan plan = unused -> null;
+    private LongConsumer delays = unused -> {};
     private long capacityBytes = Long.MAX_VALUE;
     private long operations;
     private long filesCreated;
@@ -276,10 +276,10 @@ public final class SimDisk implements Disk {
     private void fail(DiskFault fault, DiskOperation.Kind kind, Path path) throws IOException {
         switch (fault) {
             case DiskFault.Delay(long nanos) -> delays.accept(nanos);
-            case DiskFault.IoError _ -> throw new IOException(kind + " " + path + ": Input/output error");
-            case DiskFault.NoSpace _ -> throw noSpace(kind + " " + path);
-            case DiskFault.ShortWrite _ -> throw noSpace(kind + " " + path);
-            case DiskFault.PowerLoss _ -> {
+            case DiskFault.IoError unused -> throw new IOException(kind + " " + path + ": Input/output error");
+            case DiskFault.NoSpace unused -> throw noSpace(kind + " " + path);
+            case DiskFault.ShortWrite unused -> throw noSpace(kind + " " + path);
+            case DiskFault.PowerLoss unused -> {
                 off = true;
                 throw new PowerLost(kind + " " + path);
             }
@@ -297,10 +297,10 @@ public final class SimDisk implements Disk {
                 : Math.clamp(capacityBytes - used(root) + file.content.length() - position, 0, bytes.length);
         long written = switch (fault) {
             case DiskFault.ShortWrite(long kept) -> Math.min(kept, room);
-            case DiskFault.IoError _ -> random.nextInt(bytes.length + 1);
-            case DiskFault.NoSpace _ -> 0;
-            case DiskFault.PowerLoss _ -> room;
-            case DiskFault.Delay _ -> room;
+            case DiskFault.IoError unused -> random.nextInt(bytes.length + 1);
+            case DiskFault.NoSpace unused -> 0;
+            case DiskFault.PowerLoss unused -> room;
+            case DiskFault.Delay unused -> room;
             case null -> room;
         };
         file.content.write(position, bytes, 0, (int) written);

@@ -132,7 +132,7 @@ class SimDiskTest {
             file.truncate(100);
             disk.faults(operation -> operation.kind() == DiskOperation.Kind.SYNC ? new DiskFault.IoError() : null);
             assertThatThrownBy(file::sync).hasMessageContaining("Input/output error");
-            disk.faults(_ -> null);
+            disk.faults(unused -> null);
             file.sync();
             file.truncate(2000);
             disk.powerLoss(random);
@@ -154,7 +154,7 @@ class SimDiskTest {
         assertThatThrownBy(file::datasync)
                 .hasMessageContaining("Input/output error")
                 .hasMessageContaining("/d/f");
-        disk.faults(_ -> null);
+        disk.faults(unused -> null);
         file.datasync();
         assertThat(content(disk, path)).startsWith(1, 1, 1, 0);
 
@@ -169,7 +169,7 @@ class SimDiskTest {
             other.write(0, ByteBuffer.wrap(new byte[] {8}));
             one.faults(operation -> operation.kind() == DiskOperation.Kind.SYNC ? new DiskFault.IoError() : null);
             assertThatThrownBy(other::sync).isInstanceOf(IOException.class);
-            one.faults(_ -> null);
+            one.faults(unused -> null);
             other.sync();
             one.powerLoss(new Random(seed));
             outcomes.add((int) content(one, path)[0]);

@@ -70,7 +70,7 @@ class SimSchedulerTest {
         List<String> trace = new ArrayList<>();
         SimClock slow = new SimClock(time, 5_000);
         slow.drift(0.5);
-        SimScheduler scheduler = new SimScheduler(new Random(1), time, (_, _) -> {});
+        SimScheduler scheduler = new SimScheduler(new Random(1), time, (agent, failure) -> {});
         scheduler.add(new Ticker("slow", slow, 1_000_000, trace), slow);
         scheduler.runFor(10_000_000, 1_000);
 

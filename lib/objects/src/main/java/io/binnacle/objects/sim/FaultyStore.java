@@ -39,7 +39,7 @@ public final class FaultyStore extends ForwardingStore {
     }
 
     private @Nullable Fault fault;
-    private Predicate<String> names = _ -> true;
+    private Predicate<String> names = unused -> true;
     private int remaining;
     private int hits;
 
@@ -50,7 +50,7 @@ public final class FaultyStore extends ForwardingStore {
 
     /** Applies the fault until the store is healed. */
     public void inject(Fault fault) {
-        inject(fault, _ -> true, Integer.MAX_VALUE);
+        inject(fault, unused -> true, Integer.MAX_VALUE);
     }
 
     /** Applies the fault to the next calls that it can affect and whose object or folder matches. */

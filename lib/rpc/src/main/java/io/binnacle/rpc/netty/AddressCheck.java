@@ -37,7 +37,7 @@ record AddressCheck(Lookups<String, InetAddress> addresses, Lookups<InetAddress,
         for (String name : claimed) {
             if (!flaw.isDone() && !name.startsWith("*.")) failures.add(search(addresses, name, address::equals, flaw));
         }
-        var _ = CompletableFuture.allOf(failures.toArray(CompletableFuture[]::new))
+        var unused = CompletableFuture.allOf(failures.toArray(CompletableFuture[]::new))
                 .thenRun(() -> flaw.complete(mismatch(host, claimed, failures)));
         return flaw;
     }

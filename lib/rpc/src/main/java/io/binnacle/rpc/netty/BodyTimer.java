@@ -30,7 +30,7 @@ final class BodyTimer {
     /** Only one timer is pending at a time, and incoming data never reschedules it. */
     private void look(long inNanos) {
         scheduled = true;
-        var _ = loop.eventLoop()
+        var unused = loop.eventLoop()
                 .schedule(
                         () -> {
                             scheduled = false;

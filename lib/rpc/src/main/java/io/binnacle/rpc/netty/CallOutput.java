@@ -132,7 +132,7 @@ final class CallOutput {
             queuedBytes += bytes;
             connection.holds(bytes);
             if (queuedBytes >= connection.config().queueBytesHigh()) refill = true;
-            written.addListener((ChannelFutureListener) _ -> drained(bytes));
+            written.addListener((ChannelFutureListener) unused -> drained(bytes));
         }
         connection.writeData(stream, buffer, written);
     }

@@ -31,7 +31,7 @@ final class CallTurns {
     /** Runs {@code begin} when it is the call's turn. */
     void take(HttpTarget target, NettyClientCall call, Runnable begin) {
         if (call.ended()) return;
-        Line line = lines.computeIfAbsent(target, _ -> new Line());
+        Line line = lines.computeIfAbsent(target, unused -> new Line());
         if (line.waiting.size() == WAITING_MAX) {
             call.fail("too many requests wait for " + NettyHttpClient.hostOf(target));
             return;

@@ -295,17 +295,17 @@ final class ClientConnections {
     /** Uses the error messages of Go's dialler, which operators search for. */
     private static String textOf(Throwable cause) {
         return switch (cause) {
-            case ConnectTimeoutException _ -> "i/o timeout";
-            case NoRouteToHostException _ -> "connect: no route to host";
-            case FileNotFoundException _ -> "connect: no such file or directory";
-            case ConnectException _ -> "connect: connection refused";
+            case ConnectTimeoutException unused -> "i/o timeout";
+            case NoRouteToHostException unused -> "connect: no route to host";
+            case FileNotFoundException unused -> "connect: no such file or directory";
+            case ConnectException unused -> "connect: connection refused";
             default -> String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
         };
     }
 
     /** Pools a connection for the next request, unless the pool is full. */
     void keep(ClientConnection connection, HttpTarget target) {
-        ArrayDeque<ClientConnection> waiting = idle.computeIfAbsent(target, _ -> new ArrayDeque<>());
+        ArrayDeque<ClientConnection> waiting = idle.computeIfAbsent(target, unused -> new ArrayDeque<>());
         if (waiting.size() >= IDLE_MAX) {
             connection.close();
             return;

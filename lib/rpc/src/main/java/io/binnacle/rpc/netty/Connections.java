@@ -122,7 +122,7 @@ final class Connections {
 
     /** Builds the pipeline for a new connection. Runs on the connection's loop. */
     void accepted(Channel channel) {
-        channel.closeFuture().addListener(_ -> limits.connections().give(1));
+        channel.closeFuture().addListener(unused -> limits.connections().give(1));
         if (draining) {
             channel.close();
             return;
@@ -131,7 +131,7 @@ final class Connections {
         open.put(channel, loop.nanoTime());
         observer.connectionOpened(loop.index());
         HeadTimer timer = new HeadTimer(channel, config.headReadNanos());
-        channel.closeFuture().addListener((ChannelFutureListener) _ -> {
+        channel.closeFuture().addListener((ChannelFutureListener) unused -> {
             timer.stop();
             open.remove(channel);
             observer.connectionClosed(loop.index());

@@ -309,7 +309,7 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     private void writeHead() {
         if (headSent) return;
         headSent = true;
-        var _ = connection.writeHeaders(stream, ResponseHeaders.head(contentType, gzip, head), false);
+        var unused = connection.writeHeaders(stream, ResponseHeaders.head(contentType, gzip, head), false);
     }
 
     @Override

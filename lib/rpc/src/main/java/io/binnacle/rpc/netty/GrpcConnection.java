@@ -384,7 +384,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         if (givenUp()) {
             data.release();
         } else {
-            encoder().writeData(context(), stream.id(), data, 0, true, promise().addListener(_ -> holds(-bytes)));
+            encoder().writeData(context(), stream.id(), data, 0, true, promise().addListener(unused -> holds(-bytes)));
         }
     }
 

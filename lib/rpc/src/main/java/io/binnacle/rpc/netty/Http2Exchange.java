@@ -305,7 +305,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
         queuedBytes += length;
         connection.holds(length);
         ChannelPromise written = connection.promise();
-        written.addListener((ChannelFutureListener) _ -> {
+        written.addListener((ChannelFutureListener) unused -> {
             boolean was = writable();
             queuedBytes -= length;
             connection.holds(-length);

@@ -269,7 +269,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
         }
         // Closing with unread input would reset the connection, and the client could lose the response. Instead, shut
         // down output and discard input for a short time.
-        written.addListener((ChannelFutureListener) _ -> {
+        written.addListener((ChannelFutureListener) unused -> {
             lingering = true;
             socket.shutdownOutput();
             context().executor().schedule(() -> context().close(), LINGER_MILLIS, TimeUnit.MILLISECONDS);

@@ -97,7 +97,7 @@ final class NettyClientCall implements HttpClientCall {
         Check.that(!bodyComplete, "write after the end of the body");
         its.context()
                 .write(new DefaultHttpContent(Unpooled.wrappedBuffer(bytes)))
-                .addListener((ChannelFutureListener) _ -> sent.run());
+                .addListener((ChannelFutureListener) unused -> sent.run());
         its.touch();
     }
 

@@ -74,8 +74,8 @@ final class RequestCheck {
 
     private static Refusal undecoded(Throwable cause) {
         return switch (cause) {
-            case TooLongHttpHeaderException _ -> new Refusal(431, "Request Header Fields Too Large");
-            case TooLongHttpLineException _ -> new Refusal(414, "Request URI Too Long");
+            case TooLongHttpHeaderException unused -> new Refusal(431, "Request Header Fields Too Large");
+            case TooLongHttpLineException unused -> new Refusal(414, "Request URI Too Long");
             default -> BAD_REQUEST;
         };
     }

@@ -216,7 +216,7 @@ public final class RpcServer implements AutoCloseable {
         closeListeners();
         CompletableFuture<Void> gone = connections.drain();
         var timer = loops.at(0).eventLoop().schedule(connections::stop, deadlineNanos, TimeUnit.NANOSECONDS);
-        return gone.whenComplete((_, _) -> timer.cancel(false));
+        return gone.whenComplete((result, failure) -> timer.cancel(false));
     }
 
     /**

@@ -156,7 +156,7 @@ public final class TlsEncryption implements RpcServer.Encryption {
                     settings.protocols()));
         }
         // Also if no certificate is asked for: without a trust manager, Netty loads all of the JDK's root CAs.
-        builder.trustManager(new PeerTrustManager((presented, _) -> verify(chains, presented), trusted.named()));
+        builder.trustManager(new PeerTrustManager((presented, unused) -> verify(chains, presented), trusted.named()));
         return build(builder, library, settings.versions(), settings.suites());
     }
 

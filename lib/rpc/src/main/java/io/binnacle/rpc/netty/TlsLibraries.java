@@ -46,7 +46,7 @@ final class TlsLibraries {
         return maySign(leaf)
                 && switch (leaf.getPublicKey()) {
                     case ECPublicKey curve -> curve.getParams().getOrder().bitLength() <= CURVE_BITS_MAX;
-                    case RSAPublicKey _ -> true;
+                    case RSAPublicKey unused -> true;
                     default -> false;
                 };
     }

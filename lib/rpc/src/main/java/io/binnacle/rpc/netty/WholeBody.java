@@ -61,7 +61,7 @@ final class WholeBody implements HttpBody {
         if (over) return;
         over = true;
         for (Bytes chunk : chunks) {
-            var _ = exchange.holds(-CHUNK_BYTES - chunk.length());
+            var unused = exchange.holds(-CHUNK_BYTES - chunk.length());
         }
         chunks.clear();
     }

@@ -2,6 +2,7 @@ package io.binnacle.rpc.netty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.pem.HostNames;
 import io.binnacle.base.url.Lookups;
 import io.binnacle.base.url.Lookups.Found;
 import io.binnacle.rpc.CertificateMaker;
@@ -18,12 +19,12 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class AddressCheckTest {
 
-    private static final InetAddress PEER = InetAddress.ofLiteral("10.0.0.1");
+    private static final InetAddress PEER = HostNames.address("10.0.0.1");
 
     private static Found<InetAddress> addresses(String name) {
         return switch (name) {
-            case "here.test" -> Found.of(List.of(InetAddress.ofLiteral("10.0.0.2"), PEER));
-            case "elsewhere.test" -> Found.of(List.of(InetAddress.ofLiteral("10.0.0.2")));
+            case "here.test" -> Found.of(List.of(HostNames.address("10.0.0.2"), PEER));
+            case "elsewhere.test" -> Found.of(List.of(HostNames.address("10.0.0.2")));
             default -> Found.none("lookup " + name + ": no such host");
         };
     }
@@ -36,7 +37,7 @@ class AddressCheckTest {
                 Instant.EPOCH.plusSeconds(1),
                 null,
                 new SecureRandom());
-        return new AddressCheck(new Lookups<>(AddressCheckTest::addresses), new Lookups<>(_ -> names.get()))
+        return new AddressCheck(new Lookups<>(AddressCheckTest::addresses), new Lookups<>(unused -> names.get()))
                 .flaw(made.certificate(), PEER)
                 .join();
     }

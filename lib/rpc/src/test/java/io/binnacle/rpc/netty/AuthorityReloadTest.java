@@ -80,7 +80,7 @@ class AuthorityReloadTest {
                 false);
         RpcServer server = RpcServer.builder(loops)
                 .http(exchange -> exchange.respond(200, Metadata.EMPTY, Bytes.utf8("served")))
-                .encryption(new TlsEncryption(settings, TestServer.NO_NAMES, (_, _, _, _) -> {}))
+                .encryption(new TlsEncryption(settings, TestServer.NO_NAMES, (remote, name, chain, why) -> {}))
                 .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
         server.serve();
         return server;

@@ -38,11 +38,11 @@ class BrokenServiceTest {
         START(call -> {
             throw new IllegalStateException("broken");
         }),
-        MESSAGE(TestServer.onMessage((_, _) -> {
+        MESSAGE(TestServer.onMessage((call, message) -> {
             throw new IllegalStateException("broken");
         })),
-        DEEP(TestServer.onMessage((_, _) -> deeper(0))),
-        MEMORY(TestServer.onMessage((_, _) -> {
+        DEEP(TestServer.onMessage((call, message) -> deeper(0))),
+        MEMORY(TestServer.onMessage((call, message) -> {
             throw new OutOfMemoryError("Cannot reserve direct buffer memory");
         })),
         HALF_CLOSE(call -> new Ends(call) {
@@ -51,22 +51,22 @@ class BrokenServiceTest {
                 throw new IllegalStateException("broken");
             }
         }),
-        TASK(TestServer.onMessage((call, _) -> call.loop().execute(() -> {
+        TASK(TestServer.onMessage((call, unused) -> call.loop().execute(() -> {
             throw new IllegalStateException("broken");
         }))),
-        TIMER(TestServer.onMessage((call, _) -> {
-            var _ = call.loop()
+        TIMER(TestServer.onMessage((call, unused) -> {
+            var ignored = call.loop()
                     .schedule(
                             () -> {
                                 throw new IllegalStateException("broken");
                             },
                             1000);
         })),
-        ELSEWHERE(TestServer.onMessage((call, _) -> Thread.ofVirtual()
+        ELSEWHERE(TestServer.onMessage((call, unused) -> Thread.ofVirtual()
                 .start(call.loop().elsewhere(() -> {
                     throw new IllegalStateException("broken");
                 })))),
-        BODY(TestServer.onMessage((call, _) -> {
+        BODY(TestServer.onMessage((call, unused) -> {
             call.send(10, new BrokenBody());
             call.finish(Status.OK);
         }));
@@ -150,7 +150,7 @@ class BrokenServiceTest {
     @Test
     void aCancelledCallWhoseServiceThrowsThenHarmsNobody() throws Exception {
         CompletableFuture<Status> heard = new CompletableFuture<>();
-        RpcMethod waits = new RpcMethod("test.Test", "Waits", CallKind.UNARY, _ -> new CallReceiver() {
+        RpcMethod waits = new RpcMethod("test.Test", "Waits", CallKind.UNARY, unused -> new CallReceiver() {
             @Override
             public void message(Bytes message) {}
 
@@ -208,14 +208,14 @@ class BrokenServiceTest {
     @Test
     void anHttpRequestWhoseHandlerThrowsIsAnsweredWith500AndOthersAsEver() throws IOException {
         HttpRoutes routes = HttpRoutes.builder(exchange -> exchange.respond(200, Metadata.EMPTY, Bytes.EMPTY))
-                .exact("/handler", _ -> {
+                .exact("/handler", unused -> {
                     throw new IllegalStateException("broken");
                 })
                 .exact(
                         "/body",
                         exchange -> exchange.readAll(
                                 10,
-                                _ -> {
+                                unused -> {
                                     throw new IllegalStateException("broken");
                                 },
                                 () -> {}))

@@ -24,7 +24,7 @@ class FloodTest {
     private static final RpcMethod ECHO = new RpcMethod(
             "test.Test", "Echo", CallKind.UNARY, TestServer.onMessage((call, message) -> call.reply(message)));
     private static final RpcMethod NEVER =
-            new RpcMethod("test.Test", "Never", CallKind.UNARY, TestServer.onMessage((_, _) -> {}));
+            new RpcMethod("test.Test", "Never", CallKind.UNARY, TestServer.onMessage((call, message) -> {}));
 
     private static void ask(RawClient client, int stream, String method) throws IOException {
         client.send(RawClient.HEADERS, RawClient.END_HEADERS, stream, RawClient.grpcHeaders("/test.Test/" + method));
@@ -71,7 +71,10 @@ class FloodTest {
     @Test
     void whoCancelsStreamsThatWereAnsweredStays() throws IOException {
         RpcMethod stream = new RpcMethod(
-                "test.Test", "Stream", CallKind.SERVER_STREAM, TestServer.onMessage((call, _) -> call.sendHeaders()));
+                "test.Test",
+                "Stream",
+                CallKind.SERVER_STREAM,
+                TestServer.onMessage((call, unused) -> call.sendHeaders()));
         try (TestServer server = new TestServer(ECHO, stream);
                 RawClient client = RawClient.open(server.port())) {
             for (int at = 0; at < 500; at++) {
@@ -94,7 +97,7 @@ class FloodTest {
                 "test.Test",
                 "Aside",
                 CallKind.UNARY,
-                TestServer.onMessage((call, _) -> Thread.ofVirtual()
+                TestServer.onMessage((call, unused) -> Thread.ofVirtual()
                         .start(call.loop().elsewhere(() -> {
                             begun.countDown();
                             try {
@@ -133,7 +136,7 @@ class FloodTest {
     @Test
     void anAnswerLongerThanAMessageCanBeIsRefused() throws IOException {
         AtomicBoolean closed = new AtomicBoolean();
-        RpcMethod huge = new RpcMethod("test.Test", "Huge", CallKind.UNARY, TestServer.onMessage((call, _) -> {
+        RpcMethod huge = new RpcMethod("test.Test", "Huge", CallKind.UNARY, TestServer.onMessage((call, unused) -> {
             call.send(5L << 30, new MessageBody() {
                 @Override
                 public Bytes next(int maxBytes) {

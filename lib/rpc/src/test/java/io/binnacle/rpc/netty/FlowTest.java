@@ -96,7 +96,7 @@ class FlowTest {
                 "test.Test",
                 "Big",
                 CallKind.UNARY,
-                TestServer.onMessage((call, _) -> call.reply(Bytes.of(new byte[400_000]))));
+                TestServer.onMessage((call, unused) -> call.reply(Bytes.of(new byte[400_000]))));
         try (TestServer server = new TestServer(big);
                 RawClient client = RawClient.open(server.port())) {
             client.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, RawClient.grpcHeaders("/test.Test/Big"));
@@ -140,7 +140,7 @@ class FlowTest {
     void aLongMessageIsPulledOnlyAsFastAsTheClientReads() throws Exception {
         long length = 200L << 20;
         Pulled pulled = new Pulled();
-        RpcMethod big = new RpcMethod("test.Test", "Big", CallKind.UNARY, TestServer.onMessage((call, _) -> {
+        RpcMethod big = new RpcMethod("test.Test", "Big", CallKind.UNARY, TestServer.onMessage((call, unused) -> {
             call.send(length, pulled);
             call.finish(Status.OK);
         }));
@@ -175,7 +175,10 @@ class FlowTest {
     void aBodyIsClosedWhenItsClientLeaves() throws Exception {
         Pulled pulled = new Pulled();
         RpcMethod big = new RpcMethod(
-                "test.Test", "Big", CallKind.UNARY, TestServer.onMessage((call, _) -> call.send(1L << 30, pulled)));
+                "test.Test",
+                "Big",
+                CallKind.UNARY,
+                TestServer.onMessage((call, unused) -> call.send(1L << 30, pulled)));
         try (TestServer server = new TestServer(big)) {
             try (RawClient client = RawClient.open(server.port())) {
                 client.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, RawClient.grpcHeaders("/test.Test/Big"));

@@ -123,7 +123,7 @@ class FrameBatchTest {
     void aFullBatchIsPassedOnWithoutAFlush() {
         Wire wire = Wire.batched();
         for (int count = 0; count < 100; count++) {
-            var _ = wire.data(1, Unpooled.buffer().writeZero(1000), false);
+            var unused = wire.data(1, Unpooled.buffer().writeZero(1000), false);
         }
         assertThat(wire.channel().unsafe().outboundBuffer().totalPendingWriteBytes())
                 .isGreaterThan(100_000 - FrameBatch.FULL_BYTES);
@@ -134,10 +134,10 @@ class FrameBatchTest {
         List<byte[]> sent = new ArrayList<>();
         for (Wire wire : List.of(Wire.batched(), Wire.plain())) {
             wire.writer().configuration().headersConfiguration().maxHeaderListSize(100);
-            var _ = wire.headers(1, OK, false);
+            var unused = wire.headers(1, OK, false);
             ChannelFuture refused = wire.headers(1, new DefaultHttp2Headers().add("text", "x".repeat(200)), true);
             assertThat(refused.cause()).isInstanceOf(Http2Exception.class);
-            var _ = wire.headers(3, OK, true);
+            var ignored = wire.headers(3, OK, true);
             sent.add(wire.flushed());
         }
         assertThat(sent.getFirst()).isNotEmpty().isEqualTo(sent.getLast());

@@ -33,7 +33,7 @@ class GrpcWireTest {
     private volatile JsonNode current = new ObjectMapper().createObjectNode();
 
     /** Responds with the recorded messages, or with the recorded status if it came from the service. */
-    private final CallHandler recorded = TestServer.onMessage((call, _) -> {
+    private final CallHandler recorded = TestServer.onMessage((call, unused) -> {
         JsonNode answer = current.get("answer");
         String message = answer.path("headers").path("grpc-message").asText("");
         int code = answer.path("headers").path("grpc-status").asInt(0);

@@ -18,7 +18,7 @@ class Http2WireTest {
     private static final RpcMethod ECHO = new RpcMethod(
             "test.Test", "Echo", CallKind.UNARY, TestServer.onMessage((call, message) -> call.reply(message)));
     private static final RpcMethod NEVER =
-            new RpcMethod("test.Test", "Never", CallKind.UNARY, TestServer.onMessage((_, _) -> {}));
+            new RpcMethod("test.Test", "Never", CallKind.UNARY, TestServer.onMessage((call, message) -> {}));
 
     private static String firstFrames(RpcConfig config) throws IOException {
         try (TestServer server = new TestServer(config, exchange -> exchange.abort(), ECHO);

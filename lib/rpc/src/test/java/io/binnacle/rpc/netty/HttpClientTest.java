@@ -158,7 +158,7 @@ class HttpClientTest {
     void aNameServerSlowerThanTheTimeoutFailsOneAttemptAndServesTheNext() throws IOException {
         CompletableFuture<Lookups.Found<InetAddress>> answer = new CompletableFuture<>();
         AtomicInteger asked = new AtomicInteger();
-        Lookups<String, InetAddress> lookups = new Lookups<>(_ -> {
+        Lookups<String, InetAddress> lookups = new Lookups<>(unused -> {
             asked.incrementAndGet();
             return answer.join();
         });
@@ -298,7 +298,7 @@ class HttpClientTest {
             HttpClientCall call = opened.orTimeout(5, TimeUnit.SECONDS).join();
             CompletableFuture<Long> later = new CompletableFuture<>();
             loop.execute(() -> {
-                var _ = loop.schedule(() -> later.complete(answer.received.get()), SECOND / 5);
+                var unused = loop.schedule(() -> later.complete(answer.received.get()), SECOND / 5);
             });
             assertThat(later.orTimeout(5, TimeUnit.SECONDS).join()).isLessThan(1 << 20);
             loop.execute(() -> call.pause(false));
@@ -425,7 +425,7 @@ class HttpClientTest {
                     null,
                     null,
                     1,
-                    new Lookups<>(_ -> new Lookups.Found<>(List.of(known.removeFirst()), "", 0)));
+                    new Lookups<>(unused -> new Lookups.Found<>(List.of(known.removeFirst()), "", 0)));
             HttpTarget target = new HttpTarget(false, "member", server.port());
             assertThat(get(client, server, target, "/hello").failure)
                     .isEqualTo("dial tcp member:" + server.port() + ": connect: connection refused");

@@ -21,11 +21,11 @@ class HttpFaultsTest {
     private final HttpHandler routes = HttpRoutes.builder(
                     exchange -> exchange.respond(404, Metadata.EMPTY, Bytes.EMPTY))
             .exact("/fine", exchange -> exchange.respond(200, Metadata.EMPTY, Bytes.utf8("fine")))
-            .exact("/throws", _ -> broken())
+            .exact("/throws", unused -> broken())
             .exact("/overflows", exchange -> deeper(0))
             .exact("/later", exchange -> exchange.loop().execute(HttpFaultsTest::broken))
             .exact("/timer", exchange -> exchange.loop().schedule(HttpFaultsTest::broken, 1000))
-            .exact("/body", exchange -> exchange.readAll(1000, _ -> broken(), HttpFaultsTest::broken))
+            .exact("/body", exchange -> exchange.readAll(1000, unused -> broken(), HttpFaultsTest::broken))
             .exact(
                     "/chunk",
                     exchange -> exchange.read(new HttpBody() {

@@ -58,7 +58,7 @@ class HttpFlowTest {
                 if (paused) return;
                 paused = true;
                 exchange.pauseBody(true);
-                var _ = exchange.loop().schedule(() -> exchange.pauseBody(false), 3 * PATIENCE_NANOS);
+                var unused = exchange.loop().schedule(() -> exchange.pauseBody(false), 3 * PATIENCE_NANOS);
             }
 
             @Override
@@ -133,7 +133,7 @@ class HttpFlowTest {
                 HttpConversation talk = new HttpConversation(server)) {
             assertThat(talk.send(get("/fine")).answer()).endsWith("fine");
             CompletableFuture<Boolean> later = new CompletableFuture<>();
-            var _ = server.loops.at(0).schedule(() -> later.complete(true), 3 * PATIENCE_NANOS);
+            var unused = server.loops.at(0).schedule(() -> later.complete(true), 3 * PATIENCE_NANOS);
             assertThat(later.get(5, TimeUnit.SECONDS)).isTrue();
             assertThat(talk.send(get("/fine")).answer()).endsWith("fine");
         }

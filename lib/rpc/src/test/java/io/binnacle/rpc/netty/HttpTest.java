@@ -53,7 +53,7 @@ class HttpTest {
     private static void stream(HttpExchange exchange) {
         exchange.start(200, Metadata.EMPTY);
         exchange.write(Bytes.utf8("one\n"));
-        var _ = exchange.loop()
+        var unused = exchange.loop()
                 .schedule(
                         () -> {
                             exchange.write(Bytes.utf8("two\n"));

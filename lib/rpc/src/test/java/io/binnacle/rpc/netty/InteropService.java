@@ -36,7 +36,10 @@ final class InteropService {
     static List<RpcMethod> methods() {
         return List.of(
                 new RpcMethod(
-                        NAME, "EmptyCall", CallKind.UNARY, TestServer.onMessage((call, _) -> call.reply(Bytes.EMPTY))),
+                        NAME,
+                        "EmptyCall",
+                        CallKind.UNARY,
+                        TestServer.onMessage((call, unused) -> call.reply(Bytes.EMPTY))),
                 new RpcMethod(NAME, "UnaryCall", CallKind.UNARY, unary()),
                 new RpcMethod(NAME, "StreamingOutputCall", CallKind.SERVER_STREAM, Output::new),
                 new RpcMethod(NAME, "StreamingInputCall", CallKind.CLIENT_STREAM, InteropService::input),
@@ -174,7 +177,7 @@ final class InteropService {
                     send(next);
                 } else {
                     waiting = true;
-                    var _ = call.loop()
+                    var unused = call.loop()
                             .schedule(
                                     () -> {
                                         waiting = false;

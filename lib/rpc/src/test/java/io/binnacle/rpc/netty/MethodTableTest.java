@@ -15,7 +15,7 @@ class MethodTableTest {
 
     private final MethodTable table = new MethodTable(
             List.of(new RpcMethod(
-                    "a.B", "C", CallKind.UNARY, TestServer.onMessage((call, _) -> call.finish(Status.OK)))),
+                    "a.B", "C", CallKind.UNARY, TestServer.onMessage((call, unused) -> call.finish(Status.OK)))),
             RpcObserver.NONE,
             0);
 

@@ -64,7 +64,7 @@ class ServerLimitsTest {
 
     private static void handle(HttpExchange exchange) {
         if (exchange.path().equals("/never")) return;
-        exchange.readAll(1 << 20, _ -> exchange.respond(204, Metadata.EMPTY, Bytes.EMPTY), exchange::abort);
+        exchange.readAll(1 << 20, unused -> exchange.respond(204, Metadata.EMPTY, Bytes.EMPTY), exchange::abort);
     }
 
     private Socket connect(int port, String sent) throws IOException {

@@ -18,7 +18,7 @@ import java.util.function.BiConsumer;
 /** A server on a free loopback port that records the exceptions its services throw. */
 final class TestServer implements AutoCloseable {
 
-    static final Lookups<InetAddress, String> NO_NAMES = new Lookups<>(_ -> Lookups.Found.none("no names"));
+    static final Lookups<InetAddress, String> NO_NAMES = new Lookups<>(unused -> Lookups.Found.none("no names"));
 
     final ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
     final RpcLoops loops = RpcLoops.start(1, "test-loop", failures::add);

@@ -296,7 +296,7 @@ class TlsDiallingTest {
     void addressesAreWrittenAsGoDoes() throws Exception {
         for (String text : List.of(
                 "::1", "fd00::5", "2001:db8::1:0:0:1", "1:2:3:4:5:6:7:8", "::", "10.0.0.5", "2001:db8:0:1:1:1:1:1")) {
-            assertThat(HostNames.text(InetAddress.ofLiteral(text))).isEqualTo(text);
+            assertThat(HostNames.text(HostNames.address(text))).isEqualTo(text);
         }
     }
 }

@@ -451,7 +451,7 @@ class TlsTest {
     void whoDoesNotEndItsHandshakeIsClosedAfterTenSeconds() throws Exception {
         certify("localhost");
         TlsEncryption tls = new TlsEncryption(
-                settings(false, null, List.of()), TestServer.NO_NAMES, (_, _, _, why) -> refused.add(why));
+                settings(false, null, List.of()), TestServer.NO_NAMES, (at, name, chain, why) -> refused.add(why));
         EmbeddedChannel channel = new EmbeddedChannel(new WriteGate(Outflow.ofLoop(1)));
         channel.freezeTime();
         tls.encrypt(channel.pipeline());

@@ -25,10 +25,10 @@ class UploadTest {
 
     private static final int ROUND_TRIP_MILLIS = 400; // large compared with delays on a busy machine
     private static final int ATTEMPTS = 3; // one undisturbed attempt shows what the windows allow
-    private static final RpcMethod NEVER_READ =
-            new RpcMethod("test.Test", "NeverRead", CallKind.CLIENT_STREAM, TestServer.onMessage((_, _) -> {}));
+    private static final RpcMethod NEVER_READ = new RpcMethod(
+            "test.Test", "NeverRead", CallKind.CLIENT_STREAM, TestServer.onMessage((call, message) -> {}));
     private static final RpcMethod NEVER =
-            new RpcMethod("test.Test", "Never", CallKind.UNARY, TestServer.onMessage((_, _) -> {}));
+            new RpcMethod("test.Test", "Never", CallKind.UNARY, TestServer.onMessage((call, message) -> {}));
 
     private static SimpleRequest request(int bytes) {
         return SimpleRequest.newBuilder()

@@ -24,7 +24,7 @@ public final class QuietLoggers {
 
     /** The logger with this name. */
     public static synchronized Logger getLogger(String name) {
-        return LOGGERS.computeIfAbsent(name, _ -> connect(new SubstituteLogger(name, null, true)));
+        return LOGGERS.computeIfAbsent(name, unused -> connect(new SubstituteLogger(name, null, true)));
     }
 
     /** Netty asks for this to see whether it should use SLF4J. */

@@ -95,7 +95,7 @@ public final class EtcdRegistry implements Registry {
     @Override
     public void put(String key, String value) throws Unanswered, InterruptedException {
         try {
-            var _ = PutResponse.parseFrom(call(
+            var unused = PutResponse.parseFrom(call(
                     "KV/Put",
                     PutRequest.newBuilder()
                             .setKey(ByteString.copyFromUtf8(key))

@@ -31,7 +31,7 @@ public record Founders(Map<String, List<String>> peerUrls, String token) {
             return new Founders(
                     InitialCluster.of(config.cluster().initialCluster()),
                     config.cluster().initialClusterToken());
-        } catch (StartError _) {
+        } catch (StartError failed) {
             return new Founders(Map.of(), config.cluster().initialClusterToken());
         }
     }

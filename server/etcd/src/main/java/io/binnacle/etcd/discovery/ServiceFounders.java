@@ -198,7 +198,7 @@ public final class ServiceFounders {
                 add(entry);
                 return members.size() >= size;
             });
-        } catch (Unanswered _) {
+        } catch (Unanswered failed) {
             pause.seconds(1); // service lost; the retry skips entries already seen
             return;
         }

@@ -96,7 +96,7 @@ public final class ConfigFile {
             return text(Files.readAllBytes(Path.of(path)));
         } catch (NoSuchFileException | AccessDeniedException refused) {
             throw new ConfigError("open " + path + ": " + FileFault.reason(refused));
-        } catch (CharacterCodingException _) {
+        } catch (CharacterCodingException invalid) {
             throw new ConfigError("error converting YAML to JSON: yaml: invalid leading UTF-8 octet");
         } catch (IOException failed) {
             throw new ConfigError("read " + path + ": " + failed.getMessage());

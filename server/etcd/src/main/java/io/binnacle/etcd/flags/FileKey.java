@@ -106,10 +106,10 @@ sealed interface FileKey {
     /** The value's JSON type name. */
     static String kindOf(@Nullable Object json) {
         return switch (json) {
-            case String _ -> "string";
-            case Boolean _ -> "bool";
-            case BigDecimal _ -> "number";
-            case List<?> _ -> "array";
+            case String unused -> "string";
+            case Boolean unused -> "bool";
+            case BigDecimal unused -> "number";
+            case List<?> unused -> "array";
             case null, default -> "object";
         };
     }

@@ -131,7 +131,7 @@ public enum FlagValue {
                 if (equals < 0) throw new Invalid("missing bool value for " + name);
                 String value = gate.substring(equals + 1).strip();
                 try {
-                    var _ = GoNumbers.parseBool(value);
+                    var unused = GoNumbers.parseBool(value);
                 } catch (Malformed wrong) {
                     throw new Invalid("invalid value of " + gate + ", err: " + wrong.getMessage());
                 }

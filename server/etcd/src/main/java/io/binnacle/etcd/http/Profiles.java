@@ -74,7 +74,7 @@ public final class Profiles {
             try {
                 Recording made = Profiler.start(settings);
                 exchange.loop().execute(() -> {
-                    var _ = exchange.loop()
+                    var unused = exchange.loop()
                             .schedule(
                                     () -> offload.run(exchange.loop().elsewhere(() -> finish(exchange, name, made))),
                                     TimeUnit.SECONDS.toNanos(seconds));

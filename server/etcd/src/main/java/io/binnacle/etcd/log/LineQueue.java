@@ -98,7 +98,7 @@ final class LineQueue {
         while (!enough.getAsBoolean() && left > 0) {
             try {
                 left = written.awaitNanos(left);
-            } catch (InterruptedException _) {
+            } catch (InterruptedException cause) {
                 interrupted = true;
                 left = nanosMax - (System.nanoTime() - start);
             }
@@ -137,7 +137,7 @@ final class LineQueue {
         untold += next.missing();
         try (output) {
             if (untold > 0) output.write(missingLine.apply(untold));
-        } catch (IOException _) {
+        } catch (IOException failed) {
             return; // nowhere left to report it
         }
     }
@@ -164,7 +164,7 @@ final class LineQueue {
             untold = 0;
             output.write(line);
             return 0;
-        } catch (IOException | RuntimeException | Error _) { // reported as missing before the next line
+        } catch (IOException | RuntimeException | Error failed) { // reported as missing before the next line
             return untold + 1;
         }
     }

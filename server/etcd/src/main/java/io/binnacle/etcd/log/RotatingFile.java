@@ -93,7 +93,7 @@ final class RotatingFile implements LineOutput {
         try {
             if (Files.exists(file)) Files.move(file, folder.resolve(prefix + TIME.format(now) + extension));
             lines.reopen();
-        } catch (IOException _) {
+        } catch (IOException failed) {
             return; // better to exceed the limit than lose lines; the next line retries
         }
         boolean nothingToDo = rotation.backupsMax() == 0 && rotation.daysMax() == 0 && !rotation.compress();
@@ -157,7 +157,7 @@ final class RotatingFile implements LineOutput {
     private static @Nullable LocalDateTime time(String text) {
         try {
             return LocalDateTime.parse(text, TIME);
-        } catch (DateTimeException _) {
+        } catch (DateTimeException failed) {
             return null;
         }
     }

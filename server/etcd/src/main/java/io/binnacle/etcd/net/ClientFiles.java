@@ -33,7 +33,7 @@ public record ClientFiles(String certificate, String key, String authorities, bo
                 ? Authorities.system()
                 : Authorities.in(
                         Path.of(authorities), reason -> warn(Authorities.WARNING, "file", authorities, reason));
-        return context(trusted, _ -> {});
+        return context(trusted, unused -> {});
     }
 
     /** Like {@link #context()}, but the files are watched, and only certificates that pass the rule are presented. */
@@ -67,7 +67,7 @@ public record ClientFiles(String certificate, String key, String authorities, bo
 
     /** Reads the certificates from a PEM file. */
     public static List<X509Certificate> certificates(String file) throws IOException, GeneralSecurityException {
-        return Authorities.in(Path.of(file), _ -> {}).current();
+        return Authorities.in(Path.of(file), unused -> {}).current();
     }
 
     private KeyManager[] keys(RotatingKey.Rule rule) throws IOException, GeneralSecurityException {

@@ -1,5 +1,6 @@
 package io.binnacle.etcd.net;
 
+import io.binnacle.base.pem.HostNames;
 import io.binnacle.base.url.MemberUrl;
 import io.binnacle.etcd.config.ServerConfig;
 import java.net.InetAddress;
@@ -39,8 +40,8 @@ public final class LocalAddress {
 
     private static @Nullable InetAddress literal(String host) {
         try {
-            return InetAddress.ofLiteral(host);
-        } catch (IllegalArgumentException _) {
+            return HostNames.address(host);
+        } catch (IllegalArgumentException invalid) {
             return null; // a host name
         }
     }

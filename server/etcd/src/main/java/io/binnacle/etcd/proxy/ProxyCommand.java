@@ -72,12 +72,12 @@ public final class ProxyCommand {
     private static void check(FlagValues flags) throws ConfigError {
         for (String name : new String[] {"tls-min-version", "tls-max-version"}) {
             try {
-                var _ = TlsFlags.version(flags.string(name));
+                var unused = TlsFlags.version(flags.string(name));
             } catch (ConfigError wrong) {
                 throw new ConfigError(name + " is invalid: " + wrong.getMessage());
             }
         }
-        var _ = TlsFlags.versions(flags.string("tls-min-version"), flags.string("tls-max-version"));
+        var unused = TlsFlags.versions(flags.string("tls-min-version"), flags.string("tls-max-version"));
         boolean listed = !flags.string("resolver-prefix").isEmpty();
         long seconds = flags.number("resolver-ttl");
         if (listed && seconds < 1) throw new ConfigError("invalid resolver-ttl " + seconds);

@@ -129,7 +129,8 @@ record WorkFacts(String name, Attributes attributes) {
             case Range first -> first(facts, first.key(), "range", -1);
             case Put first -> first(facts, first.key(), "put", first.lease());
             case DeleteRange first -> first(facts, first.key(), "delete_range", -1);
-            case Txn _, Op.None _ -> first(facts, Bytes.EMPTY, "", -1);
+            case Txn unused -> first(facts, Bytes.EMPTY, "", -1);
+            case Op.None unused -> first(facts, Bytes.EMPTY, "", -1);
         }
         return new WorkFacts("txn", facts.build());
     }

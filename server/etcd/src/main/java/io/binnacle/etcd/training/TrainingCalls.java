@@ -109,7 +109,7 @@ final class TrainingCalls {
     }
 
     private void once(String method, MessageLite.Builder request) throws IOException {
-        together(method, 1, _ -> request);
+        together(method, 1, unused -> request);
     }
 
     private void together(String method, int count, IntFunction<MessageLite.Builder> request) throws IOException {

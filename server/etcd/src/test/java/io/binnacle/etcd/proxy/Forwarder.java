@@ -35,7 +35,7 @@ public final class Forwarder implements AutoCloseable {
                 accepted.add(near);
                 Thread.ofVirtual().start(() -> join(near));
             }
-        } catch (IOException _) {
+        } catch (IOException failed) {
             // closed
         }
     }
@@ -47,7 +47,7 @@ public final class Forwarder implements AutoCloseable {
             Thread back = Thread.ofVirtual().start(() -> copy(far, near));
             copy(near, far);
             back.join();
-        } catch (IOException _) {
+        } catch (IOException failed) {
             // one side disconnected; the other finds out when its connection closes
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -58,7 +58,7 @@ public final class Forwarder implements AutoCloseable {
         try (InputStream in = from.getInputStream();
                 OutputStream out = to.getOutputStream()) {
             in.transferTo(out);
-        } catch (IOException _) {
+        } catch (IOException failed) {
             // as above
         }
     }

@@ -83,7 +83,7 @@ class ProxyProcessTest {
 
     @Test
     void aHealthCheckThatDiesIsAnsweredAndReported() throws Exception {
-        ThreadFactory exhausted = _ -> {
+        ThreadFactory exhausted = unused -> {
             throw new OutOfMemoryError(ThreadDeaths.FAULT);
         };
         List<Endpoint> nobody = List.of(Endpoint.of("127.0.0.1:" + Ports.reserve()));

@@ -226,7 +226,7 @@ class LeasingKvTest {
                 case 0 -> { // a range delete takes both keys from their holders
                     begin(0, "");
                     begin(1, "");
-                    var _ = DeleteRangeResponse.parseFrom(ask(
+                    var unused = DeleteRangeResponse.parseFrom(ask(
                             proxy,
                             "KV/DeleteRange",
                             DeleteRangeRequest.newBuilder()

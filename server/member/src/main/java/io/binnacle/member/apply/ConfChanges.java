@@ -60,7 +60,7 @@ public final class ConfChanges {
         try {
             return switch (MembershipChange.of(EntryType.CONF_CHANGE, data)) {
                 case ConfChange one -> one;
-                case ConfChangeV2 _ ->
+                case ConfChangeV2 unused ->
                     throw new IllegalStateException("entry " + index + " changes several members at once");
             };
         } catch (MalformedChange malformed) {

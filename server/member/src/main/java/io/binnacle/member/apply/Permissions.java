@@ -69,7 +69,7 @@ public final class Permissions {
                 case Put put -> put(who, put);
                 case DeleteRange delete -> deleteRange(who, delete);
                 case Txn nested -> begin(who, nested, open);
-                case Op.None _ -> null;
+                case Op.None unused -> null;
             };
         }
         return refusal;

@@ -49,7 +49,9 @@ public final class Quota {
             switch (level.next()) {
                 case Put put -> level.add(costOf(put));
                 case Txn nested -> level = new Level(nested, level);
-                case Range _, DeleteRange _, Op.None _ -> {}
+                case Range unused -> {}
+                case DeleteRange unused -> {}
+                case Op.None unused -> {}
                 case null -> {
                     long cost = Math.max(level.successBytes, level.failureBytes);
                     if (level.outer == null) return cost;

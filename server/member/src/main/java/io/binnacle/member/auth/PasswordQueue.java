@@ -32,7 +32,7 @@ final class PasswordQueue {
         if (size == jobsMax) dropUnawaited();
         Job loser = size == jobsMax ? lastOfLongest(job.asker().host()) : null;
         if (size == jobsMax) return job;
-        hosts.computeIfAbsent(job.asker().host(), _ -> new ArrayDeque<>()).addLast(job);
+        hosts.computeIfAbsent(job.asker().host(), unused -> new ArrayDeque<>()).addLast(job);
         size++;
         return loser;
     }

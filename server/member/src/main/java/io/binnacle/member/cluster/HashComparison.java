@@ -60,7 +60,7 @@ record HashComparison(long self, Set<Long> voters) {
                             why == Refusal.FUTURE_REVISION
                                     ? "cannot fetch hash from slow remote peer"
                                     : "cannot fetch hash from remote peer; local member is behind");
-                case Reply.Unreachable<KeysHash> _ -> {
+                case Reply.Unreachable<KeysHash> unused -> {
                     /* was logged when it was asked, and proves nothing */
                 }
             }
@@ -245,7 +245,7 @@ record HashComparison(long self, Set<Long> voters) {
         }
 
         void add(Member peer, long hash) {
-            groups.computeIfAbsent(hash, _ -> new ArrayList<>()).add(peer.id());
+            groups.computeIfAbsent(hash, unused -> new ArrayList<>()).add(peer.id());
         }
 
         @Nullable

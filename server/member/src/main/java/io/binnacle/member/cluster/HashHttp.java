@@ -83,7 +83,7 @@ final class HashHttp {
                 }
                 default -> null;
             };
-        } catch (BadJson _) {
+        } catch (BadJson failed) {
             return null;
         }
     }

@@ -47,7 +47,7 @@ final class HashSurvey {
 
     private void logFailure(Member peer, long revision, Reply<KeysHash> reply) {
         String why = switch (reply) {
-            case Reply.Got<KeysHash> _ -> "";
+            case Reply.Got<KeysHash> unused -> "";
             case Reply.Refused(var refusal) -> refusal.toString();
             case Reply.Unreachable(String text) -> text;
         };

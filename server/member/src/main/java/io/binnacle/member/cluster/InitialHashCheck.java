@@ -49,7 +49,8 @@ public final class InitialHashCheck {
             when damaged.equals(Verdict.Damaged.UNIDENTIFIED)
                     || damaged.members().contains(member.id()) ->
                 file.damage(id + " found data inconsistency with peers at revision " + own.revision());
-            case Verdict.Consistent _, Verdict.Damaged _ -> file.damage("");
+            case Verdict.Consistent unused -> file.damage("");
+            case Verdict.Damaged unused -> file.damage("");
         }
         if (!file.damage().isEmpty()) {
             String why = file.damage() + ". " + Remedy.replace(member.id(), member.setup())

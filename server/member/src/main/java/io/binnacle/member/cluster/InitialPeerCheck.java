@@ -84,14 +84,14 @@ public final class InitialPeerCheck {
         CountDownLatch answered = new CountDownLatch(peers.size());
         for (Member peer : peers) {
             others.versions(peer, ANSWER_NANOS_MAX, reply -> {
-                if (reply instanceof Reply.Got(OtherMembers.Versions(String server, String _))) {
+                if (reply instanceof Reply.Got(OtherMembers.Versions(String server, String unused))) {
                     SemVer version = SemVer.parse(server);
                     if (version != null) versions.put(peer.id(), version);
                 }
                 answered.countDown();
             });
         }
-        var _ = answered.await(2 * ANSWER_NANOS_MAX, TimeUnit.NANOSECONDS);
+        var unused = answered.await(2 * ANSWER_NANOS_MAX, TimeUnit.NANOSECONDS);
         return versions;
     }
 }

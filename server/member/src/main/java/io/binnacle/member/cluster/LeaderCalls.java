@@ -42,7 +42,8 @@ public final class LeaderCalls {
                         switch (reply) {
                             case Reply.Got(List<Member> members) -> new Reconfiguration.Result.Changed(members);
                             case Reply.Refused(Refusal why) -> new Reconfiguration.Result.Refused(why);
-                            case Reply.Unreachable(String _) -> new Reconfiguration.Result.Refused(Refusal.TIMEOUT);
+                            case Reply.Unreachable(String unused) ->
+                                new Reconfiguration.Result.Refused(Refusal.TIMEOUT);
                         }));
     }
 

@@ -137,7 +137,7 @@ public final class LeaderLeases {
                         Identity.NONE,
                         outcome -> loop.execute(() -> {
                             switch (outcome) {
-                                case Outcome.Done _ -> then.run();
+                                case Outcome.Done unused -> then.run();
                                 case Outcome.Refused(Refusal why) -> refused.accept(why);
                             }
                         }));

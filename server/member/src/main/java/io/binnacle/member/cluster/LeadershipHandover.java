@@ -98,7 +98,7 @@ public final class LeadershipHandover {
     private boolean awaitLeader(long id) {
         try {
             return member.raft().awaitLeader(id, member.setup().timing().requestTimeoutNanos());
-        } catch (InterruptedException _) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return false;
         }

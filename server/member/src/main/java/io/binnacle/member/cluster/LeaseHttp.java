@@ -56,7 +56,7 @@ final class LeaseHttp {
             case Leases.Renewal.Unknown() -> PeerHttp.error(exchange, 404, NOT_FOUND);
             case Leases.Renewal.Checkpointed() ->
                 LeaderLeases.forgetCheckpoint(
-                        member, exchange.loop(), id, () -> renew(exchange, id), _ -> notPrimary(exchange));
+                        member, exchange.loop(), id, () -> renew(exchange, id), unused -> notPrimary(exchange));
 
             case Leases.Renewal.Expired(Lease lease) -> whenRevoked(exchange, lease);
             case Leases.Renewal.NotPrimary() -> notPrimary(exchange);
@@ -105,8 +105,8 @@ final class LeaseHttp {
             }
             case Reply.Refused(Refusal why)
             when why == Refusal.LEASE_NOT_FOUND -> PeerHttp.error(exchange, 404, NOT_FOUND);
-            case Reply.Refused<LeaseTimes> _, Reply.Unreachable<LeaseTimes> _ ->
-                PeerHttp.error(exchange, 500, NOT_PRIMARY);
+            case Reply.Refused<LeaseTimes> unused -> PeerHttp.error(exchange, 500, NOT_PRIMARY);
+            case Reply.Unreachable<LeaseTimes> unused -> PeerHttp.error(exchange, 500, NOT_PRIMARY);
         }
     }
 
@@ -122,7 +122,7 @@ final class LeaseHttp {
                     T request;
                     try {
                         request = parser.parseFrom(body.asByteBuffer());
-                    } catch (InvalidProtocolBufferException _) {
+                    } catch (InvalidProtocolBufferException invalid) {
                         PeerHttp.error(exchange, 400, "error unmarshalling request");
                         return;
                     }

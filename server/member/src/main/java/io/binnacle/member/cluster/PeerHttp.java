@@ -130,7 +130,7 @@ public final class PeerHttp {
         try {
             if (text.startsWith("+")) throw new NumberFormatException("a sign");
             id = Long.parseUnsignedLong(text);
-        } catch (NumberFormatException _) {
+        } catch (NumberFormatException invalid) {
             errorOfCluster(exchange, 404, "member " + text + " not found in cluster");
             return;
         }

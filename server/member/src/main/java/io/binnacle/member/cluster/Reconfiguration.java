@@ -81,7 +81,7 @@ public final class Reconfiguration {
     private static @Nullable List<String> urlsOf(List<String> texts) {
         try {
             return texts.isEmpty() ? null : MemberUrl.sorted(texts);
-        } catch (MemberUrl.Invalid _) {
+        } catch (MemberUrl.Invalid invalid) {
             return null; // the caller reports this to the client
         }
     }
@@ -171,7 +171,7 @@ public final class Reconfiguration {
                             .increment();
                     then.accept(result);
                 }
-                case Result.Changed _ -> {
+                case Result.Changed unused -> {
                     promotions.increment();
                     then.accept(result);
                 }
@@ -254,7 +254,7 @@ public final class Reconfiguration {
             public void complete(Outcome outcome) {
                 then.accept(
                         switch (outcome) {
-                            case Outcome.Done _ ->
+                            case Outcome.Done unused ->
                                 new Result.Changed(member.membership().members());
                             case Outcome.Refused(Refusal why) -> new Result.Refused(why);
                         });

@@ -99,7 +99,7 @@ public final class VersionMonitor implements Agent {
         @Override
         public void follow() {
             SemVer version = member.membership().clusterVersion();
-            if (!surveyed && (version == null || version.isBelow(SemVer.SERVER))) survey.ask(_ -> {});
+            if (!surveyed && (version == null || version.isBelow(SemVer.SERVER))) survey.ask(unused -> {});
             surveyed = true;
         }
     }
@@ -168,7 +168,7 @@ public final class VersionMonitor implements Agent {
         round.propose(kind, request, outcome -> {
             proposing = false;
             switch (outcome) {
-                case Outcome.Done _ -> then.run();
+                case Outcome.Done unused -> then.run();
                 case Outcome.Refused(var why)
                 when why == Refusal.STOPPED -> LOG.atDebug().log("the member is stopping: " + failure);
                 case Outcome.Refused(var why) ->

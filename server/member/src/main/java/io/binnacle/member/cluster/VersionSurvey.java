@@ -48,7 +48,7 @@ final class VersionSurvey {
 
     private @Nullable SemVer versionOf(Member of, Reply<OtherMembers.Versions> reply) {
         return switch (reply) {
-            case Reply.Got(OtherMembers.Versions(String server, String _)) -> parsed(of, server);
+            case Reply.Got(OtherMembers.Versions(String server, String unused)) -> parsed(of, server);
             case Reply.Refused(var why) -> failed(of, why.toString());
             case Reply.Unreachable(String why) -> failed(of, why);
         };

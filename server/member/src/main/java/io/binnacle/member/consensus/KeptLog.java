@@ -97,7 +97,7 @@ final class KeptLog {
 
     /** Records that the requested snapshot is being sent, with a database of the given size. */
     Latecomer sending(long member, long databaseBytes) {
-        Latecomer latecomer = latecomers.computeIfAbsent(member, _ -> new Latecomer());
+        Latecomer latecomer = latecomers.computeIfAbsent(member, unused -> new Latecomer());
         latecomer.bytesMax = log.appendedBytes() + bytesMin + 2 * databaseBytes;
         return latecomer;
     }

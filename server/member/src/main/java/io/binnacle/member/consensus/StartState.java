@@ -48,7 +48,7 @@ final class StartState {
             if (!(MembershipChange.of(EntryType.CONF_CHANGE, entry.data()) instanceof ConfChange change)) return null;
             boolean adds = change.type() == ConfChangeType.ADD_NODE || change.type() == ConfChangeType.ADD_LEARNER_NODE;
             return adds && change.context() != null ? Member.fromJson(change.context()) : null;
-        } catch (IOException | MalformedChange _) {
+        } catch (IOException | MalformedChange invalid) {
             return null;
         }
     }

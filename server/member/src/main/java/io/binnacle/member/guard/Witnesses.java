@@ -110,7 +110,8 @@ final class Witnesses {
 
     private @Nullable Witness witness(long id) {
         if (witnesses.size() == WITNESSES_MAX) return witnesses.get(id);
-        return witnesses.computeIfAbsent(id, _ -> new Witness(member.clock().nanoTime()));
+        return witnesses.computeIfAbsent(
+                id, unused -> new Witness(member.clock().nanoTime()));
     }
 
     private void ask(long id, Witness witness) {

@@ -38,7 +38,7 @@ final class OperationText {
                 flag("prev_kv", prevKv);
             }
             case Txn txn -> txn(txn);
-            case Op.None _ -> {}
+            case Op.None unused -> {}
         }
     }
 
@@ -87,11 +87,11 @@ final class OperationText {
             if (at > 0) text.add(" ");
             Op operation = operations.get(at);
             switch (operation) {
-                case Range _ -> enclosed("request_range:{", operation, "}");
-                case Put _ -> enclosed("request_put:<", operation, ">");
-                case DeleteRange _ -> enclosed("request_delete_range:{", operation, "}");
-                case Txn _ -> enclosed("request_txn:<", operation, ">");
-                case Op.None _ -> {}
+                case Range unused -> enclosed("request_range:{", operation, "}");
+                case Put unused -> enclosed("request_put:<", operation, ">");
+                case DeleteRange unused -> enclosed("request_delete_range:{", operation, "}");
+                case Txn unused -> enclosed("request_txn:<", operation, ">");
+                case Op.None unused -> {}
             }
         }
     }

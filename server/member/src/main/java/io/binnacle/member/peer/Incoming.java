@@ -79,9 +79,9 @@ final class Incoming {
 
     private static boolean isChange(Entry entry) {
         try {
-            var _ = MembershipChange.of(entry.type(), entry.data());
+            var unused = MembershipChange.of(entry.type(), entry.data());
             return true;
-        } catch (MalformedChange _) {
+        } catch (MalformedChange invalid) {
             return false;
         }
     }

@@ -115,7 +115,7 @@ final class PeerLink {
         loop.execute(() -> {
             if (stopped) return;
             pipeline.start();
-            for (StreamKind _ : StreamKind.values()) { // writers become active once the peer connects
+            for (StreamKind unused : StreamKind.values()) { // writers become active once the peer connects
                 LOG.atInfo()
                         .addKeyValue("local-member-id", self().hexId())
                         .addKeyValue("remote-peer-id", Member.hex(id))

@@ -47,7 +47,7 @@ final class Prober {
     }
 
     void start() {
-        var _ = loop.schedule(this::probe, PROBE_NANOS);
+        var unused = loop.schedule(this::probe, PROBE_NANOS);
         lookLater(UNHEALTHY_LOOK_NANOS);
     }
 
@@ -93,7 +93,7 @@ final class Prober {
                                 answered(0, why);
                             }
                         });
-        var _ = loop.schedule(this::probe, PROBE_NANOS);
+        var unused = loop.schedule(this::probe, PROBE_NANOS);
     }
 
     /** Validates a probe response. Returns the error, or an empty string if there is none. */
@@ -120,7 +120,7 @@ final class Prober {
     }
 
     private void lookLater(long nanos) {
-        var _ = loop.schedule(this::look, nanos);
+        var unused = loop.schedule(this::look, nanos);
     }
 
     private void look() {

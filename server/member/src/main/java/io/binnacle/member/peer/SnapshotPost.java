@@ -118,7 +118,7 @@ final class SnapshotPost implements PostAnswer.Outcome {
         }
         if (now - earliestNanos < 0) {
             waiting = true;
-            var _ = loop.schedule(
+            var unused = loop.schedule(
                     () -> {
                         waiting = false;
                         pump();
@@ -169,7 +169,7 @@ final class SnapshotPost implements PostAnswer.Outcome {
     }
 
     private void lookLater() {
-        var _ = loop.schedule(
+        var unused = loop.schedule(
                 () -> {
                     if (over) return;
                     long patience = bodyEnded

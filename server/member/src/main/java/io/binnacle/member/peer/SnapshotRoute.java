@@ -173,7 +173,7 @@ final class SnapshotRoute implements HttpHandler {
         }
 
         private void lookLater() {
-            var _ = exchange.loop().schedule(this::look, LOOK_NANOS);
+            var unused = exchange.loop().schedule(this::look, LOOK_NANOS);
         }
 
         private void look() {

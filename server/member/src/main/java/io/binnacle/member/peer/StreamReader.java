@@ -72,7 +72,7 @@ final class StreamReader {
 
     private void dialLater() {
         long wait = link.limits().redialNanos() - (loop.nanoTime() - dialledNanos);
-        var _ = loop.schedule(this::dial, Math.max(0, wait));
+        var unused = loop.schedule(this::dial, Math.max(0, wait));
     }
 
     /** One connection or connection attempt. */
@@ -214,7 +214,7 @@ final class StreamReader {
         }
 
         private void lookLater() {
-            var _ = loop.schedule(this::look, LOOK_NANOS);
+            var unused = loop.schedule(this::look, LOOK_NANOS);
         }
 
         private void look() {

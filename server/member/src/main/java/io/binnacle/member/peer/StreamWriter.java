@@ -119,7 +119,7 @@ final class StreamWriter {
     }
 
     private void beatLater() {
-        var _ = loop.schedule(this::beat, link.limits().heartbeatNanos());
+        var unused = loop.schedule(this::beat, link.limits().heartbeatNanos());
     }
 
     private void beat() {

@@ -60,7 +60,7 @@ final class UrlChoice {
             return url.file().isEmpty()
                     ? null
                     : HttpTarget.ofFile(url.secure(), Path.of(url.file()).toString());
-        } catch (MemberUrl.Invalid | InvalidPathException _) {
+        } catch (MemberUrl.Invalid | InvalidPathException invalid) {
             return null; // stored by a more lenient release, or sent by another server
         }
     }

@@ -62,7 +62,7 @@ public final class AuthService {
                         "AuthStatus",
                         AuthStatusRequest.getDefaultInstance(),
                         AuthStatusRequest.parser(),
-                        (call, _) ->
+                        (call, unused) ->
                                 // open to anyone, so drop any extra fields
                                 propose(call, Kind.AUTH_STATUS, AuthStatusRequest.getDefaultInstance())),
                 unary(

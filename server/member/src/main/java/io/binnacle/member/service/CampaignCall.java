@@ -103,7 +103,7 @@ final class CampaignCall implements CallReceiver {
         queue.awaitTurn(
                 own.getKey(),
                 own.getRev(),
-                _ -> {
+                unused -> {
                     waiting = null;
                     call.reply(Bytes.of(CampaignResponse.newBuilder()
                             .setHeader(header)

@@ -69,7 +69,7 @@ final class DowngradeCalls {
                 set,
                 outcome -> call.loop().execute(() -> {
                     switch (outcome) {
-                        case Outcome.Done _ -> answer(call);
+                        case Outcome.Done unused -> answer(call);
                         case Outcome.Refused(Refusal why) -> Services.refuse(call, why);
                     }
                 }));

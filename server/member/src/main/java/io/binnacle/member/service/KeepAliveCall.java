@@ -80,7 +80,7 @@ final class KeepAliveCall implements CallReceiver {
                 case Reply.Got(Long ttl) -> answer(header, id, ttl);
                 case Reply.Refused(Refusal why) when why == Refusal.LEASE_NOT_FOUND -> answer(header, id, 0);
                 case Reply.Refused(Refusal why) -> Services.refuse(call, why);
-                case Reply.Unreachable(String _) -> Services.refuse(call, Refusal.TIMEOUT);
+                case Reply.Unreachable(String unused) -> Services.refuse(call, Refusal.TIMEOUT);
             }
         });
     }

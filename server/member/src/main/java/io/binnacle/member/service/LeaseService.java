@@ -127,7 +127,7 @@ public final class LeaseService {
                 Services.refuse(call, why);
                 return;
             }
-            case Reply.Unreachable(String _) -> {
+            case Reply.Unreachable(String unused) -> {
                 Services.refuse(call, Refusal.TIMEOUT);
                 return;
             }

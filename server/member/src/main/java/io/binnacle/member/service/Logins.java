@@ -88,8 +88,8 @@ public final class Logins {
                 InternalAuthenticateRequest.newBuilder().setName(request.getName());
         switch (services.identities().scheme()) {
             case TokenScheme.Simple simple -> login.setSimpleToken(simple.prefix());
-            case TokenScheme.Jwt _ -> {} // signed locally once the entry is applied
-            case TokenScheme.None _ -> {
+            case TokenScheme.Jwt unused -> {} // signed locally once the entry is applied
+            case TokenScheme.None unused -> {
                 deny(call, request, Refusal.AUTHENTICATION_FAILED);
                 return;
             }

@@ -34,7 +34,7 @@ public final class WatchService {
 
         @Override
         public void executeLater(Runnable task) {
-            var _ = loop.schedule(task, 0); // a plain execute would run before pending socket I/O
+            var unused = loop.schedule(task, 0); // a plain execute would run before pending socket I/O
         }
     }
 

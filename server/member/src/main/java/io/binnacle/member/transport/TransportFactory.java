@@ -5,7 +5,7 @@ package io.binnacle.member.transport;
 public interface TransportFactory {
 
     /** For a member with no peers. */
-    TransportFactory NONE = (_, _, _) -> new NoTransport();
+    TransportFactory NONE = (memberId, clusterId, inbox) -> new NoTransport();
 
     /** Creates the transport for the given member and cluster. It passes what it receives to the inbox. */
     Transport open(long memberId, long clusterId, TransportInbox inbox);

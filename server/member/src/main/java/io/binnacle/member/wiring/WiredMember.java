@@ -126,7 +126,7 @@ public final class WiredMember {
         MemberSettings.Auth auth = settings.auth();
         Passwords passwords = new Passwords(offload, host.secrets(), auth.bcryptCost(), auth.hashersMax());
         HealthService health = new HealthService(services);
-        Consumer<Boolean> defragmenting = settings.calls().defragmentationPausesHealth() ? health::pause : _ -> {};
+        Consumer<Boolean> defragmenting = settings.calls().defragmentationPausesHealth() ? health::pause : unused -> {};
 
         List<RpcMethod> all = new ArrayList<>(inner);
         all.addAll(new AuthService(services, passwords, new Logins(services, passwords, offload)).methods());
@@ -208,7 +208,8 @@ public final class WiredMember {
 
     /** Closes a member whose agents never ran. A failure is only logged, so that it cannot hide why they did not. */
     public void closeUnstarted() {
-        try (AutoCloseable _ = member::close) {
+        AutoCloseable closing = member::close;
+        try (closing) {
             new AgentGroup("core", member.agents().core()).onClose();
         } catch (Exception failed) {
             LOG.atWarn()

@@ -142,7 +142,7 @@ class ReplayTest {
             theirs.put(pair.get(0).asText(), pair.get(1).asText("long"));
         }
         theirs.forEach((key, value) -> {
-            if (value.isEmpty()) ours.computeIfPresent(key, (same, _) -> ""); // long values are recorded as hashes
+            if (value.isEmpty()) ours.computeIfPresent(key, (same, unused) -> ""); // long values are recorded as hashes
         });
         if (bucket == Bucket.META) {
             for (String key : NOT_FROM_ENTRIES) {

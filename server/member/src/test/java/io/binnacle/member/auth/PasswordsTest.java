@@ -141,7 +141,7 @@ class PasswordsTest {
     @Test
     void anErrorKeepsNobodyWaiting() {
         for (int count = 0; count < 3; count++) {
-            passwords.hash(asker, "x", _ -> {
+            passwords.hash(asker, "x", unused -> {
                 throw new IllegalStateException("on purpose");
             });
         }

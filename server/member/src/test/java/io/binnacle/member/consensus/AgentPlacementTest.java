@@ -104,7 +104,7 @@ class AgentPlacementTest {
             return null;
         });
         logWriter.doWork();
-        disk.faults(_ -> null);
+        disk.faults(unused -> null);
 
         logWriter.doWork();
 
@@ -118,7 +118,7 @@ class AgentPlacementTest {
                 member.backend().committer(),
                 new AgentGroup("log", member.agents().log()),
                 new AgentGroup("core", member.agents().core()));
-        for (Agent agent : agents) threads.add(new AgentThread(agent, clock, (_, why) -> failures.add(why), 0));
+        for (Agent agent : agents) threads.add(new AgentThread(agent, clock, (unused, why) -> failures.add(why), 0));
         threads.forEach(AgentThread::start);
         try {
             member.publish();
@@ -159,7 +159,7 @@ class AgentPlacementTest {
                 clock,
                 new Random(1),
                 RaftLogger.SILENT,
-                _ -> all,
+                unused -> all,
                 BackendConfig.defaults(all, all, failures::add),
                 new WalConfig(1 << 20, 64 << 10),
                 Runnable::run,

@@ -85,7 +85,7 @@ class ClusterDutiesTest {
                     switch (answer) {
                         case HashAnswer.Hash(int hash, long at, long compacted, long current) ->
                             new Reply.Got<>(new KeysHash(current, hash ^ flip, compacted, at));
-                        case HashAnswer.Refused _ -> new Reply.Refused<>(Refusal.FUTURE_REVISION);
+                        case HashAnswer.Refused unused -> new Reply.Refused<>(Refusal.FUTURE_REVISION);
                     });
         }
 

@@ -56,7 +56,7 @@ class DamagedLogTest {
                     .setKey(ByteString.copyFromUtf8("k" + put))
                     .setValue(ByteString.copyFromUtf8("v"))
                     .build();
-            member.proposals().propose(Kind.PUT, Bytes.of(request.toByteArray()), Identity.NONE, _ -> {});
+            member.proposals().propose(Kind.PUT, Bytes.of(request.toByteArray()), Identity.NONE, unused -> {});
             life.run(() -> member.consensus().pendingProposals() == 0);
         }
         life.run(() -> member.published().kv().revision() == PUTS + 1);

@@ -40,7 +40,7 @@ class EarlyReadingTest {
             new SystemClock(),
             new Random(1),
             RaftLogger.SILENT,
-            _ -> () -> {},
+            unused -> () -> {},
             BackendConfig.defaults(() -> {}, () -> {}, why -> {}),
             WalConfig.DEFAULT,
             work::add,

@@ -174,13 +174,13 @@ class EveryCallTest {
                                 new Member(self.id(), self.peerUrls(), false, "", List.of()).toJson(),
                                 Leadership.ANY_TERM,
                                 member.clock().nanoTime() + TimeUnit.SECONDS.toNanos(5 + group.random.nextInt(20)),
-                                _ -> call.answers++);
+                                unused -> call.answers++);
             }
             default -> member.readBarrier(call);
         }
     }
 
     private static void propose(LocalMember member, Called call, Kind kind, byte[] request) {
-        member.proposals().propose(kind, Bytes.of(request), Identity.NONE, _ -> call.answers++);
+        member.proposals().propose(kind, Bytes.of(request), Identity.NONE, unused -> call.answers++);
     }
 }

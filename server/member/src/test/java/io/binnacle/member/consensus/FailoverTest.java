@@ -36,7 +36,7 @@ class FailoverTest {
         SimGroup.Node follower = group.node(group.awaitLeader().equals(group.node("m1")) ? "m2" : "m1");
         long id = follower.member().id();
         follower.crash(false);
-        group.network.cut((from, _) -> from == id);
+        group.network.cut((from, unused) -> from == id);
         follower.start();
         group.pass(500);
         assertThat(follower.member().isReady()).isFalse();

@@ -22,9 +22,9 @@ class PendingCallsTest {
 
         assertThat(pending.take(1)).isNotNull();
         assertThat(pending.take(1)).isNull();
-        pending.expire(150, _ -> Refusal.TIMEOUT);
+        pending.expire(150, unused -> Refusal.TIMEOUT);
         assertThat(answered).isEmpty();
-        pending.expire(200, _ -> Refusal.TIMEOUT);
+        pending.expire(200, unused -> Refusal.TIMEOUT);
 
         assertThat(answered).containsExactly("2 TIMEOUT");
         assertThat(pending.take(2)).isNull();
@@ -39,13 +39,13 @@ class PendingCallsTest {
 
         assertThat(few.reserve(large)).as("one always may").isTrue();
         assertThat(few.reserve(small)).isFalse();
-        few.add(new Proposal(1, large, 100, Leadership.ANY_TERM, _ -> {}));
+        few.add(new Proposal(1, large, 100, Leadership.ANY_TERM, unused -> {}));
         few.take(1);
         for (int at = 0; at < 2; at++) assertThat(few.reserve(small)).isTrue();
         assertThat(few.reserve(small)).isFalse();
-        few.add(new Proposal(2, small, 100, Leadership.ANY_TERM, _ -> {}));
-        few.add(new Proposal(3, small, 300, Leadership.ANY_TERM, _ -> {}));
-        few.expire(200, _ -> Refusal.TIMEOUT);
+        few.add(new Proposal(2, small, 100, Leadership.ANY_TERM, unused -> {}));
+        few.add(new Proposal(3, small, 300, Leadership.ANY_TERM, unused -> {}));
+        few.expire(200, unused -> Refusal.TIMEOUT);
         assertThat(few.bytes()).isEqualTo(40);
         few.refuseAll(Refusal.STOPPED);
         assertThat(few.bytes()).isZero();
@@ -54,9 +54,9 @@ class PendingCallsTest {
     @Test
     void expiryGoesByTheMonotonicClockAlsoWhereItWraps() {
         add(1, Long.MIN_VALUE + 5); // wrapped around, so later than the maximum value
-        pending.expire(Long.MAX_VALUE, _ -> Refusal.TIMEOUT);
+        pending.expire(Long.MAX_VALUE, unused -> Refusal.TIMEOUT);
         assertThat(answered).isEmpty();
-        pending.expire(Long.MIN_VALUE + 5, _ -> Refusal.TIMEOUT);
+        pending.expire(Long.MIN_VALUE + 5, unused -> Refusal.TIMEOUT);
         assertThat(answered).containsExactly("1 TIMEOUT");
     }
 

@@ -83,7 +83,7 @@ class PowerLossTest {
                 if (!isFault(ended)) throw new AssertionError("seed " + seed + ": " + ended, ended);
                 powerLosses++;
             }
-            disk.faults(_ -> null);
+            disk.faults(unused -> null);
             trace.append(time.nanos())
                     .append(' ')
                     .append(disk.operations())

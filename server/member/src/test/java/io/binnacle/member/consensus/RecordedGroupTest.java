@@ -185,7 +185,7 @@ class RecordedGroupTest {
                                 clock,
                                 new Random(2),
                                 RaftLogger.SILENT,
-                                _ -> () -> handles.forEach(SimScheduler.Handle::wake),
+                                unused -> () -> handles.forEach(SimScheduler.Handle::wake),
                                 backend,
                                 WalConfig.DEFAULT,
                                 Runnable::run,

@@ -26,7 +26,7 @@ class RemovalCrashTest {
             stays.member()
                     .raft()
                     .proposeConfChange(
-                            ConfChangeType.REMOVE_NODE, id, null, Leadership.ANY_TERM, Long.MAX_VALUE, _ -> {});
+                            ConfChangeType.REMOVE_NODE, id, null, Leadership.ANY_TERM, Long.MAX_VALUE, unused -> {});
             group.until("the removal", () -> witness.membership().member(id) == null);
             stays.crash(true);
             leaves.crash(false);

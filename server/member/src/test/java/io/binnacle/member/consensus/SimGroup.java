@@ -139,7 +139,7 @@ final class SimGroup {
                     log,
                     scheduler.offload(TimeUnit.MILLISECONDS.toNanos(20)),
                     ReadAhead.BY_TURNS,
-                    (id, _, inbox) -> {
+                    (id, unused, inbox) -> {
                         network.up(id, port(inbox));
                         return network.transport(id, new ArrayList<>(), clock::nanoTime);
                     },
@@ -224,7 +224,8 @@ final class SimGroup {
 
         /** Stalls or resumes database commits. */
         void stallCommits(boolean stall) {
-            handles.get(List.of(MemberThread.values()).indexOf(MemberThread.COMMITTER)).stall(stall);
+            handles.get(List.of(MemberThread.values()).indexOf(MemberThread.COMMITTER))
+                    .stall(stall);
         }
 
         long applied() {
@@ -329,7 +330,7 @@ final class SimGroup {
 
     /** The cluster as reported by the given member. */
     static RemoteCluster remote(Node node) {
-        return remote(_ -> node);
+        return remote(unused -> node);
     }
 
     /** The cluster as reported by the member at the first of the URLs. */

@@ -88,7 +88,8 @@ public final class SimMember {
                 new MemberSettings.Calls(1 << 16, second, 128, second, WatchLimits.defaults(1 << 20), 10_000, false),
                 new MemberSettings.Auth(new TokenScheme.Simple(secrets), 4, false, 2),
                 new MemberSettings.Duties(5 * second, true, 0, new CompactionPolicy.Off(), 0));
-        PeerCalls nobody = (_, _, _, _, _, _, then) -> then.accept(new PeerAnswer.Failed("nobody"));
+        PeerCalls nobody =
+                (urls, method, path, headers, body, timeout, then) -> then.accept(new PeerAnswer.Failed("nobody"));
         var listening = new AmnesiaGuard.Listening(0, () -> false);
         WiredMember wired = new WiredMember(
                 settings,
@@ -118,7 +119,7 @@ public final class SimMember {
                 clock,
                 random,
                 RaftLogger.SILENT,
-                _ -> () -> {},
+                unused -> () -> {},
                 backend,
                 WalConfig.DEFAULT,
                 Runnable::run,

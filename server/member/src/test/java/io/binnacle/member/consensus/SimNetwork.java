@@ -196,7 +196,8 @@ final class SimNetwork {
                 if (!ports.containsKey(id) || !reached.contains(id) || cut.test(self, id) || cut.test(id, self)) {
                     return INACTIVE;
                 }
-                return since.computeIfAbsent(self, _ -> new HashMap<>()).computeIfAbsent(id, _ -> nanos.getAsLong());
+                return since.computeIfAbsent(self, unused -> new HashMap<>())
+                        .computeIfAbsent(id, unused -> nanos.getAsLong());
             }
         };
     }

@@ -88,8 +88,8 @@ class SlowDatabaseTest {
         member.proposals().propose(Kind.PUT, Bytes.of(put.toByteArray()), Identity.NONE, outcome -> {
             waiting--;
             switch (outcome) {
-                case Outcome.Done _ -> acknowledged++;
-                case Outcome.Refused _ -> refused++;
+                case Outcome.Done unused -> acknowledged++;
+                case Outcome.Refused unused -> refused++;
             }
         });
     }

@@ -40,7 +40,8 @@ class DirectRequestsTest {
             }
             headers.remove("Date");
             headers.computeIfPresent(
-                    "X-Server-Version", (_, version) -> version.equals("3.7.1") ? SemVer.SERVER.toString() : version);
+                    "X-Server-Version",
+                    (unused, version) -> version.equals("3.7.1") ? SemVer.SERVER.toString() : version);
             String body = parts[1];
             if ("chunked".equals(headers.remove("Transfer-Encoding"))) {
                 // etcd cuts this response short; Binnacle completes it.

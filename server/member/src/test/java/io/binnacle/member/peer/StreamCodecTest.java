@@ -32,7 +32,7 @@ class StreamCodecTest {
 
     private static List<Message> decode(StreamKind kind, long local, long remote, List<Bytes> pieces) throws BadFrame {
         List<Message> messages = new ArrayList<>();
-        StreamDecoder decoder = kind.decoder(local, remote, (message, _) -> messages.add(message));
+        StreamDecoder decoder = kind.decoder(local, remote, (message, unused) -> messages.add(message));
         for (Bytes piece : pieces) decoder.feed(piece);
         return messages;
     }

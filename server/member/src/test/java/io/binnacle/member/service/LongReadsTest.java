@@ -59,7 +59,7 @@ class LongReadsTest {
                 20_000,
                 Long.MAX_VALUE);
         methods.addAll(new KvService(services, aside::add, KvService.LOOP_KEYS_MAX).methods());
-        methods.addAll(new MaintenanceService(services, aside::add, _ -> {}).methods());
+        methods.addAll(new MaintenanceService(services, aside::add, unused -> {}).methods());
         for (int key = 0; key < LARGE_KEYS; key++) put("large" + key, new byte[1 << 20]);
     }
 

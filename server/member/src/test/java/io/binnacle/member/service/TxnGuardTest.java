@@ -46,7 +46,7 @@ class TxnGuardTest {
     private final KvExecutor kv;
 
     TxnGuardTest() throws Exception {
-        store = MvccStore.restore(new ModelBackend(), new MvccConfig(1000, 0), (_, _) -> {});
+        store = MvccStore.restore(new ModelBackend(), new MvccConfig(1000, 0), (key, lease) -> {});
         kv = new KvExecutor(store, NO_LEASES);
         kv.put(put("1"));
         kv.put(put("2"));

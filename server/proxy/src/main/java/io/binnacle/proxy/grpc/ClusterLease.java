@@ -56,7 +56,7 @@ record ClusterLease(Upstream upstream, long id, long revision) {
     /** Revokes the lease, deleting the attached keys. */
     void revoke() throws Refused, InterruptedException {
         LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(id).build();
-        var _ = upstream.ask(
+        var unused = upstream.ask(
                 SERVICE + "LeaseRevoke", false, Bytes.of(request.toByteArray()), Caller.self(REVOKE_SECONDS_MAX));
     }
 }

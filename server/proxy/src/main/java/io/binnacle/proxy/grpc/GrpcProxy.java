@@ -130,7 +130,7 @@ public final class GrpcProxy implements AutoCloseable {
     public static String trouble(Upstream through) throws InterruptedException {
         Caller self = Caller.self(HEALTH_SECONDS_MAX);
         try {
-            var _ = through.ask("/etcdserverpb.KV/Range", true, Bytes.of(new byte[] {0x0a, 1, 'a'}), self);
+            var unused = through.ask("/etcdserverpb.KV/Range", true, Bytes.of(new byte[] {0x0a, 1, 'a'}), self);
             return "";
         } catch (Refused refused) {
             boolean overdue = refused.status().code() == Code.DEADLINE_EXCEEDED;

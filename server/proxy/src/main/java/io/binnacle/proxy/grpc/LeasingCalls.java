@@ -82,7 +82,8 @@ final class LeasingCalls {
     }
 
     private void change(Bytes mark, long created, Op change, Caller caller) throws Refused, InterruptedException {
-        var _ = ask(new Txn(List.of(created(mark, Bytes.EMPTY, EQUAL, created)), List.of(change), List.of()), caller);
+        var unused =
+                ask(new Txn(List.of(created(mark, Bytes.EMPTY, EQUAL, created)), List.of(change), List.of()), caller);
     }
 
     /** Deletes a mark if it was created at this revision. */

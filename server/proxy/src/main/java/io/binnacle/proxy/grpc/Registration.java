@@ -90,7 +90,7 @@ final class Registration implements Runnable {
         String metadata = new JsonObject().put("name", name).toString();
         JsonObject value = new JsonObject().put("Op", 0).put("Addr", address).put("Metadata", metadata);
         Put entry = new Put(Bytes.utf8(prefix + "/" + address), value.toBytes(), granted.id(), false, false, false);
-        var _ = ask("Put", entry);
+        var unused = ask("Put", entry);
         LOG.atInfo()
                 .addKeyValue("addr", address)
                 .addKeyValue("lease-ttl", ttlSeconds)

@@ -140,7 +140,7 @@ final class WatchStream implements CallReceiver, Watcher.Owner {
 
     private void release() {
         for (long id : entries.keySet()) {
-            var _ = remove(id);
+            var unused = remove(id);
         }
     }
 

@@ -32,7 +32,8 @@ record WrittenSpan(Bytes key, Bytes rangeEnd, boolean leased) {
                     left.addAll(txn.success());
                     left.addAll(txn.failure());
                 }
-                case Range _, Op.None _ -> {}
+                case Range unused -> {}
+                case Op.None unused -> {}
             }
         }
         return spans;

@@ -163,7 +163,7 @@ final class FakeMember implements AutoCloseable {
         void pump() {
             while (next >= 0 && !call.ended() && call.writable()) {
                 if (random.nextInt(4) == 0) { // random pause
-                    var _ = call.loop().schedule(this::pump, 100_000);
+                    var unused = call.loop().schedule(this::pump, 100_000);
                     return;
                 }
                 List<Event> events = new ArrayList<>(history.from(next, 1 + random.nextInt(5)));
