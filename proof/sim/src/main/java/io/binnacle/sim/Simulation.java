@@ -2,6 +2,8 @@ package io.binnacle.sim;
 
 import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.base.Check;
+import io.binnacle.member.autopilot.AutopilotSettings;
+import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.consensus.MemberSetup;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.raft.Message;
@@ -9,6 +11,7 @@ import io.binnacle.sim.check.FinalChecks;
 import io.binnacle.sim.check.Invariants;
 import io.binnacle.sim.check.KvHistory;
 import io.binnacle.sim.check.Loyalty;
+import io.binnacle.sim.check.Restraint;
 import io.binnacle.sim.check.WireInvariants;
 import io.binnacle.sim.client.ClientKind;
 import io.binnacle.sim.client.Insistent;
@@ -50,6 +53,10 @@ final class Simulation implements Cluster, LifeWatcher {
 
     private static final long SETTLE_NANOS_MAX = 60 * SECOND;
     private static final long QUOTA_BYTES = 400 << 10;
+    private static final long PATIENCE_NANOS = 4 * SECOND;
+    /** Most runs have an autopilot. */
+    private static final List<Mode> MODES = List.of(Mode.OFF, Mode.SELF, Mode.SELF, Mode.FULL, Mode.FULL);
+
     private static final long STEP_NANOS = SECOND / 10;
 
     private final long seed;
@@ -68,6 +75,8 @@ final class Simulation implements Cluster, LifeWatcher {
     private final Invariants invariants = new Invariants();
     private final WireInvariants wire = new WireInvariants();
     private final Loyalty loyalty = new Loyalty();
+    private final Restraint restraint;
+    private final AutopilotSettings autopilot;
     private final Workload workload;
     private final Retention retention;
     private @Nullable Host leader;
@@ -95,6 +104,9 @@ final class Simulation implements Cluster, LifeWatcher {
         this.retention = new Retention(world, workload.records());
         if (workload.fillsUp()) setups.quotaBytes(QUOTA_BYTES);
         this.faults = new Faults(world, this, net);
+        this.restraint = new Restraint(faults.counts().keySet());
+        this.autopilot =
+                new AutopilotSettings(MODES.get(world.stream("autopilot").nextInt(MODES.size())), PATIENCE_NANOS);
     }
 
     /** Runs the simulation. Any violation is returned in the report. */
@@ -130,6 +142,7 @@ final class Simulation implements Cluster, LifeWatcher {
     }
 
     private void live() {
+        world.note("autopilot " + autopilot.mode().label());
         for (int number = 1; number <= setups.members(); number++) hosts.add(newHost());
         for (Host host : hosts) world.after(random.nextLong(SECOND / 2), () -> restart(host));
         workload.start();
@@ -334,6 +347,7 @@ final class Simulation implements Cluster, LifeWatcher {
         try {
             Host host = new Host(world, ++hostsMade, net, this);
             host.compaction(retention.policy());
+            host.autopilot(autopilot);
             faults.know(host);
             return host;
         } catch (IOException failed) {
@@ -413,6 +427,7 @@ final class Simulation implements Cluster, LifeWatcher {
     @Override
     public void turned(Life life) {
         retention.look(life);
+        if (!endToEnd) restraint.look(life);
         if (!invariants.look(life, !endToEnd)) return;
         leaderChanges++;
         if (!endToEnd) Leavers.judge(life);

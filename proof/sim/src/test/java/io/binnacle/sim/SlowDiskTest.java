@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.base.Seed;
+import io.binnacle.base.status.AutopilotStatus.Taken;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
+import io.binnacle.member.autopilot.AutopilotSettings;
+import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.MemberLimits;
 import io.binnacle.sim.client.Rpc;
@@ -76,6 +79,33 @@ class SlowDiskTest {
         write(follower, 10 * SECOND);
 
         assertThat(script.member(next).consensus().leadership().term()).isEqualTo(term);
+        assertThat(actions(leader)).containsExactly("hand-over");
+        assertThat(actions(next)).isEmpty();
+    }
+
+    @Test
+    void withoutAutopilotASlowOrStalledLeaderKeepsItsOfficeAndItsClients() throws Exception {
+        leader.stop();
+        leader.autopilot(new AutopilotSettings(Mode.OFF, SECOND));
+        script.start(leader);
+        script.awaitReady();
+        script.lead(leader);
+
+        slow(leader, SLOW);
+        write(follower, 6 * SECOND);
+        delay(leader, DATABASE, 40 * SECOND);
+        write(follower, 5 * SECOND);
+
+        assertThat(script.member(leader).diskHealth().isStalled()).isTrue();
+        assertThat(script.leader()).isEqualTo(leader);
+        assertThat(script.ask(leader, "KV/Put", put("v"), PutResponse.parser())).isInstanceOf(Rpc.Answered.class);
+        assertThat(actions(leader)).isEmpty();
+    }
+
+    private List<String> actions(Host host) {
+        return script.member(host).autopilot().recent().stream()
+                .map(Taken::action)
+                .toList();
     }
 
     @Test
@@ -84,7 +114,8 @@ class SlowDiskTest {
         delay(follower, LOG, 60 * SECOND);
         write(leader, 2 * SECOND + SECOND / 2);
         LocalMember ahead = script.member(follower);
-        assertThat(ahead.published().appliedIndex()).isGreaterThan(ahead.backend().consistentIndex() + 10);
+        assertThat(ahead.published().appliedIndex())
+                .isGreaterThan(ahead.backend().consistentIndex() + 10);
         write(leader, 3 * SECOND); // the peers ask how far it is
 
         follower.kill(true);
@@ -144,6 +175,7 @@ class SlowDiskTest {
                 .asString()
                 .contains("UNAVAILABLE", "the disk of this member has stalled");
         assertThat(stalled.diskHealth().isDead()).isFalse();
+        assertThat(actions(leader)).containsExactlyInAnyOrder("shed-clients", "hand-over");
         leader.disk().faults(_ -> null);
         script.until("it is given up", stalled.diskHealth()::isDead);
 

@@ -183,7 +183,8 @@ final class MemberFactory {
                 new MemberSetup.Apply(
                         config.ops().warningApplyNanos(),
                         config.gates().isOn("PriorityRequest"),
-                        config.auth().tokenTtlNanos()));
+                        config.auth().tokenTtlNanos()),
+                config.autopilot());
     }
 
     private static RaftLogger raftLogger() {

@@ -12,6 +12,8 @@ import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.EtcdFlags;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.etcd.flags.OwnFlags;
+import io.binnacle.member.autopilot.AutopilotSettings;
+import io.binnacle.member.autopilot.Mode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,6 +98,31 @@ class OwnFlagsTest {
                         "unrecognized environment variable: BINNACLE_JAVA_OPT",
                         "unrecognized environment variable: BINNACLE_NAME",
                         "unrecognized environment variable: ETCD_KEEP_COMPILER_PRIORITY=true");
+    }
+
+    private static AutopilotSettings autopilot(Path directory, String yaml) throws Exception {
+        Path file = Files.writeString(directory.resolve("etcd.yaml"), yaml);
+        return Etcd.configure(Flags.parse(EtcdFlags.all(), List.of("--config-file=" + file)), Map.of(), line -> {})
+                .autopilot();
+    }
+
+    @Test
+    void aFileTakesOffWithoutQuotesAndADurationWithItsUnit(@TempDir Path directory) throws Exception {
+        assertThat(autopilot(directory, "name: a")).isEqualTo(new AutopilotSettings(Mode.SELF, 300_000_000_000L));
+        assertThat(autopilot(directory, "autopilot: off\nautopilot-patience: 30s"))
+                .isEqualTo(new AutopilotSettings(Mode.OFF, 30_000_000_000L));
+        assertThat(autopilot(directory, "autopilot: full\nautopilot-patience: 2000000000"))
+                .isEqualTo(new AutopilotSettings(Mode.FULL, 2_000_000_000L));
+    }
+
+    @Test
+    void anUnknownModeAndAPatienceWithoutItsUnitAreRefused(@TempDir Path directory) {
+        assertThatThrownBy(() -> autopilot(directory, "autopilot: on"))
+                .hasMessage("--autopilot must be off, self or full (set to \"on\")");
+        assertThatThrownBy(() -> autopilot(directory, "autopilot-patience: 300"))
+                .hasMessage("--autopilot-patience must be at least 1s (set to 300ns)");
+        assertThatThrownBy(() -> autopilot(directory, "autopilot-patience: soon"))
+                .hasMessageContainingAll("string \"soon\"", "autopilot-patience");
     }
 
     @Test

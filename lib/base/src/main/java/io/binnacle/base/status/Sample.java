@@ -1,5 +1,7 @@
 package io.binnacle.base.status;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * What a member says about itself.
  *
@@ -9,6 +11,7 @@ package io.binnacle.base.status;
  * @param fileBytes the size of the database file
  * @param inUseBytes the part of it that holds data
  * @param quotaBytes 0 if there is no quota, or it is unknown
+ * @param autopilot null if the member has none, or did not tell
  */
 public record Sample(
         Server server,
@@ -19,7 +22,37 @@ public record Sample(
         long appliedIndex,
         long fileBytes,
         long inUseBytes,
-        long quotaBytes) {
+        long quotaBytes,
+        @Nullable AutopilotStatus autopilot) {
+
+    /** A sample that says nothing of an autopilot. */
+    public Sample(
+            Server server,
+            String version,
+            boolean hasLeader,
+            long leader,
+            long committedIndex,
+            long appliedIndex,
+            long fileBytes,
+            long inUseBytes,
+            long quotaBytes) {
+        this(server, version, hasLeader, leader, committedIndex, appliedIndex, fileBytes, inUseBytes, quotaBytes, null);
+    }
+
+    /** A copy with this status of its autopilot. */
+    public Sample with(@Nullable AutopilotStatus other) {
+        return new Sample(
+                server,
+                version,
+                hasLeader,
+                leader,
+                committedIndex,
+                appliedIndex,
+                fileBytes,
+                inUseBytes,
+                quotaBytes,
+                other);
+    }
 
     /** Which program a member runs. */
     public enum Server {

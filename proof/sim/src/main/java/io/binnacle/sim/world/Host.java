@@ -5,6 +5,7 @@ import io.binnacle.io.DiskFile;
 import io.binnacle.io.sim.PowerLost;
 import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimDisk;
+import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.cluster.CompactionPolicy;
 import io.binnacle.member.consensus.MemberSetup;
 import io.binnacle.member.start.StartError;
@@ -33,6 +34,7 @@ public final class Host {
     private @Nullable Life life;
     private @Nullable Bounds bounds;
     private CompactionPolicy compaction = new CompactionPolicy.Off();
+    private AutopilotSettings autopilot = AutopilotSettings.DEFAULT;
     private long pausedUntilNanos;
     private int lives;
     private boolean joined;
@@ -108,6 +110,11 @@ public final class Host {
         return compaction;
     }
 
+    /** Sets the autopilot of all processes subsequently started on this host. */
+    public void autopilot(AutopilotSettings ofAll) {
+        autopilot = ofAll;
+    }
+
     /** Whether its member joined an existing cluster, and so may have been a learner. */
     public boolean joined() {
         return joined;
@@ -134,7 +141,7 @@ public final class Host {
         lives++;
         joined |= setup.cluster().joinsExisting();
         try {
-            Life made = new Life(world, this, net, setup, watcher, random.split());
+            Life made = new Life(world, this, net, setup.with(autopilot), watcher, random.split());
             if (disk.isOff()) throw new PowerLost("a machine");
             life = made;
             watcher.started(made);

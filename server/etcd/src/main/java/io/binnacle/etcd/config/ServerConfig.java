@@ -4,6 +4,7 @@ import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.FeatureGates;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.etcd.log.LogSettings;
+import io.binnacle.member.autopilot.AutopilotSettings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +30,7 @@ public record ServerConfig(
         FeatureGates gates,
         CheckFlags checks,
         OperationSettings ops,
+        AutopilotSettings autopilot,
         LogSettings log) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerConfig.class);
@@ -73,6 +75,7 @@ public record ServerConfig(
                 gates,
                 checks,
                 ops,
+                AutopilotFlags.settings(flags),
                 log);
     }
 

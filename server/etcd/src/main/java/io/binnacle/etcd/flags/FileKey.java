@@ -1,5 +1,6 @@
 package io.binnacle.etcd.flags;
 
+import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.json.JsonWriter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -38,6 +39,10 @@ sealed interface FileKey {
     enum Kind {
         /** A string. */
         TEXT,
+        /** A string, which may be {@code on} or {@code off}. Without quotes, YAML makes booleans of those. */
+        WORD,
+        /** A duration, in nanoseconds or as on the command line. */
+        PERIOD,
         /** True or false. */
         BOOL,
         /** A signed 64-bit integer; also used for durations, in nanoseconds. */
@@ -71,6 +76,11 @@ sealed interface FileKey {
     static Object read(Leaf leaf, Object json) throws Mismatch {
         return switch (leaf.kind()) {
             case TEXT -> text(json, leaf.goType());
+            case WORD -> json instanceof Boolean on ? (on ? "on" : "off") : text(json, leaf.goType());
+            case PERIOD ->
+                json instanceof String text
+                        ? period(text, leaf.goType())
+                        : read(new Leaf(leaf.flag(), Kind.SIGNED, leaf.goType()), json);
             case BOOL -> {
                 if (json instanceof Boolean bool) yield bool;
                 throw new Mismatch(kindOf(json), leaf.goType());
@@ -91,6 +101,14 @@ sealed interface FileKey {
     private static String text(Object json, String goType) throws Mismatch {
         if (json instanceof String text) return text;
         throw new Mismatch(kindOf(json), goType);
+    }
+
+    private static Object period(String text, String goType) throws Mismatch {
+        try {
+            return FlagValue.DURATION.read(text);
+        } catch (FlagValue.Invalid invalid) {
+            throw new Mismatch("string " + GoQuote.quote(text), goType);
+        }
     }
 
     private static Object number(Object json, String goType, BigInteger from, BigInteger below) throws Mismatch {

@@ -77,6 +77,10 @@ final class FileKeys {
 
     private static Leaf leaf(Definition definition) {
         String name = definition.name();
+        if (definition.support() == Flags.Support.OWN) {
+            if (definition.type() == FlagValue.TEXT) return new Leaf(name, Kind.WORD, STRING);
+            if (definition.type() == FlagValue.DURATION) return new Leaf(name, Kind.PERIOD, DURATION);
+        }
         return switch (definition.type()) {
             case BOOL -> bool(name);
             case INT -> new Leaf(name, Kind.SIGNED, name.equals("quota-backend-bytes") ? "int64" : "int");

@@ -32,11 +32,22 @@ public final class OwnFlags {
     public record LauncherVariable(String name, String initial, String help) {}
 
     /** The member's settings. */
-    public static final List<Setting> MEMBER = List.of(new Setting(
-            "keep-compiler-priority",
-            FlagValue.BOOL,
-            "false",
-            "Do not lower the priority of the JVM's compiler on a machine with two or three processors."));
+    public static final List<Setting> MEMBER = List.of(
+            new Setting(
+                    "autopilot",
+                    FlagValue.TEXT,
+                    "self",
+                    "What the member does by itself: 'off', 'self', or 'full' to change members and compact too."),
+            new Setting(
+                    "autopilot-patience",
+                    FlagValue.DURATION,
+                    "5m",
+                    "How long another member must be silent, or a foreign learner wait, before the autopilot acts."),
+            new Setting(
+                    "keep-compiler-priority",
+                    FlagValue.BOOL,
+                    "false",
+                    "Do not lower the priority of the JVM's compiler on a machine with two or three processors."));
 
     /** The launchers' variables. */
     public static final List<LauncherVariable> LAUNCHER = List.of(

@@ -1,5 +1,8 @@
 package io.binnacle.etcd.http;
 
+import io.binnacle.base.Bytes;
+import io.binnacle.base.json.JsonWriter;
+import io.binnacle.base.status.AutopilotStatus;
 import io.binnacle.etcd.metrics.Metrics;
 import io.binnacle.etcd.metrics.MetricsHttp;
 import io.binnacle.io.Offload;
@@ -16,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The non-gRPC HTTP endpoints of a client port: JSON gateway, version, health, metrics and debugging. A metrics port
- * serves only health and metrics, without access control. Safe to use from any event loop.
+ * serves only health, metrics and the autopilot's status, without access control. Safe to use from any event loop.
  */
 public final class ClientHttp implements HttpHandler {
 
@@ -72,10 +75,16 @@ public final class ClientHttp implements HttpHandler {
         HttpRoutes.Builder routes = HttpRoutes.builder(PlainAnswers::notFound);
         routes.exact("/metrics", new MetricsHttp(metrics::text, offload));
         routes.exact("/health", PlainAnswers.getOnly(health::health));
+        routes.exact(AutopilotStatus.PATH, PlainAnswers.getOnly(exchange -> autopilot(exchange, member)));
         for (String probe : HealthHttp.PROBES) {
             routes.exact(probe, PlainAnswers.getOnly(exchange -> health.probe(exchange, probe)));
         }
         return routes;
+    }
+
+    private static void autopilot(HttpExchange exchange, LocalMember member) {
+        JsonWriter json = member.autopilot().status().write(new JsonWriter(new StringBuilder()));
+        exchange.respond(200, Metadata.of("Content-Type", "application/json"), Bytes.utf8(json + "\n"));
     }
 
     @Override

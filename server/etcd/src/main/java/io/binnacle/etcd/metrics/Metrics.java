@@ -69,6 +69,7 @@ public final class Metrics {
                 "Number of WAL syncs required by entries, terms or votes.",
                 member.agents()::logSyncs);
         disk(member);
+        AutopilotSeries.add(series, member.autopilot());
         series.read(
                 "binnacle_leases",
                 "gauge",

@@ -4,6 +4,7 @@ import io.binnacle.base.command.GoDuration;
 import io.binnacle.io.Agent;
 import io.binnacle.io.WatchedDisk;
 import io.binnacle.member.apply.Member;
+import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.consensus.DiskHealth;
 import io.binnacle.member.consensus.Leadership;
 import io.binnacle.member.consensus.LocalMember;
@@ -52,9 +53,11 @@ public final class DiskWatchdog implements Agent {
         boolean stalled = health.isStalled();
         boolean shed = health.sheds();
         long waitedNanos = health.waitedNanos();
-        health.waited(disk.look() * PERIOD_NANOS, member.membership().voters() > 2);
+        boolean mayShed = shed || member.autopilot().mayTake(Action.SHED_CLIENTS);
+        health.waited(disk.look() * PERIOD_NANOS, mayShed && member.membership().voters() > 2);
         if (health.isStalled() != stalled) log(!stalled, Math.max(waitedNanos, health.waitedNanos()));
         if (health.sheds() != shed) {
+            if (!shed) member.autopilot().take(Action.SHED_CLIENTS, reason());
             transferred = false;
             listener.sheds(!shed);
         }
@@ -65,10 +68,15 @@ public final class DiskWatchdog implements Agent {
     private void transfer() {
         Leadership now = member.consensus().leadership();
         Member heir = now.local() ? LeadershipHandover.successor(member) : null;
-        if (heir == null) return;
+        if (heir == null || !member.autopilot().take(Action.HAND_OVER, reason())) return;
         transferred = true;
         member.counts().slowDiskTransfers.increment();
         member.raft().transferLeadership(heir.id(), now.term());
+    }
+
+    private String reason() {
+        return "its disk has not answered for "
+                + GoDuration.format(member.diskHealth().waitedNanos());
     }
 
     private void log(boolean stalled, long nanos) {

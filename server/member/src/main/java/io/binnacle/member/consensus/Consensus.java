@@ -5,6 +5,7 @@ import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Waker;
 import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.autopilot.Autopilot;
 import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.MemoryStorage;
 import io.binnacle.raft.Message;
@@ -98,13 +99,14 @@ public final class Consensus implements Agent {
             Waker waker,
             MemberSetup setup,
             RequestEnds ends,
+            Autopilot autopilot,
             MemberLimits limits,
             Supplier<Admission.Policy> policy) {
         this.raft = raft;
         this.log = log;
         this.handoff = handoff;
         this.appends = new PendingAppends(handoff.writer(), limits);
-        this.slowLeader = new SlowLeader(raft, clock, setup.timing(), ends.counts());
+        this.slowLeader = new SlowLeader(raft, clock, setup.timing(), ends.counts(), autopilot);
         this.apply = apply;
         this.pending = pending;
         this.proposals = new ProposalQueue(raft, pending, transport, clock, setup.timing(), ends);

@@ -19,6 +19,7 @@ import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.autopilot.Autopilot;
 import io.binnacle.member.logging.SlowRequests;
 import io.binnacle.mvcc.MvccStore;
 import java.io.IOException;
@@ -125,6 +126,11 @@ public final class LocalMember {
     /** The latest published state. */
     public Published published() {
         return parts.apply().published();
+    }
+
+    /** What the member may do by itself, and has done. */
+    public Autopilot autopilot() {
+        return parts.autopilot();
     }
 
     /** Whether the disk answers. */

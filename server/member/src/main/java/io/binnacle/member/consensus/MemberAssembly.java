@@ -12,6 +12,7 @@ import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.Quota;
 import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.autopilot.Autopilot;
 import io.binnacle.member.logging.SlowRequests;
 import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.MemoryStorage;
@@ -41,6 +42,7 @@ public final class MemberAssembly {
     private final Supplier<Admission.Policy> policy;
     private final PendingCalls pending = new PendingCalls();
     private final Quota quota;
+    private final Autopilot autopilot;
     private final SnapFiles snapFiles;
     private final SnapshotInstall install;
     private final SelfRemoval selfRemoval;
@@ -63,6 +65,7 @@ public final class MemberAssembly {
         this.log = log;
         this.clock = world.clock();
         this.quota = new Quota(backend, setup.storage().quotaBytes());
+        this.autopilot = new Autopilot(setup.autopilot(), clock);
         this.snapFiles = new SnapFiles(world.disk(), setup.storage().dataDir().resolve(DataLayout.SNAP));
         this.install = new SnapshotInstall(backend, setup, world, counts);
         this.selfRemoval = new SelfRemoval(log.memberId(), clock, listener::removed);
@@ -125,6 +128,7 @@ public final class MemberAssembly {
                 clock,
                 backend,
                 quota,
+                autopilot,
                 apply,
                 logWriter,
                 handoff,
@@ -185,6 +189,7 @@ public final class MemberAssembly {
                 world.coreWaker(),
                 setup,
                 ends,
+                autopilot,
                 world.limits(),
                 policy);
     }

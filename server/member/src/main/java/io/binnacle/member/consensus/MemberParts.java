@@ -5,6 +5,7 @@ import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.apply.Quota;
+import io.binnacle.member.autopilot.Autopilot;
 import io.binnacle.member.logging.SlowRequests;
 import io.binnacle.member.transport.Transport;
 
@@ -13,6 +14,7 @@ record MemberParts(
         Clock clock,
         Backend backend,
         Quota quota,
+        Autopilot autopilot,
         ApplyLoop apply,
         LogWriter logWriter,
         LogHandoff handoff,

@@ -1,5 +1,6 @@
 package io.binnacle.member.consensus;
 
+import io.binnacle.member.autopilot.AutopilotSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -9,11 +10,27 @@ import java.util.Map;
  * neighbouring arguments is a compile error. Durations and sizes carry their unit in the name.
  */
 public record MemberSetup(
-        Attributes attributes, Cluster cluster, Timing timing, Log log, Storage storage, Apply apply) {
+        Attributes attributes,
+        Cluster cluster,
+        Timing timing,
+        Log log,
+        Storage storage,
+        Apply apply,
+        AutopilotSettings autopilot) {
 
     /** Applies entries with etcd's default settings. */
     public MemberSetup(Attributes attributes, Cluster cluster, Timing timing, Log log, Storage storage) {
         this(attributes, cluster, timing, log, storage, new Apply(100_000_000L, false, 300_000_000_000L));
+    }
+
+    /** Has the autopilot's default settings. */
+    public MemberSetup(Attributes attributes, Cluster cluster, Timing timing, Log log, Storage storage, Apply apply) {
+        this(attributes, cluster, timing, log, storage, apply, AutopilotSettings.DEFAULT);
+    }
+
+    /** A copy with other settings for the autopilot. */
+    public MemberSetup with(AutopilotSettings other) {
+        return new MemberSetup(attributes, cluster, timing, log, storage, apply, other);
     }
 
     /** What the member publishes about itself once it has started. */

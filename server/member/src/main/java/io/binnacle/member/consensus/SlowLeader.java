@@ -4,6 +4,8 @@ import io.binnacle.base.command.GoDuration;
 import io.binnacle.io.Clock;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.MemberCounts;
+import io.binnacle.member.autopilot.Action;
+import io.binnacle.member.autopilot.Autopilot;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.Role;
 import io.binnacle.raft.core.RaftNode;
@@ -41,6 +43,7 @@ final class SlowLeader {
     private final RaftNode raft;
     private final Clock clock;
     private final MemberCounts counts;
+    private final Autopilot autopilot;
     private final long electionNanos;
 
     private long term;
@@ -57,10 +60,11 @@ final class SlowLeader {
     /** How long the quorum of others took; negative until it has the entry. */
     private long othersNanos;
 
-    SlowLeader(RaftNode raft, Clock clock, MemberSetup.Timing timing, MemberCounts counts) {
+    SlowLeader(RaftNode raft, Clock clock, MemberSetup.Timing timing, MemberCounts counts, Autopilot autopilot) {
         this.raft = raft;
         this.clock = clock;
         this.counts = counts;
+        this.autopilot = autopilot;
         this.electionNanos = timing.electionNanos();
         this.restUntilNanos = clock.nanoTime();
     }
@@ -118,7 +122,9 @@ final class SlowLeader {
 
     private void transfer(long ownNanos, long now) {
         forget();
-        if (raft.handsOver()) return;
+        String reason =
+                "its disk took " + GoDuration.format(ownNanos) + ", the others' " + GoDuration.format(othersNanos);
+        if (raft.handsOver() || !autopilot.take(Action.HAND_OVER, reason)) return;
         LOG.atWarn()
                 .addKeyValue("local-member-id", Member.hex(raft.id()))
                 .addKeyValue("transferee-member-id", Member.hex(fastest))

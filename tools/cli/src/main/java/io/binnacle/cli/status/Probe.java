@@ -8,6 +8,7 @@ import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.base.status.AutopilotStatus;
 import io.binnacle.base.status.Certificate;
 import io.binnacle.base.status.ClusterStatus.Alarm;
 import io.binnacle.base.status.MemberStatus;
@@ -49,6 +50,7 @@ final class Probe implements AutoCloseable {
     private final Set<Alarm> alarms = new LinkedHashSet<>();
     private List<X509Certificate> chain = List.of();
     private @Nullable Scrape scrape;
+    private @Nullable AutopilotStatus autopilot;
     private @Nullable StatusResponse status;
     private @Nullable MemberListResponse list;
     private boolean committed;
@@ -67,6 +69,7 @@ final class Probe implements AutoCloseable {
         try {
             chain = client.reach(nanos).certificates();
             readMetrics(left(deadline) / 2);
+            readAutopilot(left(deadline) / 2);
             if (config.credentials().login() && mayCommit()) client.login(left(deadline));
             readStatus(left(deadline));
             if (learner()) return; // it would refuse the rest
@@ -117,6 +120,15 @@ final class Probe implements AutoCloseable {
             if (read != null && (scrape == null || read.memberId() == scrape.memberId())) scrape = read;
         } catch (IOException _) {
             return; // a member may serve HTTP on another port; the API tells most of it
+        }
+    }
+
+    private void readAutopilot(long nanos) throws InterruptedException {
+        if (scrape == null || scrape.sample().server() != Server.BINNACLE) return;
+        try {
+            autopilot = AutopilotStatus.parse(HttpPage.get(transport, AutopilotStatus.PATH, nanos));
+        } catch (IOException _) {
+            return; // an earlier release has no such page
         }
     }
 
@@ -182,7 +194,7 @@ final class Probe implements AutoCloseable {
 
     @Nullable
     Sample sample() {
-        Sample scraped = scrape == null ? null : scrape.sample();
+        Sample scraped = scrape == null ? null : scrape.sample().with(autopilot);
         if (status == null) return scraped;
         return new Sample(
                 scraped == null ? Server.UNKNOWN : scraped.server(),
@@ -193,7 +205,8 @@ final class Probe implements AutoCloseable {
                 status.getRaftAppliedIndex(),
                 status.getDbSize(),
                 status.getDbSizeInUse(),
-                scraped == null ? Math.max(0, status.getDbSizeQuota()) : scraped.quotaBytes());
+                scraped == null ? Math.max(0, status.getDbSizeQuota()) : scraped.quotaBytes(),
+                scraped == null ? null : autopilot);
     }
 
     State state() {

@@ -72,6 +72,7 @@ final class StatusJson {
                     .field("inUseBytes", sample.inUseBytes())
                     .field("chargedBytes", sample.chargedBytes())
                     .field("quotaBytes", sample.quotaBytes() == 0 ? null : sample.quotaBytes());
+            if (sample.autopilot() != null) sample.autopilot().write(json.name("autopilot"));
         }
         json.close('}');
     }

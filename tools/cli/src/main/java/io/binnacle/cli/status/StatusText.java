@@ -3,23 +3,33 @@ package io.binnacle.cli.status;
 import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.command.HumanBytes;
 import io.binnacle.base.command.TextTable;
+import io.binnacle.base.status.AutopilotStatus;
 import io.binnacle.base.status.Certificate;
 import io.binnacle.base.status.ClusterStatus;
 import io.binnacle.base.status.Finding;
 import io.binnacle.base.status.MemberStatus;
 import io.binnacle.base.status.Sample;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** A status for people: one sentence, the members, the certificates, and what is wrong. */
+/** A status for people: one sentence, the members, the certificates, what they did, and what is wrong. */
 final class StatusText {
+    private static final int ACTIONS_MAX = 10;
+
+    private record Act(String member, AutopilotStatus.Taken taken) {}
+
     private StatusText() {}
 
     static String of(ClusterStatus status) {
         StringBuilder text = new StringBuilder(summary(status)).append('\n');
         if (!status.members().isEmpty()) text.append(members(status));
         if (!status.certificates().isEmpty()) text.append(certificates(status));
+        text.append(actions(status));
         for (Finding finding : status.findings()) {
             text.append(word(finding.verdict()) + ": " + printable(finding.text()) + "\n");
         }
@@ -83,6 +93,27 @@ final class StatusText {
                     each.holders().stream().map(StatusText::printable).collect(Collectors.joining("\n")),
                     each.notAfter().toString(),
                     left.isNegative() ? "expired" : Long.toString(left.toDays()));
+        }
+        return table.text();
+    }
+
+    /** The last actions of all autopilots, oldest first; empty if there were none. */
+    private static String actions(ClusterStatus status) {
+        List<Act> all = new ArrayList<>();
+        for (MemberStatus member : status.members()) {
+            AutopilotStatus autopilot =
+                    member.sample() == null ? null : member.sample().autopilot();
+            if (autopilot != null) autopilot.actions().forEach(taken -> all.add(new Act(member.label(), taken)));
+        }
+        if (all.isEmpty()) return "";
+        all.sort(Comparator.comparing(act -> act.taken().time()));
+        TextTable table = new TextTable("time", "member", "action", "reason");
+        for (Act act : all.subList(Math.max(0, all.size() - ACTIONS_MAX), all.size())) {
+            table.row(
+                    act.taken().time().truncatedTo(ChronoUnit.SECONDS).toString(),
+                    printable(act.member()),
+                    printable(act.taken().action()),
+                    printable(act.taken().reason()));
         }
         return table.text();
     }

@@ -2,11 +2,14 @@ package io.binnacle.cli.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.status.AutopilotStatus;
 import io.binnacle.base.status.Certificate;
 import io.binnacle.base.status.ClusterStatus;
 import io.binnacle.base.status.MemberStatus;
 import io.binnacle.base.status.MemberStatus.State;
 import io.binnacle.base.status.Sample;
+import io.binnacle.base.status.Space;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -43,6 +46,20 @@ class StatusFormatsTest {
             └─────────────┴─────────┴──────────────────────┴───────────┘
             degraded: alarm 7
             degraded: "b\\x1b does not answer at b:1: timed out"
+            """);
+    }
+
+    @Test
+    void bothFormatsListWhatTheAutopilotsDid() {
+        var taken = new AutopilotStatus.Taken(NOW.plusMillis(5), "hand-over", "slow");
+        Sample acted = SAMPLE.with(new AutopilotStatus("self", Duration.ofMinutes(5), List.of(taken), Space.UNKNOWN));
+        List<MemberStatus> members = List.of(new MemberStatus(-1, "a", false, "a:1", State.HEALTHY, "", acted));
+        ClusterStatus status = new ClusterStatus(NOW, 0xc1, true, members, List.of(), List.of(), List.of());
+
+        assertThat(StatusText.of(status)).contains("│ 2030-01-01T00:00:00Z │      a │ hand-over │   slow │");
+        assertThat(StatusJson.of(status)).contains("""
+            "autopilot":{"mode":"self","patienceSeconds":300,\
+            "actions":[{"time":"2030-01-01T00:00:00.005Z","action":"hand-over","reason":"slow"}],\
             """);
     }
 

@@ -1,0 +1,53 @@
+package io.binnacle.sim.check;
+
+import io.binnacle.member.autopilot.Action;
+import io.binnacle.member.autopilot.Autopilot;
+import io.binnacle.sim.fault.FaultKind;
+import io.binnacle.sim.world.Life;
+import io.binnacle.sim.world.Violation;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Set;
+
+/**
+ * Checks that the autopilot leaves a healthy cluster alone: each action needs an earlier fault of a kind that it is
+ * meant for, and a mode that allows it.
+ */
+public final class Restraint {
+
+    private static final Action[] ACTIONS = Action.values();
+
+    private final Set<FaultKind> struck;
+
+    /** Takes a live view of the kinds of fault that have happened so far. */
+    public Restraint(Set<FaultKind> struck) {
+        this.struck = struck;
+    }
+
+    /** Judges all that a process has done so far. */
+    public void look(Life life) {
+        Autopilot autopilot = life.member().autopilot();
+        for (Action action : ACTIONS) {
+            if (autopilot.count(action) == 0) continue;
+            boolean allowed = autopilot.settings().mode().compareTo(action.mode()) >= 0;
+            if (allowed && !Collections.disjoint(causes(action), struck)) continue;
+            throw new Violation(
+                    "autopilot",
+                    "host " + life.host().number() + " in mode "
+                            + autopilot.settings().mode() + " had no cause for " + action + " after the faults "
+                            + struck + ": " + autopilot.recent());
+        }
+    }
+
+    private static Set<FaultKind> causes(Action action) {
+        return switch (action) {
+            case HAND_OVER, SHED_CLIENTS ->
+                EnumSet.of(
+                        FaultKind.SLOW_DISK,
+                        FaultKind.POWER_LOSS_AHEAD,
+                        FaultKind.LONG_SYNC,
+                        FaultKind.STANDSTILL,
+                        FaultKind.BROKEN_MINORITY);
+        };
+    }
+}

@@ -1,0 +1,34 @@
+package io.binnacle.member.autopilot;
+
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/** The kinds of action, each with the least mode that allows it and the seconds that must pass between two. */
+public enum Action {
+    /** A leader whose disk is slow or has stalled transfers leadership. */
+    HAND_OVER(Mode.SELF, 1),
+    /** A member whose disk has stalled sends its clients away. */
+    SHED_CLIENTS(Mode.SELF, 1);
+
+    private final Mode mode;
+    private final long restNanos;
+
+    Action(Mode mode, long restSeconds) {
+        this.mode = mode;
+        this.restNanos = TimeUnit.SECONDS.toNanos(restSeconds);
+    }
+
+    /** The least mode that allows it. */
+    public Mode mode() {
+        return mode;
+    }
+
+    long restNanos() {
+        return restNanos;
+    }
+
+    /** Its spelling in the log, the metrics and the status, such as {@code hand-over}. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

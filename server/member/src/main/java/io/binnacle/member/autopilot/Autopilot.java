@@ -1,0 +1,88 @@
+package io.binnacle.member.autopilot;
+
+import io.binnacle.base.status.AutopilotStatus;
+import io.binnacle.base.status.AutopilotStatus.Taken;
+import io.binnacle.base.status.Space;
+import io.binnacle.io.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The gate that every action passes, and the record of those that did. Thread-safe. */
+public final class Autopilot {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Autopilot.class);
+
+    private static final int RECENT_MAX = 32;
+
+    private final AutopilotSettings settings;
+    private final Clock clock;
+    private final long[] counts = new long[Action.values().length];
+    private final long[] takenNanos = new long[counts.length];
+    private final ArrayDeque<Taken> recent = new ArrayDeque<>();
+    private volatile Space space = Space.UNKNOWN;
+
+    /** Begins with an empty record. */
+    public Autopilot(AutopilotSettings settings, Clock clock) {
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    /** What the operator has set. */
+    public AutopilotSettings settings() {
+        return settings;
+    }
+
+    Clock clock() {
+        return clock;
+    }
+
+    /** Whether the mode allows this kind of action. */
+    public boolean allows(Action action) {
+        return settings.mode().compareTo(action.mode()) >= 0;
+    }
+
+    /** Whether {@link #take} would succeed now: the mode allows it, and the last of its kind was long enough ago. */
+    public synchronized boolean mayTake(Action action) {
+        return allows(action)
+                && (count(action) == 0 || clock.nanoTime() - takenNanos[action.ordinal()] >= action.restNanos());
+    }
+
+    /** Logs, counts and lists an action, which the caller must then carry out. Returns false if it may not. */
+    public synchronized boolean take(Action action, String reason) {
+        if (!mayTake(action)) return false;
+        counts[action.ordinal()]++;
+        takenNanos[action.ordinal()] = clock.nanoTime();
+        if (recent.size() == RECENT_MAX) recent.removeFirst();
+        recent.addLast(new Taken(Instant.ofEpochMilli(clock.wallMillis()), action.label(), reason));
+        LOG.atWarn()
+                .addKeyValue("action", action.label())
+                .addKeyValue("reason", reason)
+                .log("autopilot acts");
+        return true;
+    }
+
+    /** How often this kind of action was taken. */
+    public synchronized long count(Action action) {
+        return counts[action.ordinal()];
+    }
+
+    /** The last actions, oldest first. */
+    public synchronized List<Taken> recent() {
+        return List.copyOf(recent);
+    }
+
+    /** Replaces what the status says of the store's contents. */
+    public void report(Space now) {
+        space = now;
+    }
+
+    /** All that an operator may want to see. */
+    public AutopilotStatus status() {
+        return new AutopilotStatus(
+                settings.mode().label(), Duration.ofNanos(settings.patienceNanos()), recent(), space);
+    }
+}
