@@ -10,6 +10,8 @@ import java.io.UncheckedIOException;
 public enum Method {
     /** KV.Range. */
     RANGE("etcdserverpb.KV/Range", MethodDescriptor.MethodType.UNARY),
+    /** KV.RangeStream. */
+    RANGE_STREAM("etcdserverpb.KV/RangeStream", MethodDescriptor.MethodType.SERVER_STREAMING),
     /** KV.Put. */
     PUT("etcdserverpb.KV/Put", MethodDescriptor.MethodType.UNARY),
     /** KV.Txn. */

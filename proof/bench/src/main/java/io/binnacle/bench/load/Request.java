@@ -8,6 +8,7 @@ import io.binnacle.api.kv.Txn;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.base.Bytes;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * An encoded request whose key contains a variable number: a caller-supplied prefix followed by {@value #DIGITS}
@@ -22,10 +23,10 @@ public final class Request {
 
     private final Method method;
     private final byte[] message;
-    /** The offset of the digits; -1 if the request has none. */
-    private final int digitsAt;
+    /** The offset of the digits in each numbered key. */
+    private final int[] digitsAt;
 
-    private Request(Method method, Bytes message, int digitsAt) {
+    private Request(Method method, Bytes message, int... digitsAt) {
         this.method = method;
         this.message = message.toByteArray();
         this.digitsAt = digitsAt;
@@ -43,7 +44,19 @@ public final class Request {
 
     /** Reads every pair under the prefix in one response. */
     public static Request list(String prefix) {
-        return fixed(Method.RANGE, range(Bytes.utf8(prefix), Range.prefixEnd(Bytes.utf8(prefix)), false, false));
+        return fixed(Method.RANGE, everything(prefix));
+    }
+
+    /** Reads every pair under the prefix as a stream. */
+    public static Request stream(String prefix) {
+        return fixed(Method.RANGE_STREAM, everything(prefix));
+    }
+
+    /** Reads this many pairs under the prefix, from its key 0 on. */
+    public static Request page(String prefix, int pairs) {
+        Bytes end = Range.prefixEnd(Bytes.utf8(prefix));
+        return withNumber(
+                Method.RANGE, new Range(key(prefix, 0), end, pairs, 0, 0, 0, false, false, false, 0, 0, 0, 0), prefix);
     }
 
     /** Counts one absent key, which gives the smallest possible response. Its header carries the revision. */
@@ -56,12 +69,13 @@ public final class Request {
         Bytes key = key(prefix, 0);
         Compare exists =
                 new Compare(COMPARE_GREATER, COMPARE_VERSION, key, VERSION_OPERAND, 0, Bytes.EMPTY, Bytes.EMPTY);
-        return fixed(
+        return withNumber(
                 Method.TXN,
                 new Txn(
                         List.of(exists),
                         List.of(new Put(key, value(valueBytes), 0, false, false, false)),
-                        List.of(range(key, Bytes.EMPTY, false, false))));
+                        List.of(range(key, Bytes.EMPTY, false, false))),
+                prefix);
     }
 
     /** A compaction that responds only after the old revisions are deleted. */
@@ -69,29 +83,30 @@ public final class Request {
         ProtoWriter writer = new ProtoWriter(16);
         writer.varintField(1, revision);
         writer.varintField(2, 1);
-        return new Request(Method.COMPACT, writer.take(), -1);
+        return new Request(Method.COMPACT, writer.take());
     }
 
     /** A request without fields. */
     public static Request empty(Method method) {
-        return new Request(method, Bytes.EMPTY, -1);
+        return new Request(method, Bytes.EMPTY);
     }
 
     /** A request whose first fields are strings, such as a name and a password. */
     public static Request ofTexts(Method method, String... texts) {
         ProtoWriter writer = new ProtoWriter(64);
         for (int at = 0; at < texts.length; at++) writer.bytesField(at + 1, Bytes.utf8(texts[at]));
-        return new Request(method, writer.take(), -1);
+        return new Request(method, writer.take());
     }
 
-    /** Creates a watcher on all keys under the prefix. */
-    public static Request watch(String prefix) {
+    /** Creates a watcher on all keys under the prefix, which may ask for previous values as Kubernetes does. */
+    public static Request watch(String prefix, boolean previous) {
         ProtoWriter writer = new ProtoWriter(64);
         int create = writer.begin(1);
         writer.bytesField(1, Bytes.utf8(prefix));
         writer.bytesField(2, Range.prefixEnd(Bytes.utf8(prefix)));
+        if (previous) writer.varintField(6, 1);
         writer.end(create);
-        return new Request(Method.WATCH, writer.take(), -1);
+        return new Request(Method.WATCH, writer.take());
     }
 
     /** The method to call. */
@@ -108,14 +123,21 @@ public final class Request {
      * The message with the given number, 0 to 10^10 - 1, in its key; the original message if it has no numbered key.
      */
     byte[] message(long number) {
-        if (digitsAt < 0) return message;
+        if (digitsAt.length == 0) return message;
         byte[] copy = message.clone();
-        long rest = number;
-        for (int at = digitsAt + DIGITS - 1; at >= digitsAt; at--) {
-            copy[at] = (byte) ('0' + rest % 10);
-            rest /= 10;
+        for (int first : digitsAt) {
+            long rest = number;
+            for (int at = first + DIGITS - 1; at >= first; at--) {
+                copy[at] = (byte) ('0' + rest % 10);
+                rest /= 10;
+            }
         }
         return copy;
+    }
+
+    /** The same request for the key with this number. */
+    public Request at(long number) {
+        return new Request(method, Bytes.of(message(number)), digitsAt);
     }
 
     /** The message with gRPC framing: a zero byte and a four-byte length. */
@@ -125,12 +147,22 @@ public final class Request {
     }
 
     private static Request fixed(Method method, Op op) {
-        return new Request(method, op.encoded(), -1);
+        return new Request(method, op.encoded());
     }
 
-    /** Both Put and Range start with the key, after one tag byte and one length byte. */
+    /** Finds each mention of the prefix's key 0. */
     private static Request withNumber(Method method, Op op, String prefix) {
-        return new Request(method, op.encoded(), 2 + prefix.length());
+        Bytes message = op.encoded();
+        Bytes key = key(prefix, 0);
+        int[] digitsAt = IntStream.rangeClosed(0, message.length() - key.length())
+                .filter(at -> message.slice(at, at + key.length()).equals(key))
+                .map(at -> at + prefix.length())
+                .toArray();
+        return new Request(method, message, digitsAt);
+    }
+
+    private static Range everything(String prefix) {
+        return range(Bytes.utf8(prefix), Range.prefixEnd(Bytes.utf8(prefix)), false, false);
     }
 
     private static Range range(Bytes key, Bytes end, boolean serializable, boolean countOnly) {

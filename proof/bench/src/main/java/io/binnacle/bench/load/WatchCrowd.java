@@ -28,10 +28,9 @@ public final class WatchCrowd implements AutoCloseable {
      *
      * @throws IOException if it does not within the given number of seconds
      */
-    public WatchCrowd(int port, String prefix, int streams, int watchersPerStream, long secondsMax)
+    public WatchCrowd(int port, Request create, int streams, int watchersPerStream, long secondsMax)
             throws IOException, InterruptedException {
         connections = Connections.to(port, Math.clamp(streams / 10, 1, 100));
-        Request create = Request.watch(prefix);
         for (int stream = 0; stream < streams; stream++) {
             ClientCall<byte[], byte[]> call = connections.of(stream).stream(Method.WATCH);
             call.start(new Counting(call), new Metadata());

@@ -14,6 +14,7 @@ public final class ThreadTimes {
     public enum Kind {
         LOOPS("event loops", "client"),
         CORE("core", "core"),
+        WAL("wal", "wal$"),
         COMMITTER("committer", "committer"),
         QUICK_COMPILER("C1", "C1 "),
         OPTIMIZING_COMPILER("C2", "C2 "),

@@ -69,7 +69,7 @@ final class Disks implements Scenario {
         int rate = bed.scale().rate(PER_SECOND);
         try (PacedLoop writes = new PacedLoop(disks.ports(), UPDATE, rate);
                 PacedLoop reads = new PacedLoop(disks.ports(), Request.get(PREFIX, false), rate)) {
-            for (int port : disks.ports()) watches.add(new WatchCrowd(port, PREFIX, 1, 1, 60));
+            for (int port : disks.ports()) watches.add(new WatchCrowd(port, Request.watch(PREFIX, true), 1, 1, 60));
             Phases phases = new Phases(bed.scale(), writes, reads, figures);
             disks.delayAll(10);
             phases.measure("all 10 ms");

@@ -114,6 +114,7 @@ public final class Scenarios {
                 new YoungMember("young-5000", 5000, 0),
                 new YoungMember("young-million", 500, KEY_SPACE),
                 new MillionKeys(),
+                new Lists(),
                 new SlowReaders(),
                 new Logins(),
                 new ManyWatchers(),
@@ -139,6 +140,7 @@ public final class Scenarios {
                 new ClusterStart(),
                 new LeaderKilled(),
                 new Disks(),
+                new Ceiling(),
                 new CatchUp());
     }
 

@@ -43,7 +43,7 @@ class RequestTest {
         assertThat(compaction.getRevision()).isEqualTo(300);
         assertThat(compaction.getPhysical()).isTrue();
 
-        WatchRequest watch = WatchRequest.parseFrom(Request.watch("a/").message());
+        WatchRequest watch = WatchRequest.parseFrom(Request.watch("a/", false).message());
         assertThat(watch.getCreateRequest().getKey().toStringUtf8()).isEqualTo("a/");
     }
 
