@@ -18,6 +18,11 @@ public record HeapShares(long heapBytes) {
         return Math.min(heapBytes / 8, 256 * MIB);
     }
 
+    /** For log entries that wait for a slow disk. */
+    public long appendBytes() {
+        return Math.min(heapBytes / 32, 16 * MIB);
+    }
+
     /** For writes that are not yet in the database file. */
     public long uncommittedBytes() {
         return Math.clamp(heapBytes / 8, 16 * MIB, 64 * MIB);
@@ -59,7 +64,7 @@ public record HeapShares(long heapBytes) {
     }
 
     private long writeBytes() {
-        return logBytes() + uncommittedBytes() + proposalBytes() + peerInboxBytes();
+        return logBytes() + appendBytes() + uncommittedBytes() + proposalBytes() + peerInboxBytes();
     }
 
     /** A heap that is too small for all of this still serves a few clients. */

@@ -1,6 +1,7 @@
 package io.binnacle.member.consensus;
 
 import io.binnacle.base.Check;
+import io.binnacle.base.HeapShares;
 import io.binnacle.mvcc.StoreLimits;
 
 /**
@@ -15,8 +16,11 @@ import io.binnacle.mvcc.StoreLimits;
  */
 public record MemberLimits(StoreLimits store, int logBatches, long logBytes, long applyLag, long catchupBytes) {
 
+    private static final long CATCHUP_BYTES = 1L << 30;
+
     /** The production limits. */
-    public static final MemberLimits DEFAULT = new MemberLimits(StoreLimits.DEFAULT, 4096, 5000);
+    public static final MemberLimits DEFAULT = 
+ new MemberLimits(StoreLimits.DEFAULT, 4096, HeapShares.PROCESS.appendBytes(), 5000, CATCHUP_BYTES);
 
     /** Checks that the limits allow progress. */
     public MemberLimits {
@@ -25,6 +29,6 @@ public record MemberLimits(StoreLimits store, int logBatches, long logBytes, lon
 
     /** Allows 4 KiB a batch on average, and uses the production limit for catching up. */
     public MemberLimits(StoreLimits store, int logBatches, long applyLag) {
-        this(store, logBatches, logBatches * 4096L, applyLag, 1L << 30);
+        this(store, logBatches, logBatches * 4096L, applyLag, CATCHUP_BYTES);
     }
 }

@@ -98,6 +98,7 @@ class AgentPlacementTest {
                 member.consensus().doWork();
             }
         };
+        logWriter.doWork(); // ends a turn that the start has begun
         queueBatches.run();
         disk.faults(operation -> {
             if (operation.kind() == DiskOperation.Kind.SYNC) queueBatches.run();
