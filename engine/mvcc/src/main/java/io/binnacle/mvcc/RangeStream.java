@@ -56,6 +56,11 @@ public final class RangeStream {
         this.readRevision = request.revision();
     }
 
+    /** The number of pairs in the messages so far. */
+    public long pairsSent() {
+        return sent;
+    }
+
     /** Returns the next message. Cannot be cancelled. */
     public Step next(MvccView view) {
         return next(view, () -> true);

@@ -16,6 +16,7 @@ import io.binnacle.jsonapi.JsonApi;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.service.Services;
 import io.binnacle.member.start.StartError;
+import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.netty.RpcConfig;
 import io.binnacle.rpc.netty.RpcLoops;
@@ -25,6 +26,7 @@ import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,9 +61,9 @@ final class ClientSide {
     }
 
     /** Binds the client URLs without accepting connections yet. */
-    void bind(List<RpcMethod> methods, List<String> commandLine, Offload offload, ClientListeners.Binding binding)
+    void bind(List<RpcMethod> methods, HttpHandler traffic, List<String> commandLine, Offload offload, ClientListeners.Binding binding)
             throws StartError, IOException {
-        ClientHttp http = http(methods, commandLine, offload);
+        ClientHttp http = http(methods, traffic, commandLine, offload);
         List<String> webUrls = webUrls();
         listeners = ClientListeners.bind(
                 config.network().listenClientUrls(),
@@ -77,7 +79,7 @@ final class ClientSide {
         Check.present(listeners).shed(now);
     }
 
-    private ClientHttp http(List<RpcMethod> methods, List<String> commandLine, Offload offload) {
+    private ClientHttp http(List<RpcMethod> methods, HttpHandler traffic, List<String> commandLine, Offload offload) {
         boolean certificates =
                 config.clientTls().clientCertAuth() && config.http().grpcGateway();
         AccessControl access = new AccessControl(
@@ -96,7 +98,8 @@ final class ClientSide {
             LOG.atInfo().addKeyValue("path", "/debug/pprof").log("pprof is enabled");
             mounts.add(new Profiles(commandLine, offload).mount());
         }
-        return ClientHttp.clientPort(member, metrics, offload, access, new DebugVars(member, commandLine), mounts);
+        Map<String, HttpHandler> pages = Map.of("/debug/vars", new DebugVars(member, commandLine), "/debug/traffic", traffic);
+        return ClientHttp.clientPort(member, metrics, offload, access, pages, mounts);
     }
 
     private List<String> webUrls() throws StartError {

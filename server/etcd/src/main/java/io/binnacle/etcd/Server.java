@@ -106,6 +106,7 @@ public final class Server implements AutoCloseable {
             this.clients = new ClientSide(config, loops, shares, member, metrics(peerSide.series()), clientTls);
             clients.bind(
                     tracing == null ? wired.methods() : tracing.follow(wired.methods()),
+                    wired.trafficPage(),
                     commandLine,
                     offload,
                     this::bind);

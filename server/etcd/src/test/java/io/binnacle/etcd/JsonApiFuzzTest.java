@@ -30,6 +30,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -124,7 +125,7 @@ class JsonApiFuzzTest {
                         List.of()),
                 Runnable::run,
                 new AccessControl(config.http(), () -> false),
-                new DebugVars(member, List.of("etcd")),
+                Map.of("/debug/vars", new DebugVars(member, List.of("etcd"))),
                 List.of(new ClientHttp.Mount(JsonApi.PREFIX, gateway::handle)));
         paths = gateway.paths();
     }

@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -158,6 +159,15 @@ public final class WatchShard {
         streams.add(stream);
         streamCount = streams.size();
         return stream;
+    }
+
+    /** The last watcher of each stream that is behind. */
+    public List<Straggler> stragglers() {
+        long newest = source.revision();
+        return streams.stream()
+                .map(stream -> stream.straggler(newest))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     void closed(WatchStream stream) {

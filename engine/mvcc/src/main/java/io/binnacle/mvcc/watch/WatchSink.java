@@ -21,4 +21,9 @@ public interface WatchSink {
 
     /** Aborts the stream in a way that makes the client resume elsewhere from where it left off. */
     void breakOff();
+
+    /** The client's address, for people. */
+    default String client() {
+        return "";
+    }
 }

@@ -393,6 +393,18 @@ public final class WatchStream {
         answer(new WatchResponse(shard.header(0), watcher.id, false, true, compactRevision, "", false));
     }
 
+    /** The watcher that is furthest behind the given revision; null if all are synced. */
+    @Nullable
+    Straggler straggler(long revision) {
+        Watcher last = null;
+        for (Watcher watcher : doubtful) {
+            boolean late = !watcher.is(State.SYNCED) && !watcher.is(State.COMPACTED);
+            if (late && (last == null || watcher.next < last.next)) last = watcher;
+        }
+        if (last == null) return null;
+        return new Straggler(sink.client(), last.group.range, revision - last.next + 1, last.is(State.LAGGING));
+    }
+
     Collection<Watcher> watchers() {
         return watchers.values();
     }

@@ -14,6 +14,7 @@ import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.HttpRoutes;
 import io.binnacle.rpc.Metadata;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -48,20 +49,20 @@ public final class ClientHttp implements HttpHandler {
         return new ClientHttp(common(member, metrics, offload).build(), null, List.of());
     }
 
-    /** The handler of a client port. Access control covers the mounts too. */
+    /** The handler of a client port, with further pages by their paths. Access control covers the mounts too. */
     public static ClientHttp clientPort(
             LocalMember member,
             Metrics metrics,
             Offload offload,
             AccessControl access,
-            DebugVars vars,
+            Map<String, HttpHandler> pages,
             List<Mount> mounts) {
         HttpRoutes.Builder routes = common(member, metrics, offload);
         routes.exact(
                 "/version",
                 PlainAnswers.getOnly(exchange -> exchange.respond(
                         200, Metadata.of("Content-Type", "application/json"), PeerHttp.versions(member))));
-        routes.exact("/debug/vars", PlainAnswers.getOnly(vars));
+        pages.forEach((path, page) -> routes.exact(path, PlainAnswers.getOnly(page)));
         return new ClientHttp(routes.build(), access, mounts);
     }
 

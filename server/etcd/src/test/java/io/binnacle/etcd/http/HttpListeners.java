@@ -73,7 +73,7 @@ final class HttpListeners {
                 metrics(config),
                 Runnable::run,
                 new AccessControl(config.http(), () -> true),
-                new DebugVars(member, List.of("etcd", "--name=m1")),
+                Map.of("/debug/vars", new DebugVars(member, List.of("etcd", "--name=m1"))),
                 mounts);
     }
 

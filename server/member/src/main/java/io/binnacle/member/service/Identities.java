@@ -7,6 +7,7 @@ import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.Published;
 import io.binnacle.rpc.Call;
+import io.binnacle.rpc.Metadata;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -45,12 +46,17 @@ public final class Identities {
      */
     @Nullable
     Identity of(Call call) {
+        return of(call.headers(), call.peerCertificates());
+    }
+
+    /** The same for a request with these headers and this chain of certificates. */
+    @Nullable
+    Identity of(Metadata headers, List<X509Certificate> chain) {
         AuthView auth = member.published().auth();
         if (!auth.enabled()) return Identity.NONE;
-        String token = tokenOf(call);
+        String token = tokenOf(headers);
         if (token != null) return of(token);
-        List<X509Certificate> chain = certificatesName ? call.peerCertificates() : List.of();
-        boolean named = !chain.isEmpty() && call.headers().get("grpcgateway-accept") == null;
+        boolean named = certificatesName && !chain.isEmpty() && headers.get("grpcgateway-accept") == null;
         return named ? new Identity(HostNames.commonName(chain.getFirst()), auth.revision()) : Identity.NONE;
     }
 
@@ -65,8 +71,12 @@ public final class Identities {
 
     /** The token in a call's metadata; null if there is none. */
     static @Nullable String tokenOf(Call call) {
-        String token = call.headers().get("token");
-        if (token == null) token = call.headers().get("authorization");
+        return tokenOf(call.headers());
+    }
+
+    private static @Nullable String tokenOf(Metadata headers) {
+        String token = headers.get("token");
+        if (token == null) token = headers.get("authorization");
         return token != null && token.startsWith(BEARER) ? token.substring(BEARER.length()) : token;
     }
 

@@ -108,24 +108,26 @@ public final class KvService {
                 return;
             }
             long began = call.loop().nanoTime();
-            if (longReads.onLoop(KvExecutor.keysToVisit(now.kv(), request))) {
-                replyRange(call, KvExecutor.range(now.kv(), request), began);
+            long keys = KvExecutor.keysToVisit(now.kv(), request);
+            if (longReads.onLoop(keys)) {
+                replyRange(call, request, keys, KvExecutor.range(now.kv(), request), began);
             } else {
                 longReads.read(
                         call,
                         now.kv(),
                         call::wanted,
                         wanted -> KvExecutor.range(now.kv(), request, wanted),
-                        outcome -> replyRange(call, outcome, began));
+                        outcome -> replyRange(call, request, keys, outcome, began));
             }
         } finally {
             now.kv().release();
         }
     }
 
-    private void replyRange(Call call, Outcome outcome, long began) {
+    private void replyRange(UnaryCall call, Range request, long keys, Outcome outcome, long began) {
         services.counted(outcome instanceof Outcome.Done, call.loop().nanoTime() - began);
         replyRead(call, outcome);
+        services.traffic().read(call, request, keys, call.responseBytes());
     }
 
     private void replyRead(Call call, Outcome outcome) {

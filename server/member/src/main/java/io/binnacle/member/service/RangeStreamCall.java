@@ -31,7 +31,9 @@ final class RangeStreamCall implements CallReceiver {
     private final Call call;
     private final StrictWalk walk;
     private final LongReads longReads;
+    private @Nullable Range request;
     private @Nullable RangeStream stream;
+    private long sentBytes;
     /** Whether a step is running off the event loop. */
     private boolean aside;
 
@@ -68,6 +70,7 @@ final class RangeStreamCall implements CallReceiver {
         }
         Runnable read = () -> {
             if (call.ended() || !services.isSound(call) || !permitted(request)) return;
+            this.request = request;
             stream = new RangeStream(request, services.maxRequestBytes());
             writable();
         };
@@ -116,13 +119,14 @@ final class RangeStreamCall implements CallReceiver {
         services.counted(step instanceof RangeStream.Message, call.loop().nanoTime() - began);
         switch (step) {
             case RangeStream.Failed(KvRefusal why) -> {
-                stream = null;
+                end(true);
                 call.finish(statusOf(why));
             }
             case RangeStream.Message(Bytes body, boolean last, long revision) -> {
                 call.send(wrapped(last ? Services.headed(services.header(revision), body) : body));
+                sentBytes += body.length();
                 if (last) {
-                    stream = null;
+                    end(false);
                     call.finish(Status.OK);
                 }
             }
@@ -146,6 +150,13 @@ final class RangeStreamCall implements CallReceiver {
     @Override
     public void cancelled(Status why) {
         left = true;
+        end(true);
+    }
+
+    private void end(boolean failed) {
+        if (stream == null) return;
+        services.traffic().ended(call, failed, 0, sentBytes, call.loop().nanoTime());
+        services.traffic().read(call, Check.present(request), stream.pairsSent(), sentBytes);
         stream = null;
     }
 }

@@ -17,6 +17,7 @@ import io.binnacle.member.consensus.Published;
 import io.binnacle.mvcc.ResponseBody;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallReceiver;
+import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Status;
 import java.util.function.Predicate;
@@ -38,6 +39,7 @@ public final class Services {
     private final Identities identities;
     private final AnonymousCalls anonymous;
     private final CallEnds ends;
+    private final Traffic traffic;
     private final ClientRequests clients = new ClientRequests();
     /** The cached result of {@link #isLearner}, valid until the membership changes. */
     private volatile LearnerCheck lastCheck;
@@ -53,11 +55,16 @@ public final class Services {
         this.lastCheck = new LearnerCheck(null, false);
         this.anonymous = new AnonymousCalls(member);
         this.ends = new CallEnds(member.clock(), slowNanos);
+        this.traffic = new Traffic(identities);
     }
 
     /** The logger for completed calls. */
     CallEnds ends() {
         return ends;
+    }
+
+    Traffic traffic() {
+        return traffic;
     }
 
     /** Request counts by client version. */
@@ -190,7 +197,15 @@ public final class Services {
 
     /** Checks a token (null for none) for admin permission. Returns the refusal, or null if permitted. */
     public @Nullable Refusal mayAdminister(@Nullable String token) {
-        Identity who = identities.of(token);
+        return mayAdminister(identities.of(token));
+    }
+
+    /** The same for an HTTP request, by its token or its certificate. */
+    public @Nullable Refusal mayAdminister(HttpExchange exchange) {
+        return mayAdminister(identities.of(exchange.headers(), exchange.peerCertificates()));
+    }
+
+    private @Nullable Refusal mayAdminister(@Nullable Identity who) {
         return who == null
                 ? Refusal.INVALID_AUTH_TOKEN
                 : member.published().auth().mayAdminister(who);

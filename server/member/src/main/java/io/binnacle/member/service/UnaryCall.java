@@ -144,7 +144,8 @@ final class UnaryCall implements ForwardingCall {
         call.finish(status, trailers);
         if (over) return;
         over = true;
-        long nanos = call.loop().nanoTime() - beganNanos;
+        long now = call.loop().nanoTime();
+        long nanos = now - beganNanos;
         String error = status.code() == Code.OK ? null : status.message();
         switch (reading) {
             case NOTHING -> {}
@@ -152,6 +153,7 @@ final class UnaryCall implements ForwardingCall {
             case TXN -> services.member().slow().readTxn(request, error, nanos, response, responseBytes);
         }
         services.ends().ended(this, status, nanos);
+        services.traffic().ended(call, error != null, request.length(), responseBytes, now);
         response = Bytes.EMPTY; // the stream may outlive what the transport has accounted for
     }
 }

@@ -148,5 +148,10 @@ final class WatchCall implements CallReceiver {
         public void breakOff() {
             call.finish(RefusalStatus.WATCH_STREAM_BROKEN);
         }
+
+        @Override
+        public String client() {
+            return call.remoteAddress();
+        }
     }
 }

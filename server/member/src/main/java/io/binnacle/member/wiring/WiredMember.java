@@ -39,6 +39,7 @@ import io.binnacle.member.service.LockService;
 import io.binnacle.member.service.Logins;
 import io.binnacle.member.service.MaintenanceService;
 import io.binnacle.member.service.Services;
+import io.binnacle.member.service.TrafficPage;
 import io.binnacle.member.service.WatchService;
 import io.binnacle.member.start.MemberStart;
 import io.binnacle.member.start.StartError;
@@ -154,6 +155,11 @@ public final class WiredMember {
         HttpHandler notFound = exchange -> PeerHttp.error(exchange, 404, "404 page not found");
         return new PeerHttp(member, changes, services::mayAdminister, offload)
                 .routes(new ProgressRoute(member, guardFile, notFound));
+    }
+
+    /** Creates the page that tells root who loads this member. */
+    public HttpHandler trafficPage() {
+        return new TrafficPage(services, watches.hub(), host.loops());
     }
 
     /** The agents that share a thread, in the order of their turns. */
