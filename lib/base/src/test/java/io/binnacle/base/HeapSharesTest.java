@@ -12,7 +12,11 @@ class HeapSharesTest {
     void allSharesTogetherLeaveASixthOfTheHeap(long heapMiB) {
         HeapShares heap = new HeapShares(heapMiB << 20);
         long listeners = heap.bufferBytes() + heap.connectionBytes() + heap.callBytes();
-        long writes = heap.logBytes() + heap.appendBytes() + heap.uncommittedBytes() + heap.proposalBytes() + heap.peerInboxBytes();
+        long writes = heap.logBytes()
+                + heap.appendBytes()
+                + heap.uncommittedBytes()
+                + heap.proposalBytes()
+                + heap.peerInboxBytes();
 
         long most = heap.heapBytes() / 6 * 5;
         assertThat(listeners + writes + heap.watcherBytes()).as("a member").isLessThan(most);

@@ -61,7 +61,12 @@ final class ClientSide {
     }
 
     /** Binds the client URLs without accepting connections yet. */
-    void bind(List<RpcMethod> methods, HttpHandler traffic, List<String> commandLine, Offload offload, ClientListeners.Binding binding)
+    void bind(
+            List<RpcMethod> methods,
+            HttpHandler traffic,
+            List<String> commandLine,
+            Offload offload,
+            ClientListeners.Binding binding)
             throws StartError, IOException {
         ClientHttp http = http(methods, traffic, commandLine, offload);
         List<String> webUrls = webUrls();
@@ -98,7 +103,8 @@ final class ClientSide {
             LOG.atInfo().addKeyValue("path", "/debug/pprof").log("pprof is enabled");
             mounts.add(new Profiles(commandLine, offload).mount());
         }
-        Map<String, HttpHandler> pages = Map.of("/debug/vars", new DebugVars(member, commandLine), "/debug/traffic", traffic);
+        Map<String, HttpHandler> pages =
+                Map.of("/debug/vars", new DebugVars(member, commandLine), "/debug/traffic", traffic);
         return ClientHttp.clientPort(member, metrics, offload, access, pages, mounts);
     }
 

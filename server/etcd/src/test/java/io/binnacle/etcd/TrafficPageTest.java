@@ -102,7 +102,8 @@ class TrafficPageTest {
             assertThat(deaf.getInputStream().read()).isNotNegative();
             assertThat(page().get("watchers")).isEmpty();
 
-            for (int puts = 0; puts < 500 && page().at("/watchers/0/behind").asLong() < 3; puts++) put("/pods/a", 1 << 18);
+            for (int puts = 0; puts < 500 && page().at("/watchers/0/behind").asLong() < 3; puts++)
+                put("/pods/a", 1 << 18);
 
             JsonNode watcher = page().at("/watchers/0");
             assertThat(watcher.path("address").asText()).isEqualTo("127.0.0.1:" + deaf.getLocalPort());

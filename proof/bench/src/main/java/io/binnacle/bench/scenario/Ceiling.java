@@ -43,7 +43,8 @@ final class Ceiling implements Scenario {
             ServerProcess leader = ThreeMembers.member(cluster, true);
             Bed.Seeding.of(Request.put(PREFIX, VALUE_BYTES), keys).fill(leader);
             Request update = Request.guardedUpdate(PREFIX, VALUE_BYTES);
-            try (WatchCrowd watch = new WatchCrowd(leader.clientPort(), Request.watch(PREFIX, true), 1, 1, SECONDS_MAX);
+            try (WatchCrowd watch =
+                            new WatchCrowd(leader.clientPort(), Request.watch(PREFIX, true), 1, 1, SECONDS_MAX);
                     ClosedLoop load = ClosedLoop.random(leader.clientPort(), 10, 100, update, keys)) {
                 load.run(leader, updates);
                 ThreadTimes before = leader.threadTimes();

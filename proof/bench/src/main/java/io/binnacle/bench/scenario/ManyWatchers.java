@@ -51,7 +51,8 @@ final class ManyWatchers implements Scenario {
             TimeUnit.MILLISECONDS.sleep(phaseMillis);
             long quietCpuNanos = server.reading().cpuNanos() - before.cpuNanos();
             note(figures, "without watchers", puts.phase());
-            try (WatchCrowd crowd = new WatchCrowd(server.clientPort(), Request.watch(WATCHED, false), STREAMS, perStream, SECONDS_MAX)) {
+            try (WatchCrowd crowd = new WatchCrowd(
+                    server.clientPort(), Request.watch(WATCHED, false), STREAMS, perStream, SECONDS_MAX)) {
                 figures.less(
                         "anonymous memory of the watchers MB",
                         (server.reading().anonymousBytes() - before.anonymousBytes()) / 1e6);

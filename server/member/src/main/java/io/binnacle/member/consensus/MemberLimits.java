@@ -19,8 +19,8 @@ public record MemberLimits(StoreLimits store, int logBatches, long logBytes, lon
     private static final long CATCHUP_BYTES = 1L << 30;
 
     /** The production limits. */
-    public static final MemberLimits DEFAULT = 
- new MemberLimits(StoreLimits.DEFAULT, 4096, HeapShares.PROCESS.appendBytes(), 5000, CATCHUP_BYTES);
+    public static final MemberLimits DEFAULT =
+            new MemberLimits(StoreLimits.DEFAULT, 4096, HeapShares.PROCESS.appendBytes(), 5000, CATCHUP_BYTES);
 
     /** Checks that the limits allow progress. */
     public MemberLimits {

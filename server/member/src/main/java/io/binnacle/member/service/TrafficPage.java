@@ -63,12 +63,15 @@ public final class TrafficPage implements HttpHandler {
     private static JsonObject page(Traffic.Totals sum, List<Straggler> stragglers) {
         return new JsonObject()
                 .put("seconds", Math.max(1, TimeUnit.NANOSECONDS.toSeconds(sum.nanos)))
-                .list("clients", top(sum.clients.entrySet(), row -> row.getValue().weight(), TrafficPage::client))
+                .list(
+                        "clients",
+                        top(sum.clients.entrySet(), row -> row.getValue().weight(), TrafficPage::client))
                 .list("reads", top(sum.reads.values(), Traffic.Read::weight, TrafficPage::read))
                 .list("watchers", top(stragglers, Straggler::behind, TrafficPage::watcher));
     }
 
-    private static <T> List<JsonObject> top(Collection<T> rows, ToLongFunction<T> weight, Function<T, JsonObject> json) {
+    private static <T> List<JsonObject> top(
+            Collection<T> rows, ToLongFunction<T> weight, Function<T, JsonObject> json) {
         return rows.stream()
                 .sorted(Comparator.comparingLong(weight).reversed())
                 .limit(ROWS_MAX)
