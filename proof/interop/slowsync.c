@@ -9,15 +9,25 @@
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/ioctl.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
+#include <time.h>
 #include <unistd.h>
 
 static int listener;
 static const char *file;
 
+// Each process draws anew every second: fast, slow and very slow disks, so members differ and change their ways.
+static long varying(void) {
+    static const long micros[] = {0, 0, 2000, 2000, 5000, 10000, 20000, 60000};
+    uint64_t draw = ((uint64_t) time(NULL) << 24 ^ getpid()) * 0x9E3779B97F4A7C15;
+    return micros[(draw ^ draw >> 32) * 0x9E3779B97F4A7C15 >> 61];
+}
+
 static long delay(void) {
+    if (strcmp(file, "--varying") == 0) return varying();
     long micros = 0;
     FILE *f = fopen(file, "r");
     if (f && fscanf(f, "%ld", &micros) != 1) micros = 0;
@@ -38,7 +48,7 @@ static void *hold(void *id) {
 }
 
 int main(int argc, char **argv) {
-    if (argc < 3) return fprintf(stderr, "usage: slowsync FILE COMMAND…\n"), 2;
+    if (argc < 3) return fprintf(stderr, "usage: slowsync FILE|--varying COMMAND…\n"), 2;
     file = argv[1];
     struct sock_filter rules[] = {
         BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr)),

@@ -29,7 +29,7 @@ import java.util.concurrent.Executors;
  */
 public final class Prove {
     private static final String USAGE = """
-        usage: bin/prove [--ordinary-network] [NAME] [--server ours|etcd] [--count N] [--seed N] [--part N]
+        usage: bin/prove [--ordinary-network] [NAME] [--server ours|slow|etcd] [--count N] [--seed N] [--part N]
                          [--parallel N] [--keep-going] [--resume COMMIT] [--no-record]
           NAME: transcripts, ctl, tools, golden, damage, kill (300 kills), defrag (100 kills), swap (200 histories),
                 fuzz (1000000 requests), frames (1000000 frames), sim (10000 seeds), soak (60 minutes), mutations,
@@ -41,6 +41,7 @@ public final class Prove {
                 without it, all
           --ordinary-network runs in a separate network namespace, with 1,500-byte packets and small buffers
           --server etcd runs the proof on real etcd 3.7, to validate the proof itself
+          --server slow delays the syncs of each of our members by 0 to 60 ms, anew every second
           --part N runs about N of the count and exits; the next run on the same commit continues from there
           --parallel N runs N parts at a time; most of a swap is waiting
           --keep-going runs the remaining parts after a failure
@@ -52,7 +53,7 @@ public final class Prove {
     /** The command-line options. A count of 0 means each proof's default. */
     private record Options(
             List<Proof> proofs,
-            boolean real,
+            String server,
             boolean record,
             long seed,
             int count,
@@ -62,7 +63,7 @@ public final class Prove {
             String begunOn) {
         static Options parse(Deque<String> words) {
             List<Proof> proofs = List.of(Proof.values());
-            boolean real = false;
+            String server = "ours";
             boolean record = true;
             long seed = 1;
             int count = 0;
@@ -73,7 +74,7 @@ public final class Prove {
             while (!words.isEmpty()) {
                 String word = words.pop();
                 switch (word) {
-                    case "--server" -> real = value(words).equals("etcd");
+                    case "--server" -> server = value(words);
                     case "--count" -> count = Integer.parseInt(value(words));
                     case "--seed" -> seed = Long.parseLong(value(words));
                     case "--part" -> part = Integer.parseInt(value(words));
@@ -88,7 +89,7 @@ public final class Prove {
                                 .orElseThrow(Prove::usage));
                 }
             }
-            return new Options(proofs, real, record, seed, count, part, parallel, keepGoing, begunOn);
+            return new Options(proofs, server, record, seed, count, part, parallel, keepGoing, begunOn);
         }
     }
 
@@ -98,7 +99,12 @@ public final class Prove {
      */
     public static void main(String[] args) throws IOException {
         Options options = Options.parse(new ArrayDeque<>(Arrays.asList(args)));
-        Optional<ServerCommand> server = options.real ? RealEtcd.v37().map(RealEtcd::server) : OurServer.find();
+        Optional<ServerCommand> server = switch (options.server) {
+            case "ours" -> OurServer.find();
+            case "slow" -> Optional.of(OurServer.onSlowDisks());
+            case "etcd" -> RealEtcd.v37().map(RealEtcd::server);
+            default -> throw usage();
+        };
         if (server.isEmpty() || RealEtcd.v37().isEmpty() || RealEtcd.v36().isEmpty()) {
             System.err.println("prove: cannot find the server or real etcd (run proof/interop/build)");
             System.exit(2);

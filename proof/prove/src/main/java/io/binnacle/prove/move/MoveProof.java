@@ -3,6 +3,7 @@ package io.binnacle.prove.move;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.cluster.Witnesses;
+import io.binnacle.prove.process.OurServer;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.StartFailure;
@@ -30,12 +31,13 @@ public final class MoveProof {
     private static final int OLDEST_MINOR = 5;
     private static final int NEWEST_MINOR = 7;
     private static final String NO_SPACE = "database space exceeded";
+    private static final String NO_FSYNC = "--unsafe-no-fsync";
     private static final int BURSTS = 3;
     private static final int ACTIONS_PER_BURST = 2;
     private static final Duration WITNESS_PACE = Duration.ofSeconds(2);
     /** Saves CPU. A killed process loses nothing that it has written, synced or not. */
     private static final List<String> CHEAP =
-            List.of("--bcrypt-cost=4", "--heartbeat-interval=250", "--election-timeout=1250", "--unsafe-no-fsync");
+            List.of("--bcrypt-cost=4", "--heartbeat-interval=250", "--election-timeout=1250", NO_FSYNC);
 
     private final int from;
     private final int to;
@@ -57,7 +59,7 @@ public final class MoveProof {
         random = new SplittableRandom(seed);
         plan = Plan.draw(random);
         ours = !server.name().startsWith("etcd");
-        embeds = ours && seed % PROCESSES_EVERY != 0;
+        embeds = ours && !isSlowed(server) && seed % PROCESSES_EVERY != 0;
         from = OLDEST_MINOR + Math.floorMod(seed, 3);
         to = ours ? NEWEST_MINOR : Math.min(from + 1, NEWEST_MINOR);
         old = etcd(from);
@@ -84,6 +86,10 @@ public final class MoveProof {
         return String.join("; ", steps);
     }
 
+    private static boolean isSlowed(ServerCommand server) {
+        return server.name().equals(OurServer.ON_SLOW_DISKS);
+    }
+
     private ServerCommand etcd(int minor) {
         RealEtcd etcd = List.of(RealEtcd.v35(), RealEtcd.v36(), RealEtcd.v37())
                 .get(minor - OLDEST_MINOR)
@@ -94,6 +100,7 @@ public final class MoveProof {
     private ServerCommand withFlagsOf(int minor, ServerCommand server) {
         List<String> command = new ArrayList<>(server.command());
         command.addAll(flags(minor));
+        if (isSlowed(server)) command.remove(NO_FSYNC);
         return new ServerCommand(server.name(), server.version(), command);
     }
 

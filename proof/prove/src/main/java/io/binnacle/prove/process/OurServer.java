@@ -8,7 +8,17 @@ import java.util.Optional;
 
 /** This repository's server, {@code bin/etcd}. Thread-safe. */
 public final class OurServer {
+
+    /** The name of {@link #onSlowDisks}. */
+    public static final String ON_SLOW_DISKS = "binnacle on slow disks";
+
     private OurServer() {}
+
+    /** The server on a disk whose speed keeps changing. */
+    public static ServerCommand onSlowDisks() {
+        Path launcher = Repository.root().resolve("proof/interop/slow-member");
+        return new ServerCommand(ON_SLOW_DISKS, Release.ETCD, List.of(launcher.toString()));
+    }
 
     /**
      * The server's command, or empty if it has not been built. {@code BINNACLE_SERVER} overrides the launcher, and the
