@@ -158,9 +158,11 @@ final class GrpcCall extends DeadlineWheel.Deadline implements Call, CallLoop.Ow
     @Override
     public void fail(Status why) {
         if (ended) return;
+        // Clients take trailers after half a message for an internal error, whatever status they carry.
+        boolean cutShort = output.pulls() && why.code() != Code.INTERNAL;
         output.close();
         cancel(why);
-        if (connection.holdsBack(stream)) { // the client is not reading, so trailers would not arrive either
+        if (cutShort || connection.holdsBack(stream)) { // if the client is not reading, trailers would not arrive
             connection.reset(stream, why.code() == Code.INTERNAL ? Http2Error.INTERNAL_ERROR : Http2Error.CANCEL);
         } else {
             writeEnd(why, Metadata.EMPTY);

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -87,6 +88,37 @@ class FlowTest {
             while (got < 65_535 + (1 << 20)) got += client.next(RawClient.DATA).payload().length;
             assertThat(resumed.get()).isPositive();
             assertThat(produced.get()).isLessThan(held + (1 << 20) + 256 * 1024 + 20_000L);
+        }
+    }
+
+    @Test
+    void aDeadlineInTheMiddleOfAMessageResetsTheStream() throws Exception {
+        MessageBody endless = new MessageBody() {
+            @Override
+            public Bytes next(int maxBytes) {
+                LockSupport.parkNanos(1_000_000); // slower than the client, so that nothing is held back
+                return Bytes.of(new byte[maxBytes]);
+            }
+
+            @Override
+            public void close() {}
+        };
+        RpcMethod big = new RpcMethod(
+                "test.Test", "Big", CallKind.UNARY, TestServer.onMessage((call, unused) -> call.send(1 << 29, endless)));
+        try (TestServer server = new TestServer(big);
+                RawClient client = RawClient.open(server.port())) {
+            byte[] headers = RawClient.grpcHeaders("/test.Test/Big", "grpc-timeout", "1S");
+            client.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, headers);
+            window(client, 0, 1 << 29);
+            window(client, 1, 1 << 29);
+            client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[0]));
+            client.flush();
+            RawClient.Frame frame = client.next(RawClient.DATA);
+            while (frame.stream() == 0 || frame.type() == RawClient.DATA) frame = client.must();
+
+            // After trailers, Go's client would report an internal error, "unexpected EOF".
+            assertThat(frame.type()).isEqualTo(RawClient.RST_STREAM);
+            assertThat(frame.payload()).containsExactly(0, 0, 0, 8);
         }
     }
 
