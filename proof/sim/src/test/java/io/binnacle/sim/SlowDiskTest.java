@@ -75,7 +75,7 @@ class SlowDiskTest {
         assertThat(next).isNotEqualTo(leader);
 
         write(follower, 10 * SECOND);
-        for (Host host : script.hosts) slow(host, SLOW);
+        for (Host host : script.hosts) slow(host, host.equals(next) ? 2 * SLOW : SLOW);
         write(follower, 10 * SECOND);
 
         assertThat(script.member(next).consensus().leadership().term()).isEqualTo(term);
