@@ -51,6 +51,7 @@
     <module>tools/etcdutl</module>
     <module>tools/etcdbrctl</module>
     <module>tools/cli</module>
+    <module>tools/pages</module>
     <module>packages/packager</module>
     <module>proof/lint</module>
     <module>proof/sim</module>

@@ -1,0 +1,75 @@
+import type { Access } from "../api/contract";
+import { useApi } from "../api/useApi";
+import { moment } from "../app/router";
+import { Await } from "../ui/Await";
+import { Badge } from "../ui/Badge";
+import { Card } from "../ui/Card";
+import { Notice } from "../ui/Notice";
+import { Page } from "../ui/Page";
+import { Table } from "../ui/Table";
+
+type Role = Access["roles"][number];
+
+const RIGHTS = { read: "read", write: "write", readwrite: "read and write" };
+
+export function AccessPage() {
+  const at = moment();
+  const access = useApi("GET /api/access", { at });
+  return (
+    <Page title="Users and roles" hint={at === undefined ? "Who may do what" : "They have no history of their own"}>
+      <Await for={access}>
+        {({ enabled, users, roles }) => (
+          <>
+            {enabled ? (
+              <Notice tone="good">Authentication is on.</Notice>
+            ) : (
+              <Notice>
+                Authentication is off, so every client may do everything. <code>etcdctl auth enable</code> turns it on.
+              </Notice>
+            )}
+            <div class="columns">
+              <Card title="Users">
+                <Table
+                  label="Users"
+                  rows={users}
+                  empty="There are none. Add one with etcdctl user add."
+                  columns={[
+                    { title: "User", cell: ({ name }) => <strong>{name}</strong> },
+                    { title: "Roles", look: "wide", cell: (user) => user.roles.join(", ") || "none" },
+                  ]}
+                />
+              </Card>
+              <Card title="Roles">
+                <Table
+                  label="Roles"
+                  rows={roles}
+                  empty="There are none. Add one with etcdctl role add."
+                  columns={[
+                    { title: "Role", cell: ({ name }) => <strong>{name}</strong> },
+                    { title: "Permissions", look: "wide", cell: (role) => <Permissions role={role} /> },
+                  ]}
+                />
+              </Card>
+            </div>
+          </>
+        )}
+      </Await>
+    </Page>
+  );
+}
+
+function Permissions({ role: { name, permissions } }: { role: Role }) {
+  if (name === "root") return <Badge tone="warn">everything</Badge>;
+  if (permissions.length === 0) return <>none</>;
+  return (
+    <ul class="stack">
+      {permissions.map(({ type, shape, key, end }, index) => (
+        <li key={index}>
+          <Badge tone={type === "read" ? "plain" : "info"}>{RIGHTS[type]}</Badge> {shape}{" "}
+          <span class="key">{key || "(all keys)"}</span>
+          {shape === "range" && (end === null ? " and all after it" : [" up to ", <code key="end">{end}</code>])}
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,69 @@
+import type { Leases } from "../api/contract";
+import { useApi } from "../api/useApi";
+import { useLive } from "../app/about";
+import { link, moment, param } from "../app/router";
+import { Await } from "../ui/Await";
+import { Card } from "../ui/Card";
+import { count, duration, plural } from "../ui/format";
+import { KeyName } from "../ui/KeyName";
+import { Meter } from "../ui/Meter";
+import { Page } from "../ui/Page";
+import { Table } from "../ui/Table";
+
+type Lease = Leases["leases"][number];
+
+const KEYS_UNFOLDED_MAX = 2;
+
+export function LeasesPage() {
+  const live = useLive();
+  const leases = useApi("GET /api/leases", { at: moment() }, { again: () => live && 5000 });
+  const chosen = (lease: Lease) => lease.id === param("id");
+  return (
+    <Page title="Leases" hint="A lease deletes its keys when it ends">
+      <Await for={leases}>
+        {({ total, leases: rows }) => (
+          <Card title={plural(total, "lease")} hint={total > rows.length && `The first ${count(rows.length)}`}>
+            <Table
+              label="Leases"
+              rows={rows.toSorted((one, other) => Number(chosen(other)) - Number(chosen(one)))}
+              selected={chosen}
+              empty="There are none. A client gets one with etcdctl lease grant."
+              columns={[
+                { title: "Lease", cell: ({ id }) => <code>{id}</code> },
+                { title: "Granted for", look: "figure", cell: ({ grantedSeconds }) => duration(grantedSeconds) },
+                { title: "Ends in", look: "figure", cell: (lease) => <Remaining lease={lease} /> },
+                { title: "Keys", look: "wide", cell: (lease) => <Keys lease={lease} /> },
+              ]}
+            />
+          </Card>
+        )}
+      </Await>
+    </Page>
+  );
+}
+
+function Remaining({ lease: { remainingSeconds, grantedSeconds } }: { lease: Lease }) {
+  return (
+    <span class="row end">
+      {duration(remainingSeconds)}
+      {remainingSeconds !== null && <Meter part={remainingSeconds} whole={grantedSeconds ?? 0} />}
+    </span>
+  );
+}
+
+function Keys({ lease: { keys, keyCount } }: { lease: Lease }) {
+  if (keyCount === 0) return <span class="muted">none</span>;
+  const list = keys.map((key) => (
+    <div key={key}>
+      <KeyName name={key} href={link("/keys", { key })} />
+    </div>
+  ));
+  if (keyCount <= KEYS_UNFOLDED_MAX) return <>{list}</>;
+  return (
+    <details>
+      <summary>{plural(keyCount, "key")}</summary>
+      {list}
+      {keyCount > keys.length && <span class="muted">and {count(keyCount - keys.length)} more</span>}
+    </details>
+  );
+}

@@ -1,0 +1,78 @@
+import { useEffect, useErrorBoundary, useRef, useState } from "preact/hooks";
+import { SIGNED_OUT } from "../api/client";
+import { useApi } from "../api/useApi";
+import { MomentBar } from "../time/MomentBar";
+import { Await } from "../ui/Await";
+import { Empty } from "../ui/Empty";
+import { AboutContext } from "./about";
+import { PAGES, type Page } from "./pages";
+import { moment, useRouter } from "./router";
+import { Sidebar } from "./Sidebar";
+
+export function App() {
+  const path = useRouter();
+  const about = useApi("GET /api/about", {});
+  const [signedOut, setSignedOut] = useState(false);
+  const main = useRef<HTMLElement>(null);
+  const page = PAGES.find((one) => one.path === path);
+
+  useEffect(() => addEventListener(SIGNED_OUT, () => setSignedOut(true)), []);
+  useEffect(() => {
+    document.title = `${page?.title ?? "Not found"} · Binnacle`;
+    main.current?.scrollTo(0, 0);
+    // A link within the page that was left took the focus with it.
+    if (document.activeElement === document.body) main.current?.focus();
+  }, [page]);
+
+  if (signedOut || about.error?.code === "session") return <SignedOut />;
+  if (!about.data) {
+    return (
+      <main class="alone">
+        <Await for={about}>{() => null}</Await>
+      </main>
+    );
+  }
+  return (
+    <AboutContext.Provider value={about.data}>
+      <div class="shell">
+        <button type="button" class="skip" onClick={() => main.current?.focus()}>
+          Skip to the page
+        </button>
+        <Sidebar current={page} />
+        <main ref={main} tabIndex={-1}>
+          {moment() !== undefined && <MomentBar slider={path !== "/time"} />}
+          <Guarded key={path} page={page} />
+        </main>
+      </div>
+    </AboutContext.Provider>
+  );
+}
+
+/** A fault in one page leaves the others in reach. */
+function Guarded({ page }: { page?: Page }) {
+  const [fault] = useErrorBoundary(reportError);
+  if (fault) {
+    return (
+      <Empty icon="warning" title="This page has failed" level="h1">
+        {String(fault)}. Load it again, and report this as a bug if it stays.
+      </Empty>
+    );
+  }
+  if (page) return <page.view />;
+  return (
+    <Empty icon="search" title="There is no such page" level="h1">
+      Check the address, or start at <a href="/">the cluster</a>.
+    </Empty>
+  );
+}
+
+function SignedOut() {
+  return (
+    <main class="alone">
+      <Empty icon="lock" title="Open the link that the console printed" level="h1">
+        The terminal that runs <code>binnacle console</code> shows an address that ends in <code>#token=…</code>. It
+        signs this browser in. Each start prints a new one.
+      </Empty>
+    </main>
+  );
+}

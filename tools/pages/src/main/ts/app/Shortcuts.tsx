@@ -1,0 +1,65 @@
+import { useEffect, useState } from "preact/hooks";
+import { IconButton } from "../ui/Button";
+import { Dialog } from "../ui/Dialog";
+import { PAGES } from "./pages";
+import { changed, go, link } from "./router";
+
+const LIST: [keys: string[], what: string][] = [
+  ...PAGES.map((page): [string[], string] => [["g", page.letter], page.title]),
+  [["/"], "Search keys and values"],
+  [["n"], "Return to now"],
+  [["↑", "↓", "←", "→"], "Move in the tree and on the slider"],
+  [["?"], "Show this list"],
+];
+
+function isTyping(event: KeyboardEvent): boolean {
+  const inField = event.target instanceof Element && event.target.closest("input:not([type=range]), textarea, dialog");
+  return Boolean(inField) || event.ctrlKey || event.metaKey || event.altKey;
+}
+
+function focusSearch(): void {
+  if (location.pathname !== "/keys") go(link("/keys"));
+  requestAnimationFrame(() => document.querySelector<HTMLInputElement>("input[type=search]")?.select());
+}
+
+/** Listens for the keyboard's shortcuts, and lists them on request. */
+export function Shortcuts() {
+  const [open, setOpen] = useState(false);
+  useEffect(() => {
+    let previous = "";
+    const onKey = (event: KeyboardEvent) => {
+      if (isTyping(event)) return;
+      const page = previous === "g" && PAGES.find((one) => one.letter === event.key);
+      previous = event.key;
+      if (page) go(link(page.path));
+      else if (event.key === "/") focusSearch();
+      else if (event.key === "n") go(changed({ at: null }));
+      else if (event.key === "?") setOpen(true);
+      else return;
+      event.preventDefault();
+    };
+    addEventListener("keydown", onKey);
+    return () => removeEventListener("keydown", onKey);
+  }, []);
+  return (
+    <>
+      <IconButton icon="keyboard" label="Keyboard shortcuts" onClick={() => setOpen(true)} />
+      {open && (
+        <Dialog title="Keyboard shortcuts" onClose={() => setOpen(false)}>
+          <dl class="shortcuts">
+            {LIST.map(([keys, what]) => (
+              <div key={what}>
+                <dt>{what}</dt>
+                <dd>
+                  {keys.map((key) => (
+                    <kbd key={key}>{key}</kbd>
+                  ))}
+                </dd>
+              </div>
+            ))}
+          </dl>
+        </Dialog>
+      )}
+    </>
+  );
+}

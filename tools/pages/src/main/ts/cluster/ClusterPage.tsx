@@ -1,0 +1,90 @@
+import type { Cluster, Verdict } from "../api/contract";
+import { useApi } from "../api/useApi";
+import { useAbout } from "../app/about";
+import { moment } from "../app/router";
+import { Await } from "../ui/Await";
+import type { Tone } from "../ui/Badge";
+import { CopyButton } from "../ui/Button";
+import { Card } from "../ui/Card";
+import { Icon } from "../ui/Icon";
+import { Notice, TONE_ICONS } from "../ui/Notice";
+import { Page } from "../ui/Page";
+import { When } from "../ui/When";
+import { Charts } from "./Charts";
+import { Figures } from "./Figures";
+import { Members } from "./Members";
+import { Actions, Certificates } from "./Records";
+
+const TONES: Record<Verdict, Tone> = { healthy: "good", unknown: "plain", degraded: "warn", critical: "bad" };
+
+export function ClusterPage() {
+  const running = useAbout().source !== "snapshot";
+  const cluster = useApi("GET /api/cluster", {}, { again: () => running && 2000 });
+  const status = cluster.data?.status;
+  return (
+    <Page
+      title="Cluster"
+      hint={
+        status && (
+          <>
+            {status.clusterId && <code>{status.clusterId}</code>} as seen at <When time={status.time} />
+          </>
+        )
+      }
+    >
+      {running && moment() !== undefined && <Notice>Health has no history. This page shows the present.</Notice>}
+      <Await for={cluster}>{(data) => <Overview cluster={data} />}</Await>
+    </Page>
+  );
+}
+
+function Overview({ cluster }: { cluster: Cluster }) {
+  const { status } = cluster;
+  const tone = TONES[cluster.verdict];
+  return (
+    <>
+      <p class={`verdict ${tone}`} role="status">
+        <Icon name={TONE_ICONS[tone]} />
+        {cluster.sentence}
+      </p>
+      <Figures cluster={cluster} />
+      {cluster.findings.length > 0 && <Findings cluster={cluster} />}
+      {status && (
+        <>
+          <Members status={status} syncMillis={cluster.syncMillis} />
+          <Charts />
+          <div class="columns">
+            <Actions actions={cluster.actions} members={status.members} />
+            <Certificates certificates={status.certificates} />
+          </div>
+        </>
+      )}
+    </>
+  );
+}
+
+function Findings({ cluster }: { cluster: Cluster }) {
+  return (
+    <Card title="Findings" hint="What the doctor sees, worst first">
+      <ul class="findings">
+        {cluster.findings.map(({ verdict, text, cure }, index) => {
+          const tone = verdict === "healthy" ? "info" : TONES[verdict];
+          return (
+            <li key={index} class={tone}>
+              <Icon name={TONE_ICONS[tone]} />
+              <div>
+                <p>{text}</p>
+                {cure.map((command) => (
+                  <div key={command} class="command">
+                    <code>{command}</code>
+                    <CopyButton what="the command" text={command} />
+                  </div>
+                ))}
+              </div>
+            </li>
+          );
+        })}
+      </ul>
+    </Card>
+  );
+}

@@ -1,0 +1,64 @@
+import type { Cluster, Member, Status } from "../api/contract";
+import { Badge, type Tone } from "../ui/Badge";
+import { Card } from "../ui/Card";
+import { bytes, count, millis, UNKNOWN } from "../ui/format";
+import { Meter } from "../ui/Meter";
+import { Table } from "../ui/Table";
+import { fullness } from "./Figures";
+
+const TONES: Record<Member["state"], Tone> = {
+  healthy: "good",
+  unchecked: "plain",
+  unstarted: "warn",
+  stalled: "bad",
+  leaderless: "bad",
+  unreachable: "bad",
+};
+const SERVERS = { binnacle: "Binnacle ", etcd: "etcd ", unknown: "" };
+
+export function Members({ status, syncMillis }: { status: Status; syncMillis: Cluster["syncMillis"] }) {
+  const role = ({ id, learner }: Member) =>
+    id !== null && id === status.leader ? <Badge tone="info">leader</Badge> : learner ? "learner" : "voter";
+  const state = (member: Member) => (
+    <span class="row">
+      <Badge tone={TONES[member.state]}>{member.state}</Badge>
+      {status.alarms
+        .filter((alarm) => alarm.member === member.id)
+        .map(({ type }) => (
+          <Badge key={type} tone="bad">
+            {type}
+          </Badge>
+        ))}
+      <span class="muted">{member.error}</span>
+    </span>
+  );
+  return (
+    <Card title="Members">
+      <Table
+        label="Members"
+        rows={status.members}
+        empty="No member answers. Check --endpoints and the certificates."
+        columns={[
+          { title: "Member", cell: ({ name, id }) => <strong title={id ?? ""}>{name || (id ?? UNKNOWN)}</strong> },
+          { title: "Role", cell: role },
+          { title: "State", look: "wide", cell: state },
+          { title: "Endpoint", cell: ({ endpoint }) => <code>{endpoint}</code> },
+          { title: "Version", cell: ({ server, version }) => SERVERS[server ?? "unknown"] + (version || UNKNOWN) },
+          { title: "Lag", look: "figure", cell: ({ lag }) => count(lag) },
+          { title: "Disk sync p99", look: "figure", cell: ({ id }) => millis(syncMillis[id ?? ""]) },
+          { title: "Space", look: "figure", cell: (member) => <Used member={member} /> },
+        ]}
+      />
+    </Card>
+  );
+}
+
+function Used({ member: { chargedBytes, quotaBytes, fileBytes } }: { member: Member }) {
+  if (chargedBytes === undefined || !quotaBytes) return <>{bytes(chargedBytes)}</>;
+  return (
+    <span class="row end" title={`The file has ${bytes(fileBytes)}, and the quota is ${bytes(quotaBytes)}`}>
+      {bytes(chargedBytes)}
+      <Meter part={chargedBytes} whole={quotaBytes} tone={fullness(chargedBytes, quotaBytes)} />
+    </span>
+  );
+}

@@ -1,0 +1,57 @@
+import { useState } from "preact/hooks";
+import type { Change, ChangeKind, Counts } from "../api/contract";
+import { link } from "../app/router";
+import { Badge, type Tone } from "../ui/Badge";
+import { bytes } from "../ui/format";
+import { KeyName } from "../ui/KeyName";
+import { type Column, Table } from "../ui/Table";
+import { When } from "../ui/When";
+
+const TONES: Record<ChangeKind | keyof Counts, Tone> = {
+  created: "good",
+  added: "good",
+  updated: "plain",
+  changed: "info",
+  terminating: "warn",
+  deleted: "bad",
+  removed: "bad",
+};
+
+export function ChangeBadge({ kind }: { kind: ChangeKind | keyof Counts }) {
+  return <Badge tone={TONES[kind]}>{kind}</Badge>;
+}
+
+/** The column of times, unless no row has one. */
+export function timeColumn<T extends Pick<Change, "time">>(rows: T[]): Column<T>[] {
+  return rows.some(({ time }) => time) ? [{ title: "Time", cell: ({ time }) => <When time={time} /> }] : [];
+}
+
+/** Rows that move cannot be clicked, so the list stands still while the pointer is on it. */
+export function ChangeTable({ changes: newest, empty }: { changes: Change[]; empty: string }) {
+  const [held, hold] = useState<{ changes: Change[]; address: string }>();
+  const changes = held?.address === location.href ? held.changes : newest;
+  return (
+    <div
+      class="answer"
+      onPointerEnter={() => hold({ changes: newest, address: location.href })}
+      onPointerLeave={() => hold(undefined)}
+    >
+      <Table
+        label="Latest changes"
+        rows={changes}
+        empty={empty}
+        columns={[
+          { title: "Revision", look: "figure", cell: ({ revision }) => revision },
+          ...timeColumn(changes),
+          { title: "Change", cell: ({ kind }) => <ChangeBadge kind={kind} /> },
+          {
+            title: "Key",
+            look: "wide",
+            cell: ({ key, revision }) => <KeyName name={key} href={link("/history", { key, revision })} />,
+          },
+          { title: "Size", look: "figure", cell: (change) => change.kind !== "deleted" && bytes(change.bytes) },
+        ]}
+      />
+    </div>
+  );
+}

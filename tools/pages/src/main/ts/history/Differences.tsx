@@ -1,0 +1,52 @@
+import type { ComponentChildren } from "preact";
+import type { Counts, Key } from "../api/contract";
+import { changed, link, param } from "../app/router";
+import { Button } from "../ui/Button";
+import { plural } from "../ui/format";
+import { KeyName } from "../ui/KeyName";
+import { Scroller } from "../ui/Scroller";
+import { ChangeBadge } from "./ChangeTable";
+import { DiffPane } from "./DiffPane";
+
+interface Props {
+  keys: { key: Key; change: keyof Counts }[];
+  /** Whether further keys differ. */
+  more: boolean;
+  from: number;
+  to: number;
+  /** Buttons above the list. */
+  children?: ComponentChildren;
+}
+
+/** Keys that differ between two revisions, and the diff of the chosen one. */
+export function Differences({ keys, more, from, to, children }: Props) {
+  const chosen = (keys.find(({ key }) => key === param("diff")) ?? keys[0])?.key;
+  if (chosen === undefined) return null;
+  return (
+    <div class="panes boxed">
+      <section class="card" aria-label="Keys that differ">
+        <header>
+          <h2>{more ? `The first ${plural(keys.length, "key")}` : plural(keys.length, "key")}</h2>
+          <div class="actions">{children}</div>
+        </header>
+        <Scroller label="List of keys">
+          <ul class="list">
+            {keys.map(({ key, change }) => (
+              <li key={key}>
+                <a class="row" href={changed({ diff: key })} aria-current={key === chosen}>
+                  <ChangeBadge kind={change} />
+                  <KeyName name={key} />
+                </a>
+              </li>
+            ))}
+          </ul>
+        </Scroller>
+      </section>
+      <DiffPane name={chosen} from={from} to={to} title={<KeyName name={chosen} />}>
+        <Button icon="history" href={link("/history", { key: chosen, at: null })}>
+          Revisions
+        </Button>
+      </DiffPane>
+    </div>
+  );
+}

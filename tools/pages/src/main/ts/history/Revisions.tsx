@@ -1,0 +1,95 @@
+import type { History, Key, Revision } from "../api/contract";
+import { useApi } from "../api/useApi";
+import { useAbout, useLive } from "../app/about";
+import { changed, link, moment, param } from "../app/router";
+import { useFeed } from "../keys/useFeed";
+import { Await } from "../ui/Await";
+import { Button } from "../ui/Button";
+import { Empty } from "../ui/Empty";
+import { plural } from "../ui/format";
+import { Scroller } from "../ui/Scroller";
+import { When } from "../ui/When";
+import { ChangeBadge } from "./ChangeTable";
+import { DiffPane } from "./DiffPane";
+
+/** A key's revisions, and what the chosen one changed. */
+export function Revisions({ name }: { name: Key }) {
+  const version = useFeed(useLive()).versionOf(name);
+  const history = useApi("GET /api/history", { key: name, at: moment("until") ?? moment() }, { version });
+  const nothing = (
+    <Empty icon="history" title="No revision of this key is known">
+      It never existed, or its history is compacted. With <code>--store-folder</code> the backups are searched too.
+    </Empty>
+  );
+  return (
+    <Await for={history} missing={nothing}>
+      {(data) => {
+        const chosen = Number(param("revision")) || data.revisions[0]?.revision;
+        if (chosen === undefined) return nothing;
+        return (
+          <div class="panes">
+            <RevisionList history={data} chosen={chosen} />
+            <Change name={name} revision={chosen} known={data.revisions.find((one) => one.revision === chosen)} />
+          </div>
+        );
+      }}
+    </Await>
+  );
+}
+
+function RevisionList({ history: { revisions, next, compacted }, chosen }: { history: History; chosen: number }) {
+  return (
+    <section class="card" aria-label="Revisions">
+      <header>
+        <h2>{plural(revisions.length, "revision")}</h2>
+        <div class="actions">
+          {param("until") && <Button href={changed({ until: null, revision: null })}>Newest</Button>}
+          {next !== null && <Button href={changed({ until: next, revision: null })}>Older</Button>}
+        </div>
+      </header>
+      <Scroller label="List of revisions">
+        <ol class="list">
+          {revisions.map(({ revision, kind, time, manager, summary }) => (
+            <li key={revision}>
+              <a href={changed({ revision })} aria-current={revision === chosen}>
+                <span class="row">
+                  <strong>{revision}</strong>
+                  <ChangeBadge kind={kind} />
+                  {manager && (
+                    <span
+                      class="clipped"
+                      title={`${manager}: the program's own name for itself, which nothing verifies`}
+                    >
+                      {manager}
+                    </span>
+                  )}
+                  <span class="actions muted">{time && <When time={time} />}</span>
+                </span>
+                {summary && <code class="muted">{summary}</code>}
+              </a>
+            </li>
+          ))}
+        </ol>
+        {compacted && next === null && <p class="nothing">Older revisions are compacted.</p>}
+      </Scroller>
+    </section>
+  );
+}
+
+function Change({ name, revision, known }: { name: Key; revision: number; known?: Revision }) {
+  const { source } = useAbout();
+  const deleted = known?.kind === "deleted";
+  const at = deleted ? revision - 1 : revision;
+  return (
+    <DiffPane name={name} from={revision - 1} to={revision} title={`Revision ${revision}`}>
+      <Button icon="clock" href={link("/keys", { key: name, at })}>
+        {deleted ? "Last value" : "Whole value"}
+      </Button>
+      {source !== "snapshot" && (
+        <Button icon="undo" href={link("/undo", { key: name, at })}>
+          Put back
+        </Button>
+      )}
+    </DiffPane>
+  );
+}

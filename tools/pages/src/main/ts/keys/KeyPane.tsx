@@ -1,0 +1,116 @@
+import { useState } from "preact/hooks";
+import type { Key, Pair } from "../api/contract";
+import { useApi } from "../api/useApi";
+import { useAbout, useLive } from "../app/about";
+import { changed, choice, link, moment } from "../app/router";
+import { Await } from "../ui/Await";
+import { Badge } from "../ui/Badge";
+import { Button, CopyButton } from "../ui/Button";
+import { Code } from "../ui/Code";
+import { Crumbs } from "../ui/Crumbs";
+import { Empty } from "../ui/Empty";
+import { bytes, sentence } from "../ui/format";
+import { Notice } from "../ui/Notice";
+import { Tabs } from "../ui/Tabs";
+import { EditButtons } from "./Editing";
+import { KeyTabs } from "./KeyTabs";
+import { ManagedFieldsButton, RevealButton, showsManagedFields } from "./Toggles";
+
+export function KeyPane({ name, version }: { name: Key; version: number }) {
+  const { writable, source } = useAbout();
+  const live = useLive();
+  const [reveal, setReveal] = useState(false);
+  const at = moment();
+  const as = choice("as", ["yaml", "json", "hex"]);
+  const pair = useApi("GET /api/key", { key: name, at, as, reveal, managedFields: showsManagedFields() }, { version });
+  const missing = (
+    <Empty icon="history" title={at === undefined ? "This key does not exist" : "This key did not exist then"}>
+      If it was deleted, <a href={link("/history", { key: name })}>its revisions</a> show when, and can bring it back.
+    </Empty>
+  );
+  return (
+    <>
+      <header>
+        <h2>
+          <Crumbs name={name} href={(prefix) => link("/keys", { prefix })} />
+        </h2>
+        <CopyButton what="the key" text={name} />
+        <div class="actions">
+          <KeyTabs name={name} current="value" />
+        </div>
+      </header>
+      <Await for={pair} missing={missing}>
+        {(data) => (
+          <>
+            <Facts pair={data} />
+            <div class="toolbar">
+              <Syntaxes pair={data} />
+              {data.value.object && <ManagedFieldsButton />}
+              {(data.value.masked || reveal) && <RevealButton revealed={reveal} onChange={setReveal} />}
+              <div class="actions">
+                {writable && live && data.editable !== null && <EditButtons pair={data} onWritten={pair.retry} />}
+                {at !== undefined && source !== "snapshot" && (
+                  <Button icon="undo" href={link("/undo", { key: name })}>
+                    Put back
+                  </Button>
+                )}
+                <CopyButton what="the value" text={data.value.text} />
+              </div>
+            </div>
+            {data.value.note && <Notice>{sentence(data.value.note)}</Notice>}
+            {data.bytes === 0 ? (
+              <p class="nothing">The value is empty.</p>
+            ) : (
+              <Code text={data.value.text} syntax={data.value.syntax} />
+            )}
+          </>
+        )}
+      </Await>
+    </>
+  );
+}
+
+function Facts({ pair }: { pair: Pair }) {
+  const { key, value, lease } = pair;
+  const revision = (one: number) => <a href={link("/history", { key, revision: one })}>{one}</a>;
+  return (
+    <dl class="facts">
+      {value.object && (
+        <>
+          <dt>Kind</dt>
+          <dd title={value.object.apiVersion}>{value.object.kind}</dd>
+        </>
+      )}
+      <dt>Stored</dt>
+      <dd>
+        {bytes(pair.bytes)} of {value.format} {value.encryption && <Badge tone="info">{value.encryption}</Badge>}
+      </dd>
+      <dt>Created</dt>
+      <dd>{revision(pair.createRevision)}</dd>
+      <dt>Changed</dt>
+      <dd>{revision(pair.modRevision)}</dd>
+      <dt>Version</dt>
+      <dd>{pair.version}</dd>
+      {lease && (
+        <>
+          <dt>Lease</dt>
+          <dd>
+            <a href={link("/leases", { id: lease })}>{lease}</a>
+          </dd>
+        </>
+      )}
+    </dl>
+  );
+}
+
+function Syntaxes({ pair: { value } }: { pair: Pair }) {
+  const tab = (title: string, as: string | null, syntax = as) => ({
+    title,
+    href: changed({ as }),
+    current: value.syntax === syntax,
+  });
+  const structured = [tab("YAML", "yaml"), tab("JSON", "json")];
+  const readable = { protobuf: structured, json: structured, cbor: structured, text: [tab("Text", null, "text")] };
+  const others = value.format === "binary" || value.format === "encrypted" ? [] : readable[value.format];
+  return <Tabs label="Syntax" tabs={value.masked ? others : [...others, tab("Hex", "hex")]} />;
+}

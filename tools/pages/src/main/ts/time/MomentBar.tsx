@@ -1,0 +1,34 @@
+import { useApi } from "../api/useApi";
+import { useAbout } from "../app/about";
+import { changed, link, moment } from "../app/router";
+import { Button } from "../ui/Button";
+import { Icon } from "../ui/Icon";
+import { When } from "../ui/When";
+import { Slider } from "./Slider";
+import { useTimeline } from "./timeline";
+
+/** Stands above every page that shows the past, so that nobody takes it for the present. */
+export function MomentBar({ slider }: { slider: boolean }) {
+  const { source } = useAbout();
+  const at = moment();
+  const asked = useApi("GET /api/moment", { at });
+  const shown = asked.loading ? undefined : asked.data;
+  const revision = typeof at === "number" ? at : shown?.revision;
+  return (
+    <section class="moment" aria-label="The moment shown">
+      <Icon name="clock" />
+      <p>
+        <a href={link("/time")}>{revision === undefined ? at : `Revision ${revision}`}</a>{" "}
+        {shown?.time && <When time={shown.time} />}
+        {shown?.from === "backup" && " from the backups"}
+      </p>
+      {slider && <SmallSlider revision={revision} />}
+      <Button href={changed({ at: null })}>{source === "snapshot" ? "Return to the end" : "Return to now"}</Button>
+    </section>
+  );
+}
+
+function SmallSlider({ revision }: { revision?: number }) {
+  const timeline = useTimeline().data;
+  return timeline ? <Slider timeline={timeline} revision={revision} /> : null;
+}

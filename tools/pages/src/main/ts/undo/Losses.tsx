@@ -1,0 +1,54 @@
+import { useApi } from "../api/useApi";
+import { link } from "../app/router";
+import { timeColumn } from "../history/ChangeTable";
+import { Bursts } from "../time/Bursts";
+import { isLoss, useTimeline } from "../time/timeline";
+import { Await } from "../ui/Await";
+import { Button } from "../ui/Button";
+import { Card } from "../ui/Card";
+import { KeyName } from "../ui/KeyName";
+import { Table } from "../ui/Table";
+
+/** What was deleted lately, as a start for those who do not know the name or the moment. */
+export function Losses() {
+  const timeline = useTimeline();
+  const deletions = useApi("GET /api/changes", { kind: "deleted", limit: 15 });
+  return (
+    <>
+      <Card title="Large deletions">
+        <Await for={timeline}>
+          {({ bursts }) => <Bursts bursts={bursts.filter(isLoss)} empty="The known history has none." />}
+        </Await>
+      </Card>
+      <Card title="Latest deleted keys" actions={<a href={link("/history", { kind: "deleted" })}>See all</a>}>
+        <Await for={deletions}>
+          {({ changes }) => (
+            <Table
+              label="Latest deleted keys"
+              rows={changes}
+              empty="The known history has none."
+              columns={[
+                { title: "Revision", cell: ({ revision }) => revision },
+                ...timeColumn(changes),
+                {
+                  title: "Key",
+                  look: "wide",
+                  cell: ({ key, revision }) => <KeyName name={key} href={link("/history", { key, revision })} />,
+                },
+                {
+                  title: "Look",
+                  look: "figure",
+                  cell: ({ key }) => (
+                    <Button icon="undo" href={link("/undo", { key, at: null })}>
+                      Undo
+                    </Button>
+                  ),
+                },
+              ]}
+            />
+          )}
+        </Await>
+      </Card>
+    </>
+  );
+}

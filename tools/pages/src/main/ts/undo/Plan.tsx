@@ -1,0 +1,135 @@
+import { useState } from "preact/hooks";
+import { call, type Takes } from "../api/client";
+import type { UndoPlan, UndoResult } from "../api/contract";
+import { useAction } from "../api/useAction";
+import { useApi } from "../api/useApi";
+import { useAbout } from "../app/about";
+import { changed, go } from "../app/router";
+import { Differences } from "../history/Differences";
+import { Await } from "../ui/Await";
+import { Button } from "../ui/Button";
+import { Card } from "../ui/Card";
+import { Confirm } from "../ui/Dialog";
+import { clock, count, plural, sentence } from "../ui/format";
+import { Notice } from "../ui/Notice";
+import { Outcome } from "./Outcome";
+
+type Subject = Takes<"POST /api/undo/plan">;
+
+const sizeOf = (plan: UndoPlan) => plan.added + plan.changed + plan.removed;
+
+/** What putting back would write, and the button that does it. */
+export function Plan({ subject }: { subject: Subject }) {
+  const { writable } = useAbout();
+  const plan = useApi("POST /api/undo/plan", subject);
+  const [confirming, setConfirming] = useState(false);
+  const [result, setResult] = useState<UndoResult>();
+  const { data } = plan;
+  if (result) return <Outcome result={result} keys={data?.keys ?? []} />;
+  const actions = data?.id && (
+    <>
+      <Button onClick={plan.retry}>Plan again</Button>
+      <Button icon="undo" look="primary" disabled={!writable} onClick={() => setConfirming(true)}>
+        Put back {plural(sizeOf(data), "key")}
+      </Button>
+    </>
+  );
+  const hint =
+    data && `Back to revision ${data.shown.revision}${data.shown.time ? ` of ${clock(data.shown.time)}` : ""}`;
+  return (
+    <>
+      <Card title="Plan" hint={hint} actions={actions}>
+        <Await for={plan}>{(one) => <Summary plan={one} deleteNewer={subject.deleteNewer} />}</Await>
+        {data?.id && !writable && (
+          <Notice>
+            This console is read-only. To carry out the plan, start it with <code>--allow-writes</code>.
+          </Notice>
+        )}
+      </Card>
+      {data && (
+        <Differences
+          keys={data.keys}
+          more={sizeOf(data) > data.keys.length}
+          from={data.liveRevision}
+          to={data.shown.revision}
+        />
+      )}
+      {confirming && data?.id && (
+        <Apply plan={data} id={data.id} onDone={setResult} onClose={() => setConfirming(false)} />
+      )}
+    </>
+  );
+}
+
+function Summary({ plan, deleteNewer }: { plan: UndoPlan; deleteNewer?: boolean }) {
+  return (
+    <>
+      <dl class="facts">
+        <dt>Return</dt>
+        <dd>{count(plan.added)}</dd>
+        <dt>Are overwritten</dt>
+        <dd>{count(plan.changed)}</dd>
+        <dt>Are deleted</dt>
+        <dd>{count(plan.removed)}</dd>
+        <dt>Are the same</dt>
+        <dd>{count(plan.unchanged)}</dd>
+        <dt>Are newer and stay</dt>
+        <dd>{count(plan.newerKept)}</dd>
+      </dl>
+      {(plan.newerKept > 0 || deleteNewer) && (
+        <label class="toolbar">
+          <input
+            type="checkbox"
+            checked={deleteNewer}
+            onChange={() => go(changed({ deleteNewer: deleteNewer ? null : 1 }))}
+          />
+          Also delete the keys that did not exist then
+        </label>
+      )}
+      {plan.id === null && <Notice tone="good">There is nothing to put back. The cluster has what it had then.</Notice>}
+      {plan.danger && <Notice tone="bad">{sentence(plan.danger)}</Notice>}
+      {plan.warnings.map((warning) => (
+        <Notice key={warning} tone="warn">
+          {sentence(warning)}
+        </Notice>
+      ))}
+    </>
+  );
+}
+
+interface ApplyProps {
+  plan: UndoPlan;
+  id: string;
+  onDone: (result: UndoResult) => void;
+  onClose: () => void;
+}
+
+function Apply({ plan, id, onDone, onClose }: ApplyProps) {
+  const { name } = useAbout();
+  const [force, setForce] = useState(false);
+  const apply = useAction(async () => onDone(await call("POST /api/undo/apply", { id, force })));
+  const look = plan.danger || plan.removed > 0 ? "danger" : "primary";
+  return (
+    <Confirm
+      title={`Put back ${plural(sizeOf(plan), "key")}?`}
+      verb="Put back"
+      look={look}
+      action={apply}
+      onClose={onClose}
+    >
+      <p>
+        This adds {count(plan.added)}, overwrites {count(plan.changed)} and deletes {count(plan.removed)} in{" "}
+        <strong>{name}</strong>. A key that has changed since the plan is left alone.
+      </p>
+      {plan.danger && (
+        <>
+          <Notice tone="bad">{sentence(plan.danger)}</Notice>
+          <label class="row">
+            <input type="checkbox" required checked={force} onChange={() => setForce(!force)} />
+            Put it back all the same
+          </label>
+        </>
+      )}
+    </Confirm>
+  );
+}

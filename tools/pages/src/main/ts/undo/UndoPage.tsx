@@ -1,0 +1,55 @@
+import { useAbout } from "../app/about";
+import { choice, go, link, moment, param } from "../app/router";
+import { Button } from "../ui/Button";
+import { Card } from "../ui/Card";
+import { Empty } from "../ui/Empty";
+import { Field, Form } from "../ui/Form";
+import { Page } from "../ui/Page";
+import { Tabs } from "../ui/Tabs";
+import { Losses } from "./Losses";
+import { Plan } from "./Plan";
+
+const SCOPES = ["namespace", "prefix", "key"] as const;
+const TITLES = { namespace: "Namespace", prefix: "Prefix", key: "Key" };
+const EXAMPLES = { namespace: "shop", prefix: "/config/", key: "/config/database" };
+
+export function UndoPage() {
+  const { source } = useAbout();
+  const named = SCOPES.find((one) => param(one));
+  const scope = named ?? choice("scope", SCOPES) ?? "namespace";
+  const name = param(scope);
+  const at = moment();
+  if (source === "snapshot") {
+    return (
+      <Page title="Undo">
+        <Empty icon="lock" title="A snapshot is never written">
+          To put something back, start the console with <code>--endpoints</code> and <code>--allow-writes</code>.
+        </Empty>
+      </Page>
+    );
+  }
+  const tabs = SCOPES.map((one) => ({
+    title: TITLES[one],
+    href: link("/undo", { scope: one }),
+    current: one === scope,
+  }));
+  const subject = { [scope]: name, at, deleteNewer: param("deleteNewer") !== undefined };
+  return (
+    <Page title="Undo" hint="Put back a key, an object or a namespace. Nothing is written until you confirm">
+      <Card title="What to put back" actions={<Tabs label="What to put back" tabs={tabs} />}>
+        <Form label="Plan" onSubmit={(text) => go(link("/undo", { [scope]: text("name"), at: text("at")?.trim() }))}>
+          <Field name="name" label={TITLES[scope]} placeholder={EXAMPLES[scope]} value={name} required />
+          <Field
+            name="at"
+            label="As it was at (revision or time)"
+            placeholder={scope === "prefix" ? "10m ago" : "Just before its deletion"}
+            value={at}
+            required={scope === "prefix"}
+          />
+          <Button look={named ? undefined : "primary"}>Show the plan</Button>
+        </Form>
+      </Card>
+      {named ? <Plan key={JSON.stringify(subject)} subject={subject} /> : <Losses />}
+    </Page>
+  );
+}

@@ -1,0 +1,140 @@
+import type { Load } from "../api/contract";
+import { useApi } from "../api/useApi";
+import { Await } from "../ui/Await";
+import { Card } from "../ui/Card";
+import { bytes, count, duration } from "../ui/format";
+import { KeyName } from "../ui/KeyName";
+import { Meter } from "../ui/Meter";
+import { Notice } from "../ui/Notice";
+import { type Column, Table } from "../ui/Table";
+
+type Traffic = NonNullable<Load["members"][number]["traffic"]>;
+type Rows<List extends "clients" | "reads" | "watchers"> = (Traffic[List][number] & { member: string })[];
+
+const ROWS_MAX = 12;
+const CAUSES = { client: "The client does not read", history: "It catches up from the history" };
+const MEMBER: Column<{ member: string }> = { title: "Member", cell: ({ member }) => member };
+const CLIENT: Column<{ address: string }> = { title: "Client", cell: ({ address }) => <code>{address}</code> };
+const RANGE: Column<{ key: string; rangeEnd: string }> = {
+  title: "Keys",
+  look: "wide",
+  cell: ({ key, rangeEnd }) => (
+    <span title={rangeEnd && `Up to ${rangeEnd}`}>
+      <KeyName name={key} />
+      {rangeEnd && "…"}
+    </span>
+  ),
+};
+
+/** What Binnacle's members count of their clients. It is always the present. */
+export function Clients() {
+  const load = useApi("GET /api/load", {}, { again: () => 3000 });
+  return <Await for={load}>{({ members }) => <Counters members={members} />}</Await>;
+}
+
+function Counters({ members }: Load) {
+  const errors = [...new Set(members.flatMap(({ error }) => error ?? []))];
+  const seconds = members.flatMap(({ traffic }) => traffic?.seconds ?? []);
+  const worst = <T,>(list: (traffic: Traffic) => T[], cost: (row: T) => number) =>
+    members
+      .flatMap(({ name, traffic }) => (traffic ? list(traffic).map((row) => ({ ...row, member: name })) : []))
+      .sort((one, other) => cost(other) - cost(one))
+      .slice(0, ROWS_MAX);
+  const clients = worst(
+    (all) => all.clients,
+    (row) => row.requests,
+  );
+  const reads = worst(
+    (all) => all.reads,
+    (row) => row.sentBytes,
+  );
+  const watchers = worst(
+    (all) => all.watchers,
+    (row) => row.behind,
+  );
+  return (
+    <>
+      {errors.map((error) => {
+        const names = members.flatMap((member) => (member.error === error ? member.name : []));
+        return (
+          <Notice key={error}>
+            No figures on the clients of {names.join(", ")}: {error}.
+          </Notice>
+        );
+      })}
+      {seconds.length > 0 && (
+        <>
+          <Busiest rows={clients} seconds={Math.max(...seconds)} />
+          <Reads rows={reads} />
+          <Watchers rows={watchers} />
+        </>
+      )}
+    </>
+  );
+}
+
+function Busiest({ rows, seconds }: { rows: Rows<"clients">; seconds: number }) {
+  const requests = (row: { requests: number }) => (
+    <span class="row end">
+      {count(row.requests)}
+      <Meter part={row.requests} whole={rows[0]?.requests ?? 0} />
+    </span>
+  );
+  return (
+    <Card title="Busiest clients" hint={`Over the last ${duration(seconds)}`}>
+      <Table
+        label="Busiest clients"
+        rows={rows}
+        empty="No client has sent a request."
+        columns={[
+          CLIENT,
+          { title: "Program and user", look: "wide", cell: ({ agent, user }) => agent + (user && ` as ${user}`) },
+          MEMBER,
+          { title: "Requests", look: "figure", cell: requests },
+          { title: "Failed", look: "figure", cell: ({ failures }) => count(failures) },
+          { title: "Sent", look: "figure", cell: ({ receivedBytes }) => bytes(receivedBytes) },
+          { title: "Got", look: "figure", cell: ({ sentBytes }) => bytes(sentBytes) },
+        ]}
+      />
+    </Card>
+  );
+}
+
+function Reads({ rows }: { rows: Rows<"reads"> }) {
+  return (
+    <Card title="Costliest reads" hint="With the client that asked last">
+      <Table
+        label="Costliest reads"
+        rows={rows}
+        empty="No client has read keys."
+        columns={[
+          RANGE,
+          CLIENT,
+          MEMBER,
+          { title: "Requests", look: "figure", cell: ({ requests }) => count(requests) },
+          { title: "Keys read", look: "figure", cell: ({ keys }) => count(keys) },
+          { title: "Data", look: "figure", cell: ({ sentBytes }) => bytes(sentBytes) },
+        ]}
+      />
+    </Card>
+  );
+}
+
+function Watchers({ rows }: { rows: Rows<"watchers"> }) {
+  return (
+    <Card title="Slowest watchers">
+      <Table
+        label="Slowest watchers"
+        rows={rows}
+        empty="All watchers keep up."
+        columns={[
+          RANGE,
+          CLIENT,
+          MEMBER,
+          { title: "Cause", cell: ({ cause }) => CAUSES[cause] },
+          { title: "Revisions behind", look: "figure", cell: ({ behind }) => count(behind) },
+        ]}
+      />
+    </Card>
+  );
+}

@@ -1,0 +1,84 @@
+import type { Usage } from "../api/contract";
+import { useApi } from "../api/useApi";
+import { useAbout, useLive } from "../app/about";
+import { choice, link, moment, param } from "../app/router";
+import { Await } from "../ui/Await";
+import { Card } from "../ui/Card";
+import { bytes, count, percent } from "../ui/format";
+import { KeyName } from "../ui/KeyName";
+import { Page } from "../ui/Page";
+import { Stat } from "../ui/Stat";
+import { Table } from "../ui/Table";
+
+import { Shares, type Slice } from "./Shares";
+import { sizeOf } from "./Treemap";
+
+export function UsagePage() {
+  const { kubernetesPrefix } = useAbout();
+  const objects = useApi("GET /api/tree", { prefix: kubernetesPrefix, limit: 1, at: moment() });
+  return (
+    <Page title="Space" hint="What fills the store">
+      <Await for={objects}>{({ children }) => <Division ofKubernetes={children.length > 0} />}</Await>
+    </Page>
+  );
+}
+
+/** Kubernetes' keys all have one prefix, so their kinds tell more at first sight. */
+function Division({ ofKubernetes }: { ofKubernetes: boolean }) {
+  const live = useLive();
+  const prefix = param("prefix");
+  const slice: Slice = {
+    by: choice("by", ["prefix", "kind", "namespace"]) ?? (ofKubernetes && !prefix ? "kind" : "prefix"),
+    prefix,
+    kind: param("kind"),
+    namespace: param("namespace"),
+  };
+
+  const usage = useApi("GET /api/usage", { ...slice, at: moment() }, { again: () => live && 15_000 });
+  return (
+    <Await for={usage}>
+      {(data) => (
+        <>
+          <dl class="stats">
+            <Stat label={slice.by === "prefix" ? "Keys" : "Kubernetes' keys"} value={count(data.keys)} />
+            <Stat label="Live data" value={bytes(data.liveBytes)} />
+            <Stat label={`History since revision ${data.historyFrom}`} value={bytes(data.historyBytes)} />
+            <Stat label="Share of history" value={percent(data.historyBytes, sizeOf(data))} />
+          </dl>
+          <Shares usage={data} slice={slice} />
+          <Extremes usage={data} />
+        </>
+      )}
+    </Await>
+  );
+}
+
+function Extremes({ usage: { largest, rewritten } }: { usage: Usage }) {
+  return (
+    <div class="columns">
+      <Card title="Largest keys">
+        <Table
+          label="Largest keys"
+          rows={largest}
+          empty="There are no keys here."
+          columns={[
+            { title: "Key", look: "wide", cell: ({ key }) => <KeyName name={key} href={link("/keys", { key })} /> },
+            { title: "Size", look: "figure", cell: (row) => bytes(row.bytes) },
+          ]}
+        />
+      </Card>
+      <Card title="Most rewritten keys">
+        <Table
+          label="Most rewritten keys"
+          rows={rewritten}
+          empty="The history that is kept has no write here."
+          columns={[
+            { title: "Key", look: "wide", cell: ({ key }) => <KeyName name={key} href={link("/history", { key })} /> },
+            { title: "Writes", look: "figure", cell: ({ writes }) => count(writes) },
+            { title: "Written", look: "figure", cell: (row) => bytes(row.bytes) },
+          ]}
+        />
+      </Card>
+    </div>
+  );
+}

@@ -1,0 +1,35 @@
+import assert from "node:assert/strict";
+import type { Console } from "./support/Console.js";
+import type { Claims } from "./support/Stage.js";
+import { button, card, checkAccessible, link, shows } from "./support/seeing.js";
+
+export const DEMO: Claims<{ ui: Console }> = {
+  "the demo has three members and a fresh backup": async ({ ui }) => {
+    await shows(ui.page.locator(".stats"), "Voters serving: 3 of 3", "Up to revision");
+  },
+
+  "the slider reaches into the backups": async ({ ui }) => {
+    const page = await ui.open("/time");
+    await shows(card(page, "Moment"), "Backups");
+    await page.getByRole("slider").press("Home");
+    await shows(card(page, "The moment shown"), "from the backups");
+    await shows(card(page, "Compare"), /From \d+ to \d+/);
+  },
+
+  "axe finds nothing serious on any page, nor in an undo": async ({ ui }) => {
+    const page = await ui.open("/");
+    const pages = await page.getByRole("navigation", { name: "Pages" }).getByRole("link").all();
+    assert.equal(pages.length, 9);
+    for (const one of pages) {
+      await one.click();
+      await ui.settled();
+      await checkAccessible(page);
+    }
+    await link(page.getByRole("banner"), "Undo").click();
+    await link(card(page, "Large deletions"), "Undo").first().click();
+    await page.locator(".diff").waitFor();
+    await checkAccessible(page);
+    await button(page, /^Put back/).click();
+    await checkAccessible(page);
+  },
+};

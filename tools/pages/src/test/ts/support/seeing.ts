@@ -1,0 +1,44 @@
+import assert from "node:assert/strict";
+import axe from "axe-core";
+import type { Locator, Page } from "playwright-core";
+
+export function card(page: Page, name: string): Locator {
+  return page.getByRole("region", { name, exact: true });
+}
+
+export function button(within: Page | Locator, name: string | RegExp): Locator {
+  return within.getByRole("button", { name, exact: true });
+}
+
+export function link(within: Page | Locator, name: string | RegExp): Locator {
+  return within.getByRole("link", { name, exact: true });
+}
+
+/** Waits until the element has all of these texts, and fails with what it has instead. */
+export async function shows(element: Locator, ...texts: (string | RegExp)[]): Promise<void> {
+  for (const text of texts) {
+    await element
+      .filter({ hasText: text })
+      .first()
+      .waitFor({ state: "attached" })
+      .catch(async () => assert.fail(`${text} is not in ${element}: ${await element.page().innerText("body")}`));
+  }
+}
+
+/** Fails on a serious or critical finding of axe. The second theme differs only in its colours. */
+export async function checkAccessible(page: Page): Promise<void> {
+  if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axe.source);
+  for (const [colorScheme, runOnly] of [["dark", ["color-contrast"]], ["light"]] as const) {
+    await page.emulateMedia({ colorScheme });
+    const findings = await page.evaluate(
+      async (options) => {
+        const { violations } = await (window as unknown as { axe: typeof axe }).axe.run(options);
+        return violations
+          .filter(({ impact }) => impact === "serious" || impact === "critical")
+          .flatMap(({ id, nodes }) => nodes.slice(0, 3).map((node) => `${id}: ${node.html} ${node.failureSummary}`));
+      },
+      { resultTypes: ["violations"], ...(runOnly && { runOnly: [...runOnly] }) } as axe.RunOptions,
+    );
+    assert.deepEqual(findings, [], `${page.url()} in the ${colorScheme} theme`);
+  }
+}
