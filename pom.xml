@@ -66,7 +66,8 @@
   </modules>
 
   <properties>
-    <java.release>25</java.release>
+    <!-- What can be embedded runs on Java 21. Tools and proofs set 25. -->
+    <java.release>21</java.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed time makes the jars reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -488,6 +489,38 @@
   </build>
 
   <profiles>
+    <!-- Native calls need Java 25. Their classes are compiled first; the others load them only on such a JVM. -->
+    <profile>
+      <id>java25</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main/java25</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>java25</id>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>compile</goal>
+                </goals>
+                <configuration>
+                  <release>25</release>
+                  <compileSourceRoots>
+                    <compileSourceRoot>${project.basedir}/src/main/java25</compileSourceRoot>
+                  </compileSourceRoots>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Off when the launchers build a program, which should not have to download Spring Boot's poms. -->
     <profile>
       <id>samples</id>

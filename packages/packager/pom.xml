@@ -14,6 +14,7 @@
   <description>Makes the archives, Debian packages and container images, and installs into a prefix.</description>
 
   <properties>
+    <java.release>25</java.release>
     <dist.phase>package</dist.phase>
   </properties>
 

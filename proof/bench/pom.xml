@@ -14,6 +14,7 @@
   <description>Load tests that compare two servers, and JMH benchmarks for the hot paths.</description>
 
   <properties>
+    <java.release>25</java.release>
     <dist.phase>package</dist.phase>
   </properties>
 

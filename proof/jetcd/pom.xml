@@ -14,6 +14,10 @@
   <description>Tests a server process with the jetcd client. It has its own module and JVM because jetcd depends on
     Vert.x and Guava.</description>
 
+  <properties>
+    <java.release>25</java.release>
+  </properties>
+
   <!-- jetcd's dependencies require three versions of Guava. Pin one, for this module only. -->
   <dependencyManagement>
     <dependencies>

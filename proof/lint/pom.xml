@@ -14,6 +14,7 @@
   <description>Checks and formats the sources of all modules.</description>
 
   <properties>
+    <java.release>25</java.release>
     <!-- The three tools ask for different versions of Guava. None of them is shipped. -->
     <enforcer.skip>true</enforcer.skip>
     <dist.phase>package</dist.phase>

@@ -15,6 +15,7 @@
     clients.</description>
 
   <properties>
+    <java.release>25</java.release>
     <dist.phase>package</dist.phase>
   </properties>
 

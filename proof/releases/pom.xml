@@ -12,6 +12,7 @@
   <name>Binnacle releases</name>
   <description>Checks that the classes and artifacts of every release are still there.</description>
   <properties>
+    <java.release>25</java.release>
     <!-- This module has only tests. -->
     <maven.install.skip>true</maven.install.skip>
   </properties>

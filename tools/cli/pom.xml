@@ -14,6 +14,7 @@
   <description>binnacle: the commands that etcd does not have.</description>
 
   <properties>
+    <java.release>25</java.release>
     <dist.phase>package</dist.phase>
   </properties>
 

@@ -14,6 +14,7 @@
   <description>etcdbrctl: backs up a cluster continuously and restores any moment of it.</description>
 
   <properties>
+    <java.release>25</java.release>
     <dist.phase>package</dist.phase>
   </properties>
 

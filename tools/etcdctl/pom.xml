@@ -14,6 +14,7 @@
   <description>etcdctl: a client for any etcd v3 cluster.</description>
 
   <properties>
+    <java.release>25</java.release>
     <dist.phase>package</dist.phase>
   </properties>
 

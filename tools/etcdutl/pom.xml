@@ -14,6 +14,7 @@
   <description>etcdutl: operates on snapshots and on the files of a stopped member.</description>
 
   <properties>
+    <java.release>25</java.release>
     <dist.phase>package</dist.phase>
   </properties>
 

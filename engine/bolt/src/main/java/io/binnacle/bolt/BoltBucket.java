@@ -1,7 +1,7 @@
 package io.binnacle.bolt;
 
 import io.binnacle.base.Bytes;
-import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** One bucket in one snapshot; valid only while the snapshot is pinned. Immutable and thread-safe. */
@@ -23,22 +23,20 @@ public final class BoltBucket {
 
     /** The value of a key, null if it is absent or a nested bucket. */
     public @Nullable Bytes get(Bytes key) {
-        MemorySegment wanted = MemorySegment.ofArray(key.array());
-        Page page = leafFor(wanted, key.offset(), key.length());
-        int index = page.search(wanted, key.offset(), key.length());
+        Page page = leafFor(key);
+        int index = page.search(key);
         return index < 0 || page.isBucket(index) ? null : page.value(index);
     }
 
     /**
      * The value of a key, without copying; null if it is absent or a nested bucket. Valid while the snapshot is pinned.
      */
-    public @Nullable MemorySegment getSegment(Bytes key) {
-        MemorySegment wanted = MemorySegment.ofArray(key.array());
-        Page page = leafFor(wanted, key.offset(), key.length());
-        int index = page.search(wanted, key.offset(), key.length());
+    public @Nullable ByteBuffer getInPlace(Bytes key) {
+        Page page = leafFor(key);
+        int index = page.search(key);
         return index < 0 || page.isBucket(index)
                 ? null
-                : page.memory.asSlice(page.valueAt(index), page.valueLength(index));
+                : page.memory.slice(page.valueAt(index), page.valueLength(index));
     }
 
     /** Returns a single-threaded cursor positioned before the first key. */
@@ -86,17 +84,17 @@ public final class BoltBucket {
 
     /** The bucket whose value is at an index of a leaf page. */
     BoltBucket nested(Page page, int index) {
-        long valueAt = page.valueAt(index);
-        long below = page.memory.get(Page.U64, valueAt);
+        int valueAt = page.valueAt(index);
+        long below = page.memory.getLong(valueAt);
         if (below != 0) return new BoltBucket(pages, hwm, below, null);
         return new BoltBucket(pages, hwm, 0, Page.inline(page.memory, valueAt, page.valueLength(index), page.id));
     }
 
-    private Page leafFor(MemorySegment key, long keyAt, int keyLength) {
+    private Page leafFor(Bytes key) {
         Page page = rootPage();
         for (int depth = 0; !page.leaf; depth++) {
             if (depth == BoltCursor.DEPTH_MAX) throw BoltException.corrupt(page.id, "is too deep in the tree");
-            page = load(page.child(page.childFor(key, keyAt, keyLength)));
+            page = load(page.child(page.childFor(key)));
         }
         return page;
     }

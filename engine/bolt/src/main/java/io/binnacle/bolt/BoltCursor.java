@@ -1,7 +1,7 @@
 package io.binnacle.bolt;
 
 import io.binnacle.base.Bytes;
-import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -59,15 +59,14 @@ public final class BoltCursor {
     /** Moves to the first key greater than or equal to the given one. */
     public boolean seek(Bytes key) {
         depth = 0;
-        MemorySegment wanted = MemorySegment.ofArray(key.array());
         Page page = bucket.rootPage();
         while (!page.leaf) {
-            int at = page.childFor(wanted, key.offset(), key.length());
+            int at = page.childFor(key);
             push(page, at);
             page = bucket.load(page.child(at));
         }
         leaf = page;
-        int found = page.search(wanted, key.offset(), key.length());
+        int found = page.search(key);
         index = found >= 0 ? found : -found - 1;
         return settle(true);
     }
@@ -127,9 +126,9 @@ public final class BoltCursor {
     }
 
     /** The value, without copying; valid while the snapshot is pinned. */
-    public MemorySegment valueSegment() {
+    public ByteBuffer valueInPlace() {
         Page page = here();
-        return page.memory.asSlice(page.valueAt(index), page.valueLength(index));
+        return page.memory.slice(page.valueAt(index), page.valueLength(index));
     }
 
     /** The length of the value, in bytes. */
@@ -140,13 +139,7 @@ public final class BoltCursor {
     /** Compares the current key with another, without copying; negative if the current key is smaller. */
     public int compareKey(Bytes other) {
         Page page = here();
-        return Page.compare(
-                page.memory,
-                page.keyAt(index),
-                page.keyLength(index),
-                MemorySegment.ofArray(other.array()),
-                other.offset(),
-                other.length());
+        return page.compare(page.keyAt(index), page.keyLength(index), other);
     }
 
     /** Whether the value is a nested bucket. */

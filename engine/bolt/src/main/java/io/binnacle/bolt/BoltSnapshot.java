@@ -2,8 +2,6 @@ package io.binnacle.bolt;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,9 +103,7 @@ public final class BoltSnapshot implements AutoCloseable {
         }
         long piece = Math.min(lengthBytes() - at, target.remaining());
         if (piece <= 0) return;
-        MemorySegment source = pages.bytes(at, piece);
-        MemorySegment.copy(
-                source, ValueLayout.JAVA_BYTE, 0, MemorySegment.ofBuffer(target), ValueLayout.JAVA_BYTE, 0, piece);
+        target.put(target.position(), pages.bytes(at, piece), 0, (int) piece);
         target.position(target.position() + (int) piece);
     }
 

@@ -1,6 +1,5 @@
 package io.binnacle.bolt;
 
-import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -86,7 +85,7 @@ final class FileCheck {
     }
 
     private void bucket(Page page, int index, int depth) {
-        long root = page.memory.get(Page.U64, page.valueAt(index));
+        long root = page.memory.getLong(page.valueAt(index));
         if (root != 0) {
             tree(root, UNBOUNDED, depth + 1);
             return;
@@ -111,8 +110,7 @@ final class FileCheck {
     }
 
     private static int compare(Page a, int aIndex, Page b, int bIndex) {
-        MemorySegment left = a.memory;
-        return Page.compare(left, a.keyAt(aIndex), a.keyLength(aIndex), b.memory, b.keyAt(bIndex), b.keyLength(bIndex));
+        return a.compare(a.keyAt(aIndex), a.keyLength(aIndex), b.key(bIndex));
     }
 
     private boolean reach(long id) {

@@ -32,23 +32,23 @@ final class FreelistPage {
     static BitSet read(Pages pages, long id, long hwm) {
         if (id < 2 || id >= hwm) throw BoltException.corrupt(id, "freelist lies outside 2.." + hwm);
         var memory = pages.bytes(id * pages.pageSize, pages.pageSize);
-        int flags = memory.get(Page.U16, 8) & 0xffff;
+        int flags = memory.getShort(8) & 0xffff;
         if (flags != Page.FREELIST) {
             throw BoltException.corrupt(id, "invalid freelist page, page type is " + Integer.toHexString(flags));
         }
         memory = pages.bytes(id * pages.pageSize, (long) spanOf(pages, id, hwm) * pages.pageSize);
-        long count = memory.get(Page.U16, 10) & 0xffff;
-        long at = Page.HEADER_BYTES;
+        long count = memory.getShort(10) & 0xffff;
+        int at = Page.HEADER_BYTES;
         if (count == COUNT_OVERFLOW) {
-            count = memory.get(Page.U64, at);
+            count = memory.getLong(at);
             at += Long.BYTES;
         }
-        if (count < 0 || count > (memory.byteSize() - at) / Long.BYTES) {
+        if (count < 0 || count > (memory.capacity() - at) / Long.BYTES) {
             throw BoltException.corrupt(id, "freelist of " + count + " ids does not fit");
         }
         BitSet ids = new BitSet();
-        for (long index = 0; index < count; index++) {
-            long free = memory.get(Page.U64, at + Long.BYTES * index);
+        for (int index = 0; index < count; index++) {
+            long free = memory.getLong(at + Long.BYTES * index);
             if (free < 2 || free >= hwm) {
                 throw BoltException.corrupt(id, "freelist holds page " + Long.toUnsignedString(free));
             }
@@ -62,7 +62,7 @@ final class FreelistPage {
     static int spanOf(Pages pages, long id, long hwm) {
         long span = 1
                 + Integer.toUnsignedLong(
-                        pages.bytes(id * pages.pageSize, pages.pageSize).get(Page.U32, 12));
+                        pages.bytes(id * pages.pageSize, pages.pageSize).getInt(12));
         if (id + span > hwm) throw BoltException.corrupt(id, "freelist extends past " + hwm);
         return (int) span;
     }

@@ -1,8 +1,6 @@
 package io.binnacle.bolt;
 
 import io.binnacle.base.Bytes;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import org.jspecify.annotations.Nullable;
 
 /** A bulk copy of a leaf page, whose keys and values are slices of one array. */
@@ -23,9 +21,9 @@ final class LeafImage {
      */
     static @Nullable LeafImage of(Page page, @Nullable LeafImage used) {
         if (page.span != 1) return null;
-        int length = (int) (page.memory.byteSize() - page.base);
+        int length = page.memory.capacity() - page.base;
         byte[] bytes = used != null && used.bytes.length == length ? used.bytes : new byte[length];
-        MemorySegment.copy(page.memory, ValueLayout.JAVA_BYTE, page.base, bytes, 0, bytes.length);
+        page.memory.get(page.base, bytes);
         return new LeafImage(page.id, bytes);
     }
 

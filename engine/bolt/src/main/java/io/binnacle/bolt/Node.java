@@ -1,8 +1,6 @@
 package io.binnacle.bolt;
 
 import io.binnacle.base.Bytes;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -60,10 +58,10 @@ final class Node {
         Node node = new Node(page.leaf, page.count + page.count / 4);
         node.pageId = page.id;
         node.pageSpan = page.id == 0 ? 0 : page.span;
-        byte[] data = new byte[(int) page.usedBytes()];
-        MemorySegment.copy(page.memory, ValueLayout.JAVA_BYTE, page.base, data, 0, data.length);
+        byte[] data = new byte[page.usedBytes()];
+        page.memory.get(page.base, data);
         for (int index = 0; index < page.count; index++) {
-            int keyAt = (int) (page.keyAt(index) - page.base);
+            int keyAt = page.keyAt(index) - page.base;
             int keyLength = page.keyLength(index);
             node.keyArrays[index] = data;
             node.keyRefs[index] = ref(keyAt, keyLength);

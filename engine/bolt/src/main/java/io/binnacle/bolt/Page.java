@@ -1,8 +1,9 @@
 package io.binnacle.bolt;
 
 import io.binnacle.base.Bytes;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
@@ -22,15 +23,14 @@ final class Page {
     /** The size of the bucket header (root and sequence) that precedes an inline page. */
     static final int BUCKET_HEADER_BYTES = 16;
 
-    static final ValueLayout.OfShort U16 = ValueLayout.JAVA_SHORT_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
-    static final ValueLayout.OfInt U32 = ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
-    static final ValueLayout.OfLong U64 = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
     /** Reads eight key bytes as a number with the same sort order. */
-    private static final ValueLayout.OfLong ORDERED_BYTES =
-            ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
+    private static final VarHandle ORDERED_BYTES =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
-    final MemorySegment memory;
-    final long base;
+    /** Little-endian, and read only by index. */
+    final ByteBuffer memory;
+
+    final int base;
     /** 0 for an inline page. */
     final long id;
 
@@ -41,7 +41,7 @@ final class Page {
     /** Whether the page is known to hold no nested buckets. For use by the caller that loaded it. */
     boolean plain;
 
-    Page(MemorySegment memory, long base, long id, boolean leaf, int count, int span) {
+    Page(ByteBuffer memory, int base, long id, boolean leaf, int count, int span) {
         this.memory = memory;
         this.base = base;
         this.id = id;
@@ -51,57 +51,57 @@ final class Page {
     }
 
     /** Reads and validates the inline leaf in the bucket value at {@code valueAt}. */
-    static Page inline(MemorySegment memory, long valueAt, int valueLength, long holder) {
-        long base = valueAt + BUCKET_HEADER_BYTES;
+    static Page inline(ByteBuffer memory, int valueAt, int valueLength, long holder) {
+        int base = valueAt + BUCKET_HEADER_BYTES;
         int length = valueLength - BUCKET_HEADER_BYTES;
         if (length < HEADER_BYTES) throw BoltException.corrupt(holder, "inline bucket of " + valueLength + " bytes");
-        int flags = memory.get(U16, base + 8) & 0xffff;
+        int flags = memory.getShort(base + 8) & 0xffff;
         if (flags != LEAF) {
             throw BoltException.corrupt(
                     holder, "inline bucket has unexpected type/flags: " + Integer.toHexString(flags));
         }
-        Page page = new Page(memory, base, 0, true, memory.get(U16, base + 10) & 0xffff, 1);
+        Page page = new Page(memory, base, 0, true, memory.getShort(base + 10) & 0xffff, 1);
         new PageCheck().check(page, length, holder, Long.MAX_VALUE);
         return page;
     }
 
     int flags(int index) {
-        return memory.get(U32, element(index));
+        return memory.getInt(element(index));
     }
 
     boolean isBucket(int index) {
         return (flags(index) & BUCKET_ELEMENT) != 0;
     }
 
-    long keyAt(int index) {
-        long element = element(index);
-        long at = element + Integer.toUnsignedLong(memory.get(U32, leaf ? element + 4 : element));
+    int keyAt(int index) {
+        int element = element(index);
+        long at = element + Integer.toUnsignedLong(memory.getInt(leaf ? element + 4 : element));
         inside(index, at, 0);
-        return at;
+        return (int) at;
     }
 
     int keyLength(int index) {
-        return inside(index, keyAt(index), memory.get(U32, leaf ? element(index) + 8 : element(index) + 4));
+        return inside(index, keyAt(index), memory.getInt(leaf ? element(index) + 8 : element(index) + 4));
     }
 
-    long valueAt(int index) {
+    int valueAt(int index) {
         return keyAt(index) + keyLength(index);
     }
 
     int valueLength(int index) {
-        return inside(index, valueAt(index), memory.get(U32, element(index) + 12));
+        return inside(index, valueAt(index), memory.getInt(element(index) + 12));
     }
 
     /** Returns the length if that range lies in the page. A validated page can be evicted and come back damaged. */
     private int inside(int index, long at, int length) {
-        if (at + Integer.toUnsignedLong(length) > memory.byteSize()) {
+        if (at + Integer.toUnsignedLong(length) > memory.capacity()) {
             throw BoltException.corrupt(id, "element " + index + " lies outside");
         }
         return length;
     }
 
     long child(int index) {
-        return memory.get(U64, element(index) + 8);
+        return memory.getLong(element(index) + 8);
     }
 
     Bytes key(int index) {
@@ -113,23 +113,23 @@ final class Page {
     }
 
     /** Bytes from the page's start to the end of its last key or value. */
-    long usedBytes() {
+    int usedBytes() {
         if (count == 0) return HEADER_BYTES;
         int last = count - 1;
-        long end = leaf ? valueAt(last) + valueLength(last) : keyAt(last) + keyLength(last);
+        int end = leaf ? valueAt(last) + valueLength(last) : keyAt(last) + keyLength(last);
         return end - base;
     }
 
     /** Index of the key, or {@code -(insertion point) - 1}. */
-    int search(MemorySegment key, long keyAt, int keyLength) {
+    int search(Bytes key) {
         int low = 0;
         int high = count - 1;
         while (low <= high) {
             int middle = (low + high) >>> 1;
-            long element = element(middle) + (leaf ? 4 : 0);
-            long place = memory.get(U64, element); // pos and key length are adjacent
+            int element = element(middle) + (leaf ? 4 : 0);
+            long place = memory.getLong(element); // pos and key length are adjacent
             long at = element(middle) + (place & 0xffffffffL);
-            int order = compare(memory, at, inside(middle, at, (int) (place >>> 32)), key, keyAt, keyLength);
+            int order = compare((int) at, inside(middle, at, (int) (place >>> 32)), key);
             if (order < 0) {
                 low = middle + 1;
             } else if (order > 0) {
@@ -142,35 +142,36 @@ final class Page {
     }
 
     /** The branch element to follow for a key: the last one whose key is not greater, or else the first. */
-    int childFor(MemorySegment key, long keyAt, int keyLength) {
-        int found = search(key, keyAt, keyLength);
+    int childFor(Bytes key) {
+        int found = search(key);
         return found >= 0 ? found : Math.max(-found - 2, 0);
     }
 
-    /** Compares by unsigned bytes, with a prefix sorting first. */
-    static int compare(MemorySegment a, long aAt, int aLength, MemorySegment b, long bAt, int bLength) {
-        int common = Math.min(aLength, bLength);
+    /** Compares {@code length} bytes at {@code at} with a key, by unsigned bytes and with a prefix sorting first. */
+    int compare(int at, int length, Bytes key) {
+        byte[] other = key.array();
+        int otherAt = key.offset();
+        int common = Math.min(length, key.length());
         int index = 0;
         for (; index + Long.BYTES <= common; index += Long.BYTES) {
-            long x = a.get(ORDERED_BYTES, aAt + index);
-            long y = b.get(ORDERED_BYTES, bAt + index);
+            long x = Long.reverseBytes(memory.getLong(at + index));
+            long y = (long) ORDERED_BYTES.get(other, otherAt + index);
             if (x != y) return Long.compareUnsigned(x, y);
         }
         for (; index < common; index++) {
-            int order = (a.get(ValueLayout.JAVA_BYTE, aAt + index) & 0xff)
-                    - (b.get(ValueLayout.JAVA_BYTE, bAt + index) & 0xff);
+            int order = (memory.get(at + index) & 0xff) - (other[otherAt + index] & 0xff);
             if (order != 0) return order;
         }
-        return Integer.compare(aLength, bLength);
+        return Integer.compare(length, key.length());
     }
 
-    private long element(int index) {
-        return base + HEADER_BYTES + (long) index * ELEMENT_BYTES;
+    private int element(int index) {
+        return base + HEADER_BYTES + index * ELEMENT_BYTES;
     }
 
-    private Bytes copy(long at, int length) {
+    Bytes copy(int at, int length) {
         byte[] copy = new byte[length];
-        MemorySegment.copy(memory, ValueLayout.JAVA_BYTE, at, copy, 0, length);
+        memory.get(at, copy);
         return Bytes.of(copy);
     }
 }

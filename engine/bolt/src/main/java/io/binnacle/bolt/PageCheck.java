@@ -1,12 +1,12 @@
 package io.binnacle.bolt;
 
-import java.lang.foreign.MemorySegment;
+import java.nio.ByteOrder;
 
 /**
  * Validates a page's element table, so that other code can trust its offsets. Not thread-safe.
  *
  * <p>Works on a copy of the page in a long array. Opening a database checks every page before the JIT has compiled
- * much, and at that stage reading an array is many times faster than reading a memory segment.
+ * much, and at that stage reading an array is many times faster than reading a buffer.
  */
 final class PageCheck {
 
@@ -63,13 +63,17 @@ final class PageCheck {
         int count = Math.toIntExact(bytes >>> 3);
         // one spare word, since reading the last key may touch it
         if (words.length <= count) words = new long[count + 1];
-        MemorySegment.copy(page.memory, Page.U64, page.base, words, 0, count);
+        page.memory
+                .slice(page.base, count * Long.BYTES)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .asLongBuffer()
+                .get(words, 0, count);
         copiedBytes = (long) count << 3;
     }
 
     private int compare(Page page, long aAt, int aLength, long bAt, int bLength) {
         if (Math.max(aAt + aLength, bAt + bLength) > copiedBytes) {
-            return Page.compare(page.memory, page.base + aAt, aLength, page.memory, page.base + bAt, bLength);
+            return page.compare(page.base + (int) aAt, aLength, page.copy(page.base + (int) bAt, bLength));
         }
         int common = Math.min(aLength, bLength);
         for (int done = 0; done < common; done += Long.BYTES) {

@@ -2,7 +2,7 @@ package io.binnacle.bolt;
 
 import io.binnacle.io.PageSource;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
@@ -40,15 +40,15 @@ final class Pages {
      */
     Page load(long id, long hwm) {
         if (id < 2 || id >= hwm) throw BoltException.corrupt(id, "is referenced but lies outside 2.." + hwm);
-        MemorySegment memory = bytes(id * pageSize, pageSize);
-        long header = memory.get(Page.U64, 8); // flags, count and overflow
+        ByteBuffer memory = bytes(id * pageSize, pageSize);
+        long header = memory.getLong(8); // flags, count and overflow
         int overflow = (int) (header >>> 32);
         boolean sound = isChecked(id);
-        checkHeader(memory.get(Page.U64, 0), header, id, hwm);
+        checkHeader(memory.getLong(0), header, id, hwm);
         int span = 1 + overflow;
         if (overflow != 0) memory = bytes(id * pageSize, (long) span * pageSize);
         Page page = new Page(memory, 0, id, (header & 0xffff) == Page.LEAF, (int) header >>> 16, span);
-        if (!sound || Page.HEADER_BYTES + (long) page.count * Page.ELEMENT_BYTES > memory.byteSize()) {
+        if (!sound || Page.HEADER_BYTES + (long) page.count * Page.ELEMENT_BYTES > memory.capacity()) {
             check(page, hwm);
             markChecked(id);
         }
@@ -67,7 +67,7 @@ final class Pages {
     }
 
     /** Raw bytes of the file within the committed length. */
-    MemorySegment bytes(long offset, long length) {
+    ByteBuffer bytes(long offset, long length) {
         try {
             return source.read(offset, length);
         } catch (IOException e) {

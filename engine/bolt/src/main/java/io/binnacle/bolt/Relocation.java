@@ -127,7 +127,7 @@ final class Relocation {
     private void visitBuckets(Page leaf, Place place) {
         for (int index = 0; index < leaf.count; index++) {
             if (!leaf.isBucket(index)) continue;
-            long root = leaf.memory.get(Page.U64, leaf.valueAt(index));
+            long root = leaf.memory.getLong(leaf.valueAt(index));
             if (root != 0) visit(new Place(new Move(leaf.key(index), Bytes.EMPTY, root, 1), place));
         }
     }

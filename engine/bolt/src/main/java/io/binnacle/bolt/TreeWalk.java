@@ -50,7 +50,7 @@ final class TreeWalk {
     private void visitBuckets(Page page, Visitor visitor, int depth) {
         for (int index = 0; index < page.count; index++) {
             if (!page.isBucket(index)) continue;
-            long below = page.memory.get(Page.U64, page.valueAt(index));
+            long below = page.memory.getLong(page.valueAt(index));
             if (below != 0) visit(below, visitor, depth + 1);
         }
     }

@@ -2,7 +2,6 @@ package io.binnacle.bolt;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -55,7 +54,8 @@ final class TxBucket {
                 .order(ByteOrder.LITTLE_ENDIAN);
         TxBucket bucket = new TxBucket(tx, header.getLong(0), header.getLong(8), fillPercent);
         if (bucket.root == 0) {
-            bucket.inline = Page.inline(MemorySegment.ofArray(value.array()), value.offset(), value.length(), 0);
+            bucket.inline = Page.inline(
+                    ByteBuffer.wrap(value.array()).order(ByteOrder.LITTLE_ENDIAN), value.offset(), value.length(), 0);
         }
         return bucket;
     }
@@ -134,7 +134,6 @@ final class TxBucket {
      */
     PackResult pack(Bytes from, int leavesMax) {
         if (root == 0) return new PackResult(0, null);
-        MemorySegment wanted = MemorySegment.ofArray(from.array());
         Page branch = null;
         int start = 0;
         Bytes bound = null; // the first key after the current page's subtree
@@ -142,7 +141,7 @@ final class TxBucket {
         Page page = tx.load(root);
         while (!page.leaf) {
             branch = page;
-            start = page.childFor(wanted, from.offset(), from.length());
+            start = page.childFor(from);
             boundAbove = bound;
             if (start + 1 < page.count) bound = page.key(start + 1);
             page = tx.load(page.child(start));
@@ -298,13 +297,12 @@ final class TxBucket {
         } else if (page == null) {
             page = tx.load(root);
         }
-        MemorySegment wanted = MemorySegment.ofArray(key.array());
         for (int depth = 0; !page.leaf; depth++) {
             checkDepth(depth, page.id);
-            page = tx.load(page.child(page.childFor(wanted, key.offset(), key.length())));
+            page = tx.load(page.child(page.childFor(key)));
         }
         foundPage = page;
-        foundIndex = page.search(wanted, key.offset(), key.length());
+        foundIndex = page.search(key);
         return foundIndex >= 0;
     }
 

@@ -49,7 +49,7 @@ class LateDamageTest {
                     for (int key = 0; key < KEYS; key++) bucket.get(Bytes.utf8("k" + key));
                 },
                 () -> {
-                    for (boolean more = cursor.first(); more; more = cursor.next()) cursor.valueSegment();
+                    for (boolean more = cursor.first(); more; more = cursor.next()) cursor.valueInPlace();
                 },
                 () -> {
                     if (cursor.first()) cursor.rest(null, (key, value) -> true);

@@ -5,8 +5,8 @@ import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.io.PageSource;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -226,11 +226,13 @@ final class MemoryDisk implements Disk {
         }
 
         @Override
-        public MemorySegment read(long offset, long length) throws IOException {
+        public ByteBuffer read(long offset, long length) throws IOException {
             if (offset < 0 || offset + length > committed) {
                 throw new IOException("read of " + offset + "+" + length + " past committed length " + committed);
             }
-            return MemorySegment.ofArray(content.bytes).asSlice(offset, length).asReadOnly();
+            return ByteBuffer.wrap(content.bytes)
+                    .slice((int) offset, (int) length)
+                    .order(ByteOrder.LITTLE_ENDIAN);
         }
 
         @Override

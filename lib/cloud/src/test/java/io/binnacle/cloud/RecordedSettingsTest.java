@@ -80,7 +80,7 @@ final class RecordedSettingsTest {
     private static StoreServer filled(Path folder, String region) throws IOException, InterruptedException {
         for (String prefix : List.of("etcd-main", "etcd-main2")) {
             Files.writeString(
-                    Files.createDirectories(folder.resolve(region, "buckets/bucket", prefix, "v2"))
+                    Files.createDirectories(folder.resolve(Path.of(region, "buckets/bucket", prefix, "v2")))
                             .resolve("Full"),
                     prefix);
         }

@@ -40,7 +40,7 @@ class S3ServerTest extends ServerContract {
     @Override
     void plant(List<String> keys) throws IOException {
         for (String key : keys) {
-            Path file = server.folder.resolve("buckets", setup.container, key);
+            Path file = server.folder.resolve(Path.of("buckets", setup.container, key));
             Files.createDirectories(file.getParent());
             Files.createFile(file);
         }

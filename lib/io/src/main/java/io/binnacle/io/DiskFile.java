@@ -56,7 +56,10 @@ public interface DiskFile extends AutoCloseable {
     /** Reserves space up to {@code length} ({@code fallocate}), extending the file with zeros if it is shorter. */
     void allocate(long length) throws IOException;
 
-    /** Acquires a lock without blocking; returns false if a conflicting lock is held. */
+    /**
+     * Acquires a lock without blocking; returns false if a conflicting lock is held. An exclusive lock needs a file
+     * that is open for writing. Without native calls, all three types are record locks ({@code F_SETLK} on Unix).
+     */
     boolean tryLock(Lock lock) throws IOException;
 
     /** Opens this file's pages for reading. The source must be closed before the file. */

@@ -17,8 +17,11 @@ public final class LocalDatagram {
      * @throws IOException with Go's error message if there is no listener or the message is not accepted
      */
     public static void send(String address, byte[] message) throws IOException {
+        if (!Platform.hasNativeCalls()) {
+            throw new IOException("dial unixgram " + address + ": no native calls on this system");
+        }
         try {
-            NativeFiles.sendDatagram(address, message);
+            NativeCalls.sendDatagram(address, message);
         } catch (IOException refused) {
             String text = String.valueOf(refused.getMessage());
             int reason = text.lastIndexOf(": ") + 2; // C capitalizes the reason; Go does not

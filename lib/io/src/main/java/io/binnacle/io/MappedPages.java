@@ -1,8 +1,8 @@
 package io.binnacle.io;
 
 import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 
 /**
  * Pages of a memory-mapped file. The mapping extends past the end of the file, so the file can grow without remapping
@@ -13,35 +13,37 @@ import java.lang.foreign.MemorySegment;
 final class MappedPages implements PageSource {
 
     private static final long GRANULE_BYTES = 1L << 20;
+    /** A buffer holds less than 2 GiB. With one at every GiB, any range up to nearly that size lies within one. */
+    private static final int WINDOW_STEP_BYTES = 1 << 30;
 
     private final DiskFile file;
-    private final int descriptor;
-    private final Arena arena = Arena.ofShared();
+    private final NativeMappings mappings; // guarded by this
     /** Never longer than the mapping, and never past the end of the file. */
     private volatile long committed;
-    /** Updated before any committed length that requires it. */
-    private volatile MemorySegment mapping;
+    /** The newest mapping. Updated before any committed length that requires it. */
+    @SuppressWarnings("VolatileArrayField") // replaced whole, never changed
+    private volatile ByteBuffer[] windows;
 
     private boolean scattered;
 
     MappedPages(DiskFile file, int descriptor, long reserveBytes) throws IOException {
         this.file = file;
-        this.descriptor = descriptor;
+        this.mappings = new NativeMappings(descriptor, file.path());
         try {
             committed = file.size();
-            mapping = mapAtLeast(committed, Math.max(reserveBytes, committed));
+            windows = mapAtLeast(committed, Math.max(reserveBytes, committed));
         } catch (IOException failed) {
-            arena.close();
+            mappings.close();
             throw failed;
         }
     }
 
     /** Tries to map {@code wanted} bytes, falling back to less if the process cannot get that much address space. */
-    private MemorySegment mapAtLeast(long needed, long wanted) throws IOException {
+    private ByteBuffer[] mapAtLeast(long needed, long wanted) throws IOException {
         long length = rounded(wanted);
         while (true) {
             try {
-                return NativeFiles.map(descriptor, length, arena, file.path());
+                return mappings.map(length, WINDOW_STEP_BYTES);
             } catch (IOException refused) {
                 if (length == rounded(needed)) throw refused;
                 length = rounded(Math.max(needed, length / 2));
@@ -54,10 +56,15 @@ final class MappedPages implements PageSource {
     }
 
     @Override
-    public MemorySegment read(long offset, long length) throws IOException {
+    public ByteBuffer read(long offset, long length) throws IOException {
         long end = committed; // read before the mapping, which covers any length already seen
         if (offset < 0 || length < 0 || offset > end - length) throw outside(offset, length, end);
-        return mapping.asSlice(offset, length);
+        ByteBuffer window = windows[(int) (offset / WINDOW_STEP_BYTES)];
+        int within = (int) (offset % WINDOW_STEP_BYTES);
+        if (length > window.capacity() - within) {
+            throw new IOException("read " + file.path() + ": " + length + " bytes is too large for one read");
+        }
+        return window.slice(within, (int) length).order(ByteOrder.LITTLE_ENDIAN);
     }
 
     private IOException outside(long offset, long length, long end) {
@@ -77,24 +84,24 @@ final class MappedPages implements PageSource {
             throw new IOException(
                     "commit " + file.path() + ": invalid length " + length + " for a file of " + size + " bytes");
         }
-        if (length > mapping.byteSize()) {
-            mapping = mapAtLeast(length, length * 2);
-            if (scattered) NativeFiles.scattered(mapping);
+        if (length > mappings.length()) {
+            windows = mapAtLeast(length, length * 2);
+            if (scattered) mappings.scattered();
         }
         committed = length;
     }
 
     @Override
     public synchronized void scattered() {
-        if (!arena.scope().isAlive()) return;
+        if (!mappings.isOpen()) return;
         scattered = true;
-        NativeFiles.scattered(mapping);
+        mappings.scattered();
     }
 
     @Override
     public synchronized void close() {
-        if (!arena.scope().isAlive()) return;
+        if (!mappings.isOpen()) return;
         committed = 0;
-        arena.close();
+        mappings.close();
     }
 }

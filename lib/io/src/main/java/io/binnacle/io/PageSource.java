@@ -1,7 +1,7 @@
 package io.binnacle.io;
 
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 
 /**
  * Read access to ranges of a file as memory, either mapped or through a bounded cache of positional reads.
@@ -13,12 +13,12 @@ import java.lang.foreign.MemorySegment;
 public interface PageSource extends AutoCloseable {
 
     /**
-     * Returns the bytes [offset, offset + length); the caller must choose little-endian layouts. The segment must not
-     * outlive the pin it was obtained under, or be used after {@link #close()}.
+     * Returns the bytes [offset, offset + length) as a little-endian buffer. It may be shared, so the caller reads by
+     * index and changes nothing. It must not outlive the pin it was obtained under, or be used after {@link #close()}.
      *
      * @throws IOException if the range is outside the committed length, or on a disk error
      */
-    MemorySegment read(long offset, long length) throws IOException;
+    ByteBuffer read(long offset, long length) throws IOException;
 
     /** The limit for {@link #read}, in bytes. */
     long committedLength();

@@ -1,8 +1,8 @@
 package io.binnacle.io;
 
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -42,7 +42,7 @@ final class PositionalPages implements PageSource {
     }
 
     @Override
-    public MemorySegment read(long offset, long length) throws IOException {
+    public ByteBuffer read(long offset, long length) throws IOException {
         if (closed) throw new IOException("read " + file.path() + ": pages are closed");
         long end = committed;
         if (offset < 0 || length < 0 || offset > end - length) {
@@ -53,20 +53,20 @@ final class PositionalPages implements PageSource {
         if (length == 0 || (offset + length - 1) / blockBytes != block) return load(offset, length, length);
         Stripe stripe = stripes[(int) (block % STRIPES)];
         int within = (int) (offset - block * blockBytes);
-        MemorySegment cached = stripe.get(block);
-        if (cached == null || cached.byteSize() < within + length) {
+        ByteBuffer cached = stripe.get(block);
+        if (cached == null || cached.capacity() < within + length) {
             long before = changes.get();
             cached = load(block * blockBytes, blockBytes, within + length);
             stripe.put(block, cached, () -> changes.get() == before);
         }
-        return cached.asSlice(within, length);
+        return cached.slice(within, (int) length).order(ByteOrder.LITTLE_ENDIAN);
     }
 
     /**
      * Reads up to {@code length} bytes and requires at least {@code needed}, since the last block of the file may be
      * partial.
      */
-    private MemorySegment load(long offset, long length, long needed) throws IOException {
+    private ByteBuffer load(long offset, long length, long needed) throws IOException {
         if (length > Integer.MAX_VALUE - 8) {
             throw new IOException("read " + file.path() + ": " + length + " bytes is too large for one read");
         }
@@ -76,7 +76,7 @@ final class PositionalPages implements PageSource {
             throw new IOException("read " + file.path() + ": the file ends at " + (offset + read)
                     + ", within the committed length " + committed);
         }
-        return MemorySegment.ofArray(bytes).asSlice(0, read).asReadOnly();
+        return ByteBuffer.wrap(bytes).slice(0, read).asReadOnlyBuffer().order(ByteOrder.LITTLE_ENDIAN);
     }
 
     /** Invalidates the file's bytes [offset, offset + length) after a change. */
@@ -117,23 +117,23 @@ final class PositionalPages implements PageSource {
 
     /** One stripe of the cache. Its lock is held only for map access, never during a disk read. */
     private static final class Stripe {
-        private final LinkedHashMap<Long, MemorySegment> blocks;
+        private final LinkedHashMap<Long, ByteBuffer> blocks;
 
         Stripe(int capacity) {
             blocks = new LinkedHashMap<>(16, 0.75f, true) {
                 @Override
-                protected boolean removeEldestEntry(Map.Entry<Long, MemorySegment> eldest) {
+                protected boolean removeEldestEntry(Map.Entry<Long, ByteBuffer> eldest) {
                     return size() > capacity;
                 }
             };
         }
 
-        synchronized @Nullable MemorySegment get(long block) {
+        synchronized @Nullable ByteBuffer get(long block) {
             return blocks.get(block);
         }
 
-        synchronized void put(long block, MemorySegment segment, BooleanSupplier unchanged) {
-            if (unchanged.getAsBoolean()) blocks.put(block, segment);
+        synchronized void put(long block, ByteBuffer bytes, BooleanSupplier unchanged) {
+            if (unchanged.getAsBoolean()) blocks.put(block, bytes);
         }
 
         synchronized void remove(long block) {

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The signals that ask this process to terminate, with their Linux numbers. Thread-safe. */
+/**
+ * The signals that ask this process to terminate, with their Linux numbers. Without native calls, the JVM's own
+ * handling stays as it is. Thread-safe.
+ */
 public enum Signal {
     /** The terminal was closed. */
     HANGUP(1, "SIGHUP"),
@@ -35,7 +38,7 @@ public enum Signal {
 
     /** Ignores signals that have no meaning to this process, as a Go program does. */
     public static void ignoreStray() {
-        STRAY.forEach(NativeFiles::ignoreSignal);
+        if (Platform.hasNativeCalls()) STRAY.forEach(NativeCalls::ignoreSignal);
     }
 
     /**
@@ -43,10 +46,11 @@ public enum Signal {
      * SIGINT for background jobs. The JVM leaves such signals ignored, whereas Go programs do not.
      */
     public static void heedIgnored() {
+        if (!Platform.hasNativeCalls()) return;
         long ignored = ignored();
         for (Signal signal : List.of(INTERRUPT, TERMINATED)) {
             if ((ignored >> (signal.number - 1) & 1) == 0) continue;
-            NativeFiles.defaultSignal(signal.number);
+            NativeCalls.defaultSignal(signal.number);
             signal.endJvm();
         }
     }
@@ -61,7 +65,7 @@ public enum Signal {
                     .findFirst()
                     .orElse(0);
         } catch (IOException failed) {
-            return 0; // not Linux: leave signals unchanged
+            return 0; // no /proc: leave signals unchanged
         }
     }
 
@@ -101,10 +105,11 @@ public enum Signal {
      * for the signal. The OS does not allow this for a container's PID 1, which exits with 0 instead.
      */
     public void endProcess() {
+        if (!Platform.hasNativeCalls()) return;
         if (ProcessHandle.current().pid() == 1) {
-            NativeFiles.endWith(0);
+            NativeCalls.endWith(0);
         } else {
-            NativeFiles.endBySignal(number);
+            NativeCalls.endBySignal(number);
         }
     }
 }

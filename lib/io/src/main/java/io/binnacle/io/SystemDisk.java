@@ -14,24 +14,21 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The real file system (Linux). Stateless and thread-safe.
+ * The real file system. It uses Linux's own calls where it can, and else only what Java has everywhere
+ * (docs/adr/0020-embedding.md). Stateless and thread-safe.
  *
  * <p>Modes match etcd's: 0600 for files and 0700 for directories, both subject to the process's umask.
  */
 public final class SystemDisk implements Disk {
 
-    private static final int FILE_MODE = 0600;
-    private static final Set<PosixFilePermission> DIRECTORY_MODE = PosixFilePermissions.fromString("rwx------");
     /** Permissions by bit, from the highest (owner reads, 0400) to the lowest (others execute, 0001). */
     private static final List<PosixFilePermission> BY_BIT = List.of(
             PosixFilePermission.OWNER_READ,
@@ -46,6 +43,7 @@ public final class SystemDisk implements Disk {
 
     private final PageAccess pageAccess;
     private final boolean syncs;
+    private final boolean portable;
 
     /** A disk whose files are mapped for reading. */
     public SystemDisk() {
@@ -54,33 +52,51 @@ public final class SystemDisk implements Disk {
 
     /** A disk whose {@link DiskFile#pages()} use the given access method. */
     public SystemDisk(PageAccess pageAccess) {
-        this(pageAccess, true);
+        this(pageAccess, true, false);
     }
 
-    private SystemDisk(PageAccess pageAccess, boolean syncs) {
+    private SystemDisk(PageAccess pageAccess, boolean syncs, boolean portable) {
         this.pageAccess = pageAccess;
         this.syncs = syncs;
+        this.portable = portable;
     }
 
     /** A disk that never syncs, so supposedly durable data is lost on power failure. */
     public static SystemDisk unsynced() {
-        return new SystemDisk(PageAccess.DEFAULT, false);
+        return new SystemDisk(PageAccess.DEFAULT, false, false);
+    }
+
+    /** A disk that makes no native call even where it could. */
+    public static SystemDisk portable() {
+        return new SystemDisk(PageAccess.DEFAULT, true, true);
+    }
+
+    private boolean isNative() {
+        return !portable && Platform.hasNativeCalls();
+    }
+
+    private static void settle(Path path) throws IOException {
+        try {
+            PortableRename.settle(path);
+        } catch (IOException failed) {
+            throw named("finish replacing", path, failed);
+        }
     }
 
     @Override
     public DiskFile open(Path path, Open how) throws IOException {
-        int flags = switch (how) {
-            case READ -> NativeFiles.O_RDONLY;
-            case WRITE -> NativeFiles.O_RDWR;
-            case CREATE_NEW -> NativeFiles.O_RDWR | NativeFiles.O_CREAT | NativeFiles.O_EXCL;
-            case CREATE_OR_OPEN -> NativeFiles.O_RDWR | NativeFiles.O_CREAT;
-            case CREATE_OR_TRUNCATE -> NativeFiles.O_RDWR | NativeFiles.O_CREAT | NativeFiles.O_TRUNC;
-        };
-        return SystemFile.open(path, flags, FILE_MODE, pageAccess, syncs);
+        settle(path);
+        FileHandle handle = isNative() ? NativeHandle.open(path, how) : PortableHandle.open(path, how);
+        return new SystemFile(path, handle, pageAccess, syncs);
     }
 
     @Override
     public boolean exists(Path path) {
+        try {
+            settle(path);
+        } catch (IOException unsettled) {
+            return true; // under one of its two names; opening it tells what is wrong
+        }
         return Files.exists(path, LinkOption.NOFOLLOW_LINKS);
     }
 
@@ -138,7 +154,7 @@ public final class SystemDisk implements Disk {
     @Override
     public void createDirectories(Path directory) throws IOException {
         try {
-            Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(DIRECTORY_MODE));
+            Files.createDirectories(directory, FileModes.privateDirectory(directory));
         } catch (IOException failed) {
             throw named("create directory", directory, failed);
         }
@@ -146,6 +162,7 @@ public final class SystemDisk implements Disk {
 
     @Override
     public void chmod(Path path, int mode) throws IOException {
+        if (!FileModes.exist(path)) return;
         EnumSet<PosixFilePermission> permissions = EnumSet.noneOf(PosixFilePermission.class);
         for (int bit = 0; bit < BY_BIT.size(); bit++) {
             if ((mode & (0400 >> bit)) != 0) permissions.add(BY_BIT.get(bit));
@@ -160,7 +177,11 @@ public final class SystemDisk implements Disk {
     @Override
     public void rename(Path from, Path to) throws IOException {
         try {
-            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+            if (isNative()) {
+                Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+            } else {
+                PortableRename.rename(from, to);
+            }
         } catch (IOException failed) {
             throw named("rename to " + to, from, failed);
         }
@@ -186,7 +207,7 @@ public final class SystemDisk implements Disk {
 
     @Override
     public void syncDirectory(Path directory) throws IOException {
-        if (!syncs) return;
+        if (!syncs || !FileModes.exist(directory)) return; // Java cannot open a directory on Windows
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         } catch (IOException failed) {

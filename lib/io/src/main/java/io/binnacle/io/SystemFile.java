@@ -2,26 +2,23 @@ package io.binnacle.io;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * A real file: a channel for reading and writing, plus a native descriptor for features that channels lack (locks,
- * allocation, mapping). The threading rules of {@link DiskFile} apply. A thread using the file must not be interrupted,
- * since that closes the channel.
+ * A real file. The threading rules of {@link DiskFile} apply. A thread using the file must not be interrupted, since
+ * that closes the channel.
  */
 final class SystemFile implements DiskFile {
 
     /** The JDK copies heap buffers through a per-thread direct buffer; chunking keeps that buffer small. */
     private static final int PIECE_BYTES = 1 << 20;
+    /** Where a file cannot be mapped. Small, since many members may share the heap of a test. */
+    private static final PageAccess.Positional UNMAPPED = new PageAccess.Positional(4 << 20, 4096);
 
     private final Path path;
-    private final int descriptor;
-    private final FileChannel channel;
+    private final FileHandle handle;
     private final PageAccess pageAccess;
     private final boolean syncs;
     /** This file's page caches, notified of every change. */
@@ -29,28 +26,11 @@ final class SystemFile implements DiskFile {
 
     private boolean closed;
 
-    private SystemFile(Path path, int descriptor, FileChannel channel, PageAccess pageAccess, boolean syncs) {
+    SystemFile(Path path, FileHandle handle, PageAccess pageAccess, boolean syncs) {
         this.path = path;
-        this.descriptor = descriptor;
-        this.channel = channel;
+        this.handle = handle;
         this.pageAccess = pageAccess;
         this.syncs = syncs;
-    }
-
-    static SystemFile open(Path path, int flags, int mode, PageAccess pageAccess, boolean syncs) throws IOException {
-        int descriptor = NativeFiles.open(path, flags, mode);
-        try {
-            // Open the channel through the descriptor, so that both refer to the same file whatever happens to its
-            // name.
-            Path same = Path.of("/proc/self/fd/" + descriptor);
-            Set<StandardOpenOption> options = (flags & NativeFiles.O_RDWR) != 0
-                    ? Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE)
-                    : Set.of(StandardOpenOption.READ);
-            return new SystemFile(path, descriptor, FileChannel.open(same, options), pageAccess, syncs);
-        } catch (IOException failed) {
-            NativeFiles.close(descriptor, path);
-            throw SystemDisk.named("open", path, failed);
-        }
     }
 
     @Override
@@ -61,7 +41,7 @@ final class SystemFile implements DiskFile {
     @Override
     public long size() throws IOException {
         try {
-            return channel.size();
+            return handle.channel().size();
         } catch (IOException failed) {
             throw SystemDisk.named("size", path, failed);
         }
@@ -74,7 +54,7 @@ final class SystemFile implements DiskFile {
         try {
             while (target.position() < limit) {
                 target.limit(Math.min(limit, target.position() + PIECE_BYTES));
-                int read = channel.read(target, position + total);
+                int read = handle.channel().read(target, position + total);
                 if (read < 0) break;
                 total += read;
             }
@@ -93,7 +73,7 @@ final class SystemFile implements DiskFile {
         try {
             while (source.position() < limit) {
                 source.limit(Math.min(limit, source.position() + PIECE_BYTES));
-                at += channel.write(source, at);
+                at += handle.channel().write(source, at);
             }
         } catch (IOException failed) {
             throw SystemDisk.named("write at " + at, path, failed);
@@ -107,7 +87,7 @@ final class SystemFile implements DiskFile {
     public void datasync() throws IOException {
         if (!syncs) return;
         try {
-            channel.force(false);
+            handle.channel().force(false);
         } catch (IOException failed) {
             throw SystemDisk.named("fdatasync", path, failed);
         }
@@ -117,7 +97,7 @@ final class SystemFile implements DiskFile {
     public void sync() throws IOException {
         if (!syncs) return;
         try {
-            channel.force(true);
+            handle.channel().force(true);
         } catch (IOException failed) {
             throw SystemDisk.named("fsync", path, failed);
         }
@@ -126,9 +106,9 @@ final class SystemFile implements DiskFile {
     @Override
     public void truncate(long length) throws IOException {
         try {
-            long before = channel.size();
+            long before = handle.channel().size();
             if (length < before) {
-                channel.truncate(length);
+                handle.channel().truncate(length);
                 for (PositionalPages cache : caches) cache.changed(length, before - length);
             } else if (length > before) {
                 extend(before, length);
@@ -140,44 +120,43 @@ final class SystemFile implements DiskFile {
 
     /** Channels have no call for extending a file with a hole, so this writes one zero byte at the new end. */
     private void extend(long before, long length) throws IOException {
-        channel.write(ByteBuffer.wrap(new byte[1]), length - 1);
+        handle.channel().write(ByteBuffer.wrap(new byte[1]), length - 1);
         for (PositionalPages cache : caches) cache.changed(before, length - before);
     }
 
     @Override
     public void allocate(long length) throws IOException {
         long before = size();
-        if (!NativeFiles.allocate(descriptor, length, path) && length > before) truncate(length);
+        if (!handle.allocate(length) && length > before) truncate(length);
         for (PositionalPages cache : caches) cache.changed(before, Math.max(0, length - before));
     }
 
     @Override
     public boolean tryLock(Lock lock) throws IOException {
-        return NativeFiles.tryLock(descriptor, lock, path);
+        return handle.tryLock(lock);
     }
 
     @Override
     public PageSource pages() throws IOException {
         return switch (pageAccess) {
-            case PageAccess.Mapped mapped -> new MappedPages(this, descriptor, mapped.reserveBytes());
-            case PageAccess.Positional positional -> {
-                PositionalPages pages = new PositionalPages(this, positional, caches::remove);
-                caches.add(pages);
-                yield pages;
+            case PageAccess.Mapped mapped -> {
+                PageSource pages = handle.map(this, mapped.reserveBytes());
+                yield pages == null ? cached(UNMAPPED) : pages;
             }
+            case PageAccess.Positional positional -> cached(positional);
         };
+    }
+
+    private PageSource cached(PageAccess.Positional limits) throws IOException {
+        PositionalPages pages = new PositionalPages(this, limits, caches::remove);
+        caches.add(pages);
+        return pages;
     }
 
     @Override
     public synchronized void close() throws IOException {
         if (closed) return;
         closed = true;
-        try {
-            channel.close();
-        } catch (IOException failed) {
-            throw SystemDisk.named("close", path, failed);
-        } finally {
-            NativeFiles.close(descriptor, path);
-        }
+        handle.close();
     }
 }

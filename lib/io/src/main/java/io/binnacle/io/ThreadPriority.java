@@ -18,9 +18,10 @@ public final class ThreadPriority {
      * @param prefix the beginning of their names, of which Linux keeps 15 bytes
      */
     public static void lower(String prefix, int steps) throws IOException {
+        if (!Platform.hasNativeCalls()) throw new IOException("setpriority: no native calls on this system");
         for (String id : new SystemDisk().list(THREADS)) {
             Path thread = THREADS.resolve(id);
-            if (name(thread).startsWith(prefix)) NativeFiles.makeNicer(Integer.parseInt(id), steps, thread);
+            if (name(thread).startsWith(prefix)) NativeCalls.makeNicer(Integer.parseInt(id), steps, thread);
         }
     }
 

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.Seed;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Random;
@@ -55,12 +54,31 @@ class PageSourceTest {
                 for (int read = 0; read < 20; read++) {
                     int from = random.nextInt(model.length);
                     int length = random.nextInt(Math.min(20_000, model.length - from) + 1);
-                    byte[] got = pages.read(from, length).toArray(ValueLayout.JAVA_BYTE);
-                    assertThat(Arrays.equals(got, Arrays.copyOfRange(model, from, from + length)))
+                    ByteBuffer got = pages.read(from, length);
+                    assertThat(got.order()).isEqualTo(ByteOrder.LITTLE_ENDIAN);
+                    assertThat(got.equals(ByteBuffer.wrap(model, from, length)))
                             .as("seed %d round %d: %d+%d", seed, round, from, length)
                             .isTrue();
                 }
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mapped", "mapped without reserve", "positional"})
+    void readsAcrossEveryGibibyteOfALargeFile(String name) throws IOException {
+        try (DiskFile file = new SystemDisk(access(name)).open(directory.resolve("f"), Disk.Open.CREATE_NEW);
+                PageSource pages = file.pages()) {
+            for (long border = 1; border <= 5; border++) {
+                long at = (border << 30) - 4;
+                file.write(
+                        at,
+                        ByteBuffer.allocate(8).order(ByteOrder.LITTLE_ENDIAN).putLong(0, at));
+                pages.committedLength(at + 8);
+                assertThat(pages.read(at, 8).getLong(0)).isEqualTo(at);
+                assertThat(pages.read(at + 4, 4).getInt(0)).isEqualTo(at >> 32);
+            }
+            assertThatThrownBy(() -> pages.read(0, 3L << 30)).hasMessageContaining("too large for one read");
         }
     }
 
@@ -73,7 +91,7 @@ class PageSourceTest {
             file.truncate(8192);
             assertThat(pages.committedLength()).isZero();
             pages.committedLength(8192);
-            assertThat(pages.read(4096, 4096).byteSize()).isEqualTo(4096);
+            assertThat(pages.read(4096, 4096).capacity()).isEqualTo(4096);
 
             assertThatThrownBy(() -> pages.read(4097, 4096))
                     .isInstanceOf(IOException.class)
@@ -92,13 +110,13 @@ class PageSourceTest {
         try (DiskFile file = new SystemDisk(access(name)).open(directory.resolve("f"), Disk.Open.CREATE_NEW)) {
             file.truncate(4096);
             PageSource pages = file.pages();
-            MemorySegment part = pages.read(0, 10);
+            ByteBuffer part = pages.read(0, 10);
             pages.close();
             pages.close();
             if (name.equals("mapped")) {
-                assertThatThrownBy(() -> part.get(ValueLayout.JAVA_BYTE, 0)).isInstanceOf(IllegalStateException.class);
+                assertThatThrownBy(() -> part.get(0)).isInstanceOf(IllegalStateException.class);
             } else {
-                assertThat(part.get(ValueLayout.JAVA_BYTE, 0)).isZero();
+                assertThat(part.get(0)).isZero();
             }
             assertThatThrownBy(() -> pages.read(0, 10)).isInstanceOf(IOException.class);
         }

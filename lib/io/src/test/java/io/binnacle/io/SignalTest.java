@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.binnacle.base.LongTest;
 import java.io.File;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -65,7 +66,7 @@ class SignalTest {
                     .redirectErrorStream(true)
                     .start();
 
-            assertThat(parent.inputReader().readAllAsString())
+            assertThat(new String(parent.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                     .isEqualTo("runs\nclosed for " + each.get(2) + "\n" + each.getLast() + "\n");
         }
     }

@@ -3,6 +3,7 @@ package io.binnacle.io;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.io.windows.WindowsFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileAlreadyExistsException;
@@ -10,15 +11,41 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
+@ParameterizedClass
+@EnumSource
 class SystemDiskTest {
 
-    private final Disk disk = new SystemDisk();
+    enum Kind {
+        NATIVE,
+        PORTABLE,
+        WINDOWS
+    }
 
-    @TempDir
+    private final Kind kind;
+    private final Disk disk;
     private Path directory = Path.of("/");
+
+    SystemDiskTest(Kind kind) {
+        this.kind = kind;
+        this.disk = kind == Kind.NATIVE ? new SystemDisk() : SystemDisk.portable();
+    }
+
+    @BeforeEach
+    void chooseFileSystem(@TempDir Path real) {
+        directory = kind == Kind.WINDOWS ? new WindowsFiles(real.getFileSystem().provider()).wrap(real) : real;
+    }
+
+    private void assertMode(Path path, String mode) throws IOException {
+        if (kind == Kind.WINDOWS) return;
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
+                .isEqualTo(mode);
+    }
 
     @Test
     void readsBackWhatWasWrittenAtItsPosition() throws IOException {
@@ -43,13 +70,10 @@ class SystemDiskTest {
         disk.createDirectories(nested);
         disk.open(nested.resolve("f"), Disk.Open.CREATE_OR_OPEN).close();
 
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(nested)))
-                .isEqualTo("rwx------");
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(nested.resolve("f"))))
-                .isEqualTo("rw-------");
+        assertMode(nested, "rwx------");
+        assertMode(nested.resolve("f"), "rw-------");
         disk.chmod(nested.resolve("f"), 0644);
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(nested.resolve("f"))))
-                .isEqualTo("rw-r--r--");
+        assertMode(nested.resolve("f"), "rw-r--r--");
         assertThat(disk.list(nested)).containsExactly("f");
         disk.deleteTree(directory.resolve("a"));
         disk.deleteTree(directory.resolve("a"));
@@ -71,7 +95,7 @@ class SystemDiskTest {
         assertThatThrownBy(() -> disk.open(path, Disk.Open.CREATE_NEW)).isInstanceOf(FileAlreadyExistsException.class);
         assertThatThrownBy(() -> disk.open(path.resolve("x"), Disk.Open.WRITE))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("Not a directory")
+                .hasMessageMatching(".*[Nn]ot a directory")
                 .hasMessageContaining(path.toString());
         try (DiskFile readOnly = disk.open(path, Disk.Open.READ)) {
             assertThatThrownBy(() -> readOnly.write(0, ByteBuffer.allocate(1))).isInstanceOf(RuntimeException.class);
@@ -122,9 +146,15 @@ class SystemDiskTest {
     void renamesOverTheTargetAndTheOpenFileFollowsItsContent() throws IOException {
         Path from = directory.resolve("from");
         Path to = directory.resolve("to");
-        disk.open(to, Disk.Open.CREATE_NEW).close();
-        try (DiskFile file = disk.open(from, Disk.Open.CREATE_NEW)) {
+        try (DiskFile old = disk.open(to, Disk.Open.CREATE_NEW);
+                DiskFile file = disk.open(from, Disk.Open.CREATE_NEW)) {
+            old.truncate(3);
+            assertThat(old.tryLock(DiskFile.Lock.FLOCK_EXCLUSIVE)).isTrue();
             disk.rename(from, to);
+            assertThat(old.size()).isEqualTo(3);
+            try (DiskFile successor = disk.open(to, Disk.Open.WRITE)) {
+                assertThat(successor.tryLock(DiskFile.Lock.FLOCK_EXCLUSIVE)).isTrue();
+            }
             file.write(0, ByteBuffer.wrap(new byte[] {7}));
             file.allocate(100);
             assertThat(disk.size(to)).isEqualTo(100);

@@ -36,8 +36,7 @@ final class BugPatterns {
         DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
         List<String> options = List.of(
                 "-proc:none",
-                "-Xlint:-options",
-                "-source",
+                "--release",
                 String.valueOf(release),
                 "-XDcompilePolicy=simple",
                 "--should-stop=ifError=FLOW",

@@ -8,6 +8,7 @@ import io.binnacle.io.SystemDisk;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -24,6 +25,8 @@ import java.util.UUID;
 final class Footprint implements AutoCloseable {
 
     private static final Disk DISK = new SystemDisk();
+    /** A file, since only Linux's own calls can lock a directory. */
+    private static final String LOCK = "cluster.lock";
 
     private final Path scratch = Path.of(System.getProperty("java.io.tmpdir"), "binnacle-" + UUID.randomUUID())
             .toAbsolutePath();
@@ -31,12 +34,24 @@ final class Footprint implements AutoCloseable {
     private final List<Path> owned = new ArrayList<>();
     private final Set<Path> removedIfEmpty = new TreeSet<>(Comparator.reverseOrder()); // deepest first
 
-    /** Whether a member, in any process, has the database of this data directory open. */
-    static boolean isInUse(Path dataDirectory) throws IOException {
-        Path database = dataDirectory.resolve(DataLayout.DATABASE);
-        if (!Files.exists(database)) return false;
-        try (DiskFile file = DISK.open(database, Disk.Open.READ)) {
-            return !file.tryLock(DiskFile.Lock.FLOCK_EXCLUSIVE);
+    /**
+     * Whether a member, in any process, has this data directory open. The log is asked too, because on Linux the
+     * portable disk does not see etcd's lock on the database.
+     */
+    static boolean isInUse(Path dataDirectory, Path log) throws IOException {
+        if (isLocked(dataDirectory.resolve(DataLayout.DATABASE), DiskFile.Lock.FLOCK_EXCLUSIVE)) return true;
+        if (!DISK.isDirectory(log)) return false;
+        for (String name : DISK.list(log)) {
+            if (name.endsWith(".wal") && isLocked(log.resolve(name), DiskFile.Lock.OFD_EXCLUSIVE)) return true;
+        }
+        return false;
+    }
+
+    private static boolean isLocked(Path path, DiskFile.Lock lock) throws IOException {
+        try (DiskFile file = DISK.open(path, Disk.Open.WRITE)) {
+            return !file.tryLock(lock);
+        } catch (NoSuchFileException absent) {
+            return false;
         }
     }
 
@@ -52,8 +67,17 @@ final class Footprint implements AutoCloseable {
     /** Keeps other clusters out of a data directory until this one is closed. */
     void lock(Path dataDirectory) throws IOException {
         makeDirectories(dataDirectory);
-        locks.add(DISK.open(dataDirectory, Disk.Open.READ));
-        if (locks.getLast().tryLock(DiskFile.Lock.FLOCK_EXCLUSIVE)) return;
+        Path path = dataDirectory.resolve(LOCK);
+        DiskFile file = DISK.open(path, Disk.Open.CREATE_OR_OPEN);
+        try {
+            // A file with content was deleted by its last holder after we opened it.
+            if (file.tryLock(DiskFile.Lock.OFD_EXCLUSIVE) && file.size() == 0) {
+                locks.add(file);
+                return;
+            }
+        } finally {
+            if (!locks.contains(file)) file.close();
+        }
         removedIfEmpty.remove(dataDirectory);
         throw inUse(dataDirectory);
     }
@@ -98,9 +122,17 @@ final class Footprint implements AutoCloseable {
         try {
             DISK.deleteTree(scratch);
             for (DiskFile lock : locks) {
-                if (!owned.isEmpty() && isInUse(lock.path())) keep(); // the etcd program does not heed our lock
+                Path home = Check.present(lock.path().getParent());
+                // The etcd program does not heed our lock.
+                if (!owned.isEmpty() && isInUse(home, home.resolve(DataLayout.WAL))) keep();
             }
             for (Path path : owned) DISK.deleteTree(path);
+            for (DiskFile lock : locks) {
+                try (lock) {
+                    DISK.deleteTree(lock.path());
+                    lock.truncate(1);
+                }
+            }
             for (Path directory : removedIfEmpty) {
                 if (DISK.isDirectory(directory) && DISK.list(directory).isEmpty()) DISK.delete(directory);
             }

@@ -13,7 +13,7 @@ record MemberPlan(List<String> flags, ServerConfig config, boolean inMemory) {
     /** A member would wait for ever for a locked database, as etcd does. */
     void checkUnlocked() throws IOException {
         Path directory = config.directories().dataDir();
-        if (!inMemory && Footprint.isInUse(directory)) throw Footprint.inUse(directory);
+        if (!inMemory && Footprint.isInUse(directory, config.directories().walDir())) throw Footprint.inUse(directory);
     }
 
     /** Whether other members reach this one at the target. */

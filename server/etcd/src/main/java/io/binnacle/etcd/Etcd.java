@@ -103,7 +103,7 @@ public final class Etcd {
             System.out.println("etcd Version: " + SemVer.SERVER);
             System.out.println("Git SHA: Binnacle " + Release.running());
             System.out.println("Go Version: Java " + System.getProperty("java.version"));
-            System.out.println("Go OS/Arch: " + StartLine.os() + "/" + System.getProperty("os.arch"));
+            System.out.println("Go OS/Arch: " + StartLine.os() + "/" + StartLine.architecture());
             return 0;
         }
         ServerConfig config;

@@ -102,7 +102,7 @@ final class StartLine {
                 .addKeyValue("git-sha", "Binnacle " + Release.running())
                 .addKeyValue("go-version", "Java " + System.getProperty("java.version"))
                 .addKeyValue("go-os", os())
-                .addKeyValue("go-arch", System.getProperty("os.arch"))
+                .addKeyValue("go-arch", architecture())
                 .addKeyValue("max-cpu-set", Runtime.getRuntime().availableProcessors())
                 .addKeyValue("max-cpu-available", Runtime.getRuntime().availableProcessors());
     }
@@ -132,6 +132,13 @@ final class StartLine {
 
     /** The operating system name, as Go reports it. */
     static String os() {
-        return System.getProperty("os.name").toLowerCase(Locale.ROOT);
+        String name = System.getProperty("os.name").toLowerCase(Locale.ROOT);
+        return name.startsWith("mac") ? "darwin" : name.startsWith("windows") ? "windows" : name;
+    }
+
+    /** The processor's name, as Go reports it. */
+    static String architecture() {
+        String name = System.getProperty("os.arch");
+        return name.equals("aarch64") ? "arm64" : name.equals("x86_64") ? "amd64" : name;
     }
 }

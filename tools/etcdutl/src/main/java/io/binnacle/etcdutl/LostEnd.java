@@ -6,8 +6,8 @@ import io.binnacle.io.ForwardingDisk;
 import io.binnacle.io.ForwardingFile;
 import io.binnacle.io.PageSource;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Path;
 
 /**
@@ -71,16 +71,15 @@ final class LostEnd extends ForwardingDisk {
         }
 
         @Override
-        public MemorySegment read(long offset, long length) throws IOException {
+        public ByteBuffer read(long offset, long length) throws IOException {
             if (offset < 0 || length < 0 || offset > committed - length) {
                 throw new IOException(length + " bytes at " + offset + " extend past " + committed);
             }
             if (offset + length <= bytes) return pages.read(offset, length);
             missed = true;
-            MemorySegment mended = MemorySegment.ofArray(new byte[Math.toIntExact(length)]);
-            long left = Math.max(0, bytes - offset);
-            return mended.copyFrom(left == 0 ? MemorySegment.NULL : pages.read(offset, left))
-                    .asReadOnly();
+            ByteBuffer mended = ByteBuffer.allocate(Math.toIntExact(length)).order(ByteOrder.LITTLE_ENDIAN);
+            int left = (int) Math.max(0, bytes - offset);
+            return left == 0 ? mended : mended.put(0, pages.read(offset, left), 0, left);
         }
 
         @Override

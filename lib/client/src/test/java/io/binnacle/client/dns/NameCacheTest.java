@@ -47,6 +47,6 @@ class NameCacheTest {
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
 
-        assertThat(child.inputReader().readAllLines()).containsExactly("unknown", "127.0.0.2", "127.0.0.3");
+        assertThat(child.inputReader().lines()).containsExactly("unknown", "127.0.0.2", "127.0.0.3");
     }
 }

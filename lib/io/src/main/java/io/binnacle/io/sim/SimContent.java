@@ -1,6 +1,7 @@
 package io.binnacle.io.sim;
 
-import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -33,7 +34,7 @@ final class SimContent {
     private final Map<Long, byte[]> visible = new HashMap<>();
     private final Map<Long, byte[]> durable = new HashMap<>();
     /** Caches unchanged pages by number, since the same few are read repeatedly. */
-    private final Map<Long, MemorySegment> pages = new HashMap<>();
+    private final Map<Long, ByteBuffer> pages = new HashMap<>();
     /** Versions since the last sync, oldest first. Sorted so that random numbers are drawn in a deterministic order. */
     private final TreeMap<Long, List<Version>> dirty = new TreeMap<>();
 
@@ -83,13 +84,13 @@ final class SimContent {
     }
 
     /** A snapshot of a range of the file, unaffected by later writes. */
-    MemorySegment block(long position, int wanted) {
+    ByteBuffer block(long position, int wanted) {
         boolean page = wanted == PAGE && position % PAGE == 0;
-        MemorySegment known = page ? pages.get(position / PAGE) : null;
+        ByteBuffer known = page ? pages.get(position / PAGE) : null;
         if (known != null) return known;
         byte[] bytes = new byte[wanted];
         read(position, bytes, 0, wanted);
-        MemorySegment block = MemorySegment.ofArray(bytes).asReadOnly();
+        ByteBuffer block = ByteBuffer.wrap(bytes).asReadOnlyBuffer().order(ByteOrder.LITTLE_ENDIAN);
         if (page) pages.put(position / PAGE, block);
         return block;
     }

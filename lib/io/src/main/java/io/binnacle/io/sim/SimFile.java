@@ -3,7 +3,6 @@ package io.binnacle.io.sim;
 import io.binnacle.io.DiskFile;
 import io.binnacle.io.PageSource;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
@@ -163,7 +162,7 @@ final class SimFile implements DiskFile {
         }
 
         @Override
-        public MemorySegment read(long offset, long length) throws IOException {
+        public ByteBuffer read(long offset, long length) throws IOException {
             synchronized (disk) {
                 usable(false);
                 disk.alive(SimFile.this);

@@ -7,8 +7,6 @@ import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.io.PageSource;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -197,12 +195,12 @@ class SimDiskTest {
         try (DiskFile file = disk.open(path, Disk.Open.CREATE_NEW)) {
             file.write(0, ByteBuffer.wrap(new byte[8192]));
             PageSource pages = file.pages();
-            MemorySegment before = pages.read(4096, 4096);
+            ByteBuffer before = pages.read(4096, 4096);
             file.write(4097, ByteBuffer.wrap(new byte[] {7}));
-            assertThat(before.get(ValueLayout.JAVA_BYTE, 1)).isZero();
-            assertThat(pages.read(4096, 4096).get(ValueLayout.JAVA_BYTE, 1)).isEqualTo((byte) 7);
+            assertThat(before.get(1)).isZero();
+            assertThat(pages.read(4096, 4096).get(1)).isEqualTo((byte) 7);
             disk.flipBit(path, 4097, 3);
-            assertThat(pages.read(4096, 4096).get(ValueLayout.JAVA_BYTE, 1)).isEqualTo((byte) 15);
+            assertThat(pages.read(4096, 4096).get(1)).isEqualTo((byte) 15);
         }
     }
 
@@ -218,7 +216,7 @@ class SimDiskTest {
                     ? new DiskFault.IoError()
                     : null);
             assertThatThrownBy(() -> pages.read(0, 4096)).isInstanceOf(IOException.class);
-            assertThat(pages.read(4096, 4096).get(ValueLayout.JAVA_BYTE, 904)).isEqualTo((byte) 8);
+            assertThat(pages.read(4096, 4096).get(904)).isEqualTo((byte) 8);
             assertThatThrownBy(() -> pages.read(4096, 4097)).isInstanceOf(IOException.class);
 
             assertThat(file.tryLock(DiskFile.Lock.FLOCK_SHARED)).isTrue();

@@ -60,13 +60,19 @@ final class TlsLibraries {
     synchronized SslProvider choose(String host) {
         Long since = trialsSinceNanos.get(host);
         boolean onTrial = since != null && System.nanoTime() - since < TRIAL_NANOS;
-        boolean usable = verifies ? SignatureSchemes.areSettable() : OpenSsl.isAvailable();
+        boolean usable = OpenSsl.isAvailable() && (!verifies || canSetSchemes());
         return jdkNeeded || onTrial || !usable ? SslProvider.JDK : SslProvider.OPENSSL;
+    }
+
+    /** That class is compiled for Java 25. */
+    private static boolean canSetSchemes() {
+        return Runtime.version().feature() >= 25 && HandshakeSignatures.areSettable();
     }
 
     /** Lets a new handler accept every kind of key, and returns it. */
     SslHandler prepared(SslHandler handler) {
-        if (verifies && handler.engine() instanceof ReferenceCountedOpenSslEngine engine) SignatureSchemes.set(engine);
+        if (verifies && handler.engine() instanceof ReferenceCountedOpenSslEngine engine)
+            HandshakeSignatures.set(engine);
         return handler;
     }
 

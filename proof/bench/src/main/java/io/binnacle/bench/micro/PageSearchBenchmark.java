@@ -8,7 +8,7 @@ import io.binnacle.bolt.BoltSnapshot;
 import io.binnacle.bolt.BoltWriter;
 import io.binnacle.io.SystemDisk;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
@@ -67,8 +67,8 @@ public class PageSearchBenchmark {
 
     /** Looks up a value without copying it. */
     @Benchmark
-    public @Nullable MemorySegment find() {
-        return bucket().getSegment(names[random.nextInt(KEYS)]);
+    public @Nullable ByteBuffer find() {
+        return bucket().getInPlace(names[random.nextInt(KEYS)]);
     }
 
     /** Looks up a value and copies it out. */

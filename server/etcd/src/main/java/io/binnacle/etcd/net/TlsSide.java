@@ -5,6 +5,7 @@ import io.binnacle.base.pem.HostNames;
 import io.binnacle.base.url.Lookups;
 import io.binnacle.client.dns.ReverseResolver;
 import io.binnacle.etcd.config.TlsFlags;
+import io.binnacle.io.FileModes;
 import io.binnacle.member.start.StartError;
 import io.binnacle.rpc.CertificateMaker;
 import io.binnacle.rpc.CertificateMaker.Made;
@@ -18,7 +19,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
@@ -118,12 +118,11 @@ public final class TlsSide {
                 .log("automatically generate certificates");
         Made made = CertificateMaker.make(
                 new Subject("etcd", "", hosts, true, List.of(Subject.SERVER)), CURVE, now, end, null, random);
-        Files.createDirectories(
-                folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Files.createDirectories(folder, FileModes.privateDirectory(folder));
         Files.writeString(certificate, made.certificatePem());
         LOG.atInfo().addKeyValue("path", certificate.toString()).log("created cert file");
         Files.deleteIfExists(key);
-        Files.createFile(key, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.createFile(key, FileModes.privateFile(key));
         Files.writeString(key, made.keyPem());
         LOG.atInfo().addKeyValue("path", key.toString()).log("created key file");
     }

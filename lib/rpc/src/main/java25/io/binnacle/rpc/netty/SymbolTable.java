@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /** The symbol table of a 64-bit little-endian shared library (System V ABI, chapter 4). Immutable. */
-final class ElfSymbols {
+final class SymbolTable {
 
     // Offsets and sizes in the file header, a section header and a symbol.
     private static final int E_SHOFF = 0x28;
@@ -34,7 +34,7 @@ final class ElfSymbols {
      */
     record Function(long address, ByteBuffer code) {}
 
-    ElfSymbols(byte[] library) {
+    SymbolTable(byte[] library) {
         file = ByteBuffer.wrap(library).order(ByteOrder.LITTLE_ENDIAN);
     }
 

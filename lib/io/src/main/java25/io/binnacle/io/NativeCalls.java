@@ -17,10 +17,10 @@ import java.nio.file.Path;
  * The Linux calls that Java does not expose: open-file-description locks, {@code flock}, {@code fallocate}, mappings
  * larger than their file, datagrams to local sockets, thread priorities, and signal dispositions. This is the only
  * class that calls native code. Constants are for linux/x86-64 and linux/aarch64, which share the same values.
- * Stateless and thread-safe.
+ * Load it only if {@code Platform.hasNativeCalls()}. Stateless and thread-safe.
  */
 @SuppressWarnings("restricted") // this class exists for native access; the launcher grants it
-final class NativeFiles {
+final class NativeCalls {
 
     /** Error numbers, asm-generic/errno-base.h and errno.h. */
     private static final int ENOENT = 2;
@@ -80,7 +80,7 @@ final class NativeFiles {
     private static final MethodHandle MADVISE = function("madvise");
     private static final MethodHandle STRERROR = function("strerror");
 
-    private NativeFiles() {}
+    private NativeCalls() {}
 
     private static MethodHandle function(String name) {
         return LINKER.downcallHandle(LINKER.defaultLookup().findOrThrow(name), SIX_WORDS, CAPTURE);
@@ -124,22 +124,28 @@ final class NativeFiles {
         }
     }
 
-    /** Acquires a lock without blocking; returns false if another open file description holds it. */
-    static boolean tryLock(int descriptor, DiskFile.Lock lock, Path path) throws IOException {
+    /** Locks the whole file for this open file description, without blocking; returns false if another holds it. */
+    static boolean tryDescriptionLock(int descriptor, Path path) throws IOException {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment whole = arena.allocate(FLOCK_BYTES, 8); // start 0, length 0: the whole file
+            whole.set(ValueLayout.JAVA_SHORT, 0, F_WRLCK);
+            whole.set(ValueLayout.JAVA_SHORT, 2, SEEK_SET);
+            return tryLock(FCNTL, descriptor, F_OFD_SETLK, whole.address(), path);
+        }
+    }
+
+    /** {@code flock(2)} without blocking; returns false if a conflicting lock is held. */
+    static boolean tryFlock(int descriptor, boolean shared, Path path) throws IOException {
+        return tryLock(FLOCK, descriptor, (shared ? LOCK_SH : LOCK_EX) | LOCK_NB, 0, path);
+    }
+
+    private static boolean tryLock(MethodHandle function, int descriptor, int operation, long argument, Path path)
+            throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = arena.allocate(STATE);
             int result;
             do {
-                result = switch (lock) {
-                    case OFD_EXCLUSIVE -> {
-                        MemorySegment whole = arena.allocate(FLOCK_BYTES, 8); // start 0, length 0: the whole file
-                        whole.set(ValueLayout.JAVA_SHORT, 0, F_WRLCK);
-                        whole.set(ValueLayout.JAVA_SHORT, 2, SEEK_SET);
-                        yield (int) call(FCNTL, state, descriptor, F_OFD_SETLK, whole.address(), 0);
-                    }
-                    case FLOCK_EXCLUSIVE -> (int) call(FLOCK, state, descriptor, LOCK_EX | LOCK_NB, 0, 0);
-                    case FLOCK_SHARED -> (int) call(FLOCK, state, descriptor, LOCK_SH | LOCK_NB, 0, 0);
-                };
+                result = (int) call(function, state, descriptor, operation, argument, 0);
             } while (result != 0 && errno(state) == EINTR);
             if (result == 0) return true;
             if (errno(state) == EAGAIN || errno(state) == EACCES) return false;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * address follows from the library's symbol table, and is used only if the code there is that of the file. Thread-safe.
  */
 @SuppressWarnings("restricted") // this class exists for native access; the launcher grants it
-final class SignatureSchemes {
+final class HandshakeSignatures {
 
     private static final String EXPORTED = "JNI_OnLoad_netty_tcnative";
     private static final String SETTER = "SSL_set_verify_algorithm_prefs";
@@ -34,7 +34,7 @@ final class SignatureSchemes {
     private static final MemorySegment LIST = Arena.global().allocateFrom(ValueLayout.JAVA_SHORT, SCHEMES);
     private static final @Nullable MethodHandle SET = OpenSsl.isAvailable() ? link() : null;
 
-    private SignatureSchemes() {}
+    private HandshakeSignatures() {}
 
     /** Whether BoringSSL is loaded and its schemes can be set. */
     static boolean areSettable() {
@@ -53,21 +53,21 @@ final class SignatureSchemes {
     }
 
     /** The symbols of the library that is shipped for this processor; null if there is none. */
-    private static @Nullable ElfSymbols shipped() {
+    private static @Nullable SymbolTable shipped() {
         String name = "/META-INF/native/libnetty_tcnative_linux_" + PlatformDependent.normalizedArch() + ".so";
         try (InputStream library = OpenSsl.class.getResourceAsStream(name)) {
-            return library == null ? null : new ElfSymbols(library.readAllBytes());
+            return library == null ? null : new SymbolTable(library.readAllBytes());
         } catch (IOException unreadable) {
             throw new UncheckedIOException("cannot read " + name, unreadable);
         }
     }
 
     private static @Nullable MethodHandle link() {
-        ElfSymbols symbols = shipped();
+        SymbolTable symbols = shipped();
         MemorySegment loaded = SymbolLookup.loaderLookup().find(EXPORTED).orElse(null);
         if (symbols == null || loaded == null) return null;
-        ElfSymbols.Function exported = symbols.find(EXPORTED).orElse(null);
-        ElfSymbols.Function setter = symbols.find(SETTER).orElse(null);
+        SymbolTable.Function exported = symbols.find(EXPORTED).orElse(null);
+        SymbolTable.Function setter = symbols.find(SETTER).orElse(null);
         // Netty prefers a library on java.library.path, in which the other address may not even be mapped.
         if (exported == null || setter == null || !holds(loaded, exported)) return null;
         MemorySegment address = MemorySegment.ofAddress(loaded.address() - exported.address() + setter.address());
@@ -77,7 +77,7 @@ final class SignatureSchemes {
                 .downcallHandle(address, FunctionDescriptor.of(ValueLayout.JAVA_INT, word, word, word));
     }
 
-    private static boolean holds(MemorySegment address, ElfSymbols.Function function) {
+    private static boolean holds(MemorySegment address, SymbolTable.Function function) {
         return address.reinterpret(function.code().remaining()).asByteBuffer().equals(function.code());
     }
 }
