@@ -47,7 +47,8 @@ public final class YamlText {
             List.of("y", "Y", "yes", "Yes", "YES", "true", "True", "TRUE", "on", "On", "ON");
     private static final List<String> FALSES =
             List.of("n", "N", "no", "No", "NO", "false", "False", "FALSE", "off", "Off", "OFF");
-    private static final Pattern INTEGER = Pattern.compile("[-+]?(0x[0-9a-fA-F]+|0b[01]+|0o?[0-7]*|[1-9][0-9]*)");
+    private static final Pattern INTEGER =
+            Pattern.compile("[-+]?(0x[0-9a-fA-F]+|0b[01]+|0o[0-7]+|0[0-7]*|[1-9][0-9]*)");
     private static final Pattern FRACTION = Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?");
 
     private int nodes;
@@ -175,7 +176,7 @@ public final class YamlText {
     }
 
     /** What a scalar without quotes stands for. */
-    static @Nullable Object plain(String text) {
+    public static @Nullable Object plain(String text) {
         if (NULLS.contains(text)) return null;
         if (TRUES.contains(text)) return true;
         if (FALSES.contains(text)) return false;

@@ -16,4 +16,11 @@ class YamlValueTest {
 
         assertThat(YamlValue.parse(YamlValue.document(original.fields()))).isEqualTo(original);
     }
+
+    @Test
+    void aRadixWithoutDigitsIsText() throws IOException {
+        assertThat(YamlValue.parse("[0o, 0x, 0b, 0o17]").elements())
+                .extracting(YamlValue::text)
+                .containsExactly("0o", "0x", "0b", "15");
+    }
 }
