@@ -31,6 +31,7 @@
     <module>lib/rpc</module>
     <module>lib/client</module>
     <module>lib/yaml</module>
+    <module>lib/kubernetes</module>
     <module>lib/objects</module>
     <module>lib/cloud</module>
     <module>engine/raft</module>

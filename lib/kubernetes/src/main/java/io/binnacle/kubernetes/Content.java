@@ -1,0 +1,43 @@
+package io.binnacle.kubernetes;
+
+import io.binnacle.base.Bytes;
+
+/**
+ * What a value holds, with nothing masked.
+ *
+ * @param tree null unless the format has a structure
+ * @param note why a value that began like a structure has none, or empty
+ */
+record Content(Format format, Bytes bytes, Node tree, String note) {
+
+    static Content read(Bytes value) {
+        Format format = claimed(value);
+        try {
+            return switch (format) {
+                case PROTOBUF -> new Content(format, value, ProtobufReader.read(value), "");
+                case CBOR -> new Content(format, value, CborReader.read(value), "");
+                case JSON -> new Content(format, value, JsonReader.read(value, new Budget(), 0), "");
+                case TEXT, BINARY, ENCRYPTED -> plain(value, "");
+            };
+        } catch (Undecodable e) {
+            return plain(value, "The value is shown as it is stored, because " + e.getMessage() + ".");
+        }
+    }
+
+    /** The structure that the first bytes announce; {@link Format#BINARY} for none. */
+    static Format claimed(Bytes value) {
+        if (value.startsWith(ProtobufReader.MAGIC)) return Format.PROTOBUF;
+        if (value.startsWith(CborReader.MAGIC)) return Format.CBOR;
+        return !value.isEmpty() && (value.at(0) == '{' || value.at(0) == '[') ? Format.JSON : Format.BINARY;
+    }
+
+    private static Content plain(Bytes value, String note) {
+        return new Content(Plain.isText(value) ? Format.TEXT : Format.BINARY, value, new Node.Null(), note);
+    }
+
+    boolean isObject() {
+        return tree.get("apiVersion") instanceof Node.Text
+                && tree.get("kind") instanceof Node.Text
+                && (format == Format.PROTOBUF || tree.get("metadata") instanceof Node.Mapping);
+    }
+}

@@ -1,0 +1,64 @@
+package io.binnacle.kubernetes;
+
+import io.binnacle.api.kv.KeyValue;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.command.RawText;
+import org.jspecify.annotations.Nullable;
+
+/** Decodes any value, in bounded time and memory. Thread-safe. */
+public final class Decoder {
+    private final String prefix;
+    private final Keyring keyring;
+
+    /** Takes the API server's {@code --etcd-prefix} with a slash at its end, and the keys that open values. */
+    public Decoder(String prefix, Keyring keyring) {
+        this.prefix = prefix;
+        this.keyring = keyring;
+    }
+
+    /** What the keys of Kubernetes begin with. */
+    public String prefix() {
+        return prefix;
+    }
+
+    /** The parts of a key, or null if it is not the key of a Kubernetes object. */
+    public @Nullable KubernetesKey key(Bytes key) {
+        return KubernetesKey.parse(key, prefix);
+    }
+
+    /** The key that has these parts. */
+    public Bytes key(KubernetesKey parts) {
+        String namespace = parts.isNamespace() || parts.namespace().isEmpty() ? "" : parts.namespace() + "/";
+        return Bytes.of(RawText.bytes(prefix + parts.kind() + "/" + namespace + parts.name()));
+    }
+
+    /** Decodes the value of a pair. */
+    public Decoded decode(KeyValue pair) {
+        return decode(pair.key(), pair.value(), pair.modRevision());
+    }
+
+    /**
+     * Decodes a value, with its secrets masked. What cannot be decoded becomes text or hex, with a note that says why.
+     *
+     * @param modRevision becomes an object's {@code resourceVersion}
+     */
+    public Decoded decode(Bytes key, Bytes value, long modRevision) {
+        String encryption = Keyring.label(value);
+        Content content;
+        try {
+            content = Content.read(encryption.isEmpty() ? value : keyring.open(key, value));
+        } catch (Undecodable closed) {
+            content = new Content(Format.ENCRYPTED, value, new Node.Null(), String.valueOf(closed.getMessage()));
+        }
+        return new Decoded(content, encryption, modRevision, secrecy(key, content, !encryption.isEmpty()));
+    }
+
+    private Decoded.Secrecy secrecy(Bytes key, Content content, boolean encrypted) {
+        if (content.format() == Format.ENCRYPTED) return Decoded.Secrecy.NONE;
+        if (content.isObject()) {
+            KubernetesKey parts = key(key);
+            return parts != null && parts.kind().equals("secrets") ? Decoded.Secrecy.SECRET : Decoded.Secrecy.PARTS;
+        }
+        return encrypted || Masks.mayBeSecret(key, content.bytes()) ? Decoded.Secrecy.WHOLE : Decoded.Secrecy.PARTS;
+    }
+}

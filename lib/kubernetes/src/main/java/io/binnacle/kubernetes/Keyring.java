@@ -1,0 +1,137 @@
+package io.binnacle.kubernetes;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.TextFile;
+import io.binnacle.yaml.YamlText;
+import io.binnacle.yaml.YamlValue;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/** The keys of an API server's {@code EncryptionConfiguration}. Immutable. */
+public final class Keyring {
+    /** Opens nothing. */
+    public static final Keyring EMPTY = new Keyring(List.of());
+
+    private static final Bytes ENCRYPTED = Bytes.utf8("k8s:enc:");
+    private static final int LABEL_BYTES_MAX = 512;
+    private static final Pattern LABEL = Pattern.compile("(k8s:enc:\\w+:v\\d+:[^:\\p{Cc}\ufffd]*):");
+    private static final String SECRETBOX = "secretbox";
+    private static final List<String> PROVIDERS = List.of("aescbc", "aesgcm", SECRETBOX);
+    private static final int CBC_IV_BYTES = 16;
+    private static final int GCM_NONCE_BYTES = 12;
+    private static final int GCM_TAG_BYTES = 16;
+
+    /** The prefix is what the values of this key begin with. */
+    private record Key(String provider, Bytes prefix, SecretKeySpec secret) {}
+
+    private final List<Key> keys;
+
+    private Keyring(List<Key> keys) {
+        this.keys = keys;
+    }
+
+    /** Reads the file of the API server's {@code --encryption-provider-config}. Errors never quote a key. */
+    public static Keyring read(Path file) throws IOException {
+        YamlValue configuration;
+        try {
+            configuration = YamlValue.parse(TextFile.indented(file));
+        } catch (YamlText.Malformed mayQuoteAKey) {
+            configuration = new YamlValue(null);
+        }
+        if (!configuration.get("kind").text().equals("EncryptionConfiguration")) {
+            throw new IOException(file + " is no EncryptionConfiguration in YAML or JSON;"
+                    + " give the file of the API server's --encryption-provider-config");
+        }
+        List<Key> keys = new ArrayList<>();
+        for (YamlValue resources : configuration.get("resources").elements()) {
+            for (YamlValue entry : resources.get("providers").elements()) {
+                for (String provider : PROVIDERS) {
+                    for (YamlValue key : entry.get(provider).get("keys").elements()) keys.add(key(file, provider, key));
+                }
+            }
+        }
+        return new Keyring(List.copyOf(keys));
+    }
+
+    private static Key key(Path file, String provider, YamlValue key) throws IOException {
+        String name = key.get("name").text();
+        byte[] secret;
+        try {
+            secret = Base64.getDecoder().decode(key.get("secret").text().replaceAll("[\r\n]", ""));
+        } catch (IllegalArgumentException noBase64) {
+            secret = new byte[0];
+        }
+        boolean aes = !provider.equals(SECRETBOX);
+        if (secret.length != 32 && !(aes && (secret.length == 16 || secret.length == 24))) {
+            throw new IOException("%s: the secret of the %s key \"%s\" must be %s bytes in Base64"
+                    .formatted(file, provider, name, aes ? "16, 24 or 32" : "32"));
+        }
+        Bytes prefix = Bytes.utf8("k8s:enc:" + provider + ":v1:" + name + ":");
+        return new Key(provider, prefix, new SecretKeySpec(secret, "AES"));
+    }
+
+    /** Such as {@code k8s:enc:aescbc:v1:key1}; empty for a value that is not encrypted. */
+    public static String label(Bytes value) {
+        if (!value.startsWith(ENCRYPTED)) return "";
+        Matcher label = LABEL.matcher(
+                value.slice(0, Math.min(value.length(), LABEL_BYTES_MAX)).toUtf8());
+        return label.lookingAt() ? label.group(1) : ENCRYPTED.toUtf8();
+    }
+
+    /** Names need not be unique, so this tries every key that has the value's. */
+    Bytes open(Bytes etcdKey, Bytes value) throws Undecodable {
+        boolean named = false;
+        for (Key key : keys) {
+            if (!value.startsWith(key.prefix())) continue;
+            named = true;
+            Bytes plain = open(key, etcdKey, value.slice(key.prefix().length(), value.length()));
+            if (plain != null) return plain;
+        }
+        if (label(value).startsWith("k8s:enc:kms:")) throw new Undecodable("Only the KMS plugin can open this value.");
+        if (named) throw new Undecodable("The key of that name in --encryption-config does not open this value.");
+        throw new Undecodable("To open this value, give --encryption-config a file that has its key.");
+    }
+
+    private static @Nullable Bytes open(Key key, Bytes etcdKey, Bytes sealed) {
+        try {
+            return switch (key.provider()) {
+                case SECRETBOX -> SecretBox.open(key.secret().getEncoded(), sealed);
+                case "aesgcm" -> openGcm(key.secret(), etcdKey, sealed);
+                default -> openCbc(key.secret(), sealed);
+            };
+        } catch (GeneralSecurityException wrongKeyOrDamaged) {
+            return null;
+        }
+    }
+
+    private static @Nullable Bytes openGcm(SecretKeySpec secret, Bytes etcdKey, Bytes sealed)
+            throws GeneralSecurityException {
+        if (sealed.length() < GCM_NONCE_BYTES + GCM_TAG_BYTES) return null;
+        byte[] bytes = sealed.toByteArray();
+        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+        cipher.init(Cipher.DECRYPT_MODE, secret, new GCMParameterSpec(8 * GCM_TAG_BYTES, bytes, 0, GCM_NONCE_BYTES));
+        cipher.updateAAD(etcdKey.toByteArray());
+        return Bytes.of(cipher.doFinal(bytes, GCM_NONCE_BYTES, bytes.length - GCM_NONCE_BYTES));
+    }
+
+    /** CBC is not authenticated: one wrong key in 256 yields a valid padding, so the result must look stored too. */
+    private static @Nullable Bytes openCbc(SecretKeySpec secret, Bytes sealed) throws GeneralSecurityException {
+        if (sealed.length() <= CBC_IV_BYTES) return null;
+        byte[] bytes = sealed.toByteArray();
+        Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");
+        cipher.init(Cipher.DECRYPT_MODE, secret, new IvParameterSpec(bytes, 0, CBC_IV_BYTES));
+        Bytes plain = Bytes.of(cipher.doFinal(bytes, CBC_IV_BYTES, bytes.length - CBC_IV_BYTES));
+        return Content.claimed(plain) == Format.BINARY ? null : plain;
+    }
+}

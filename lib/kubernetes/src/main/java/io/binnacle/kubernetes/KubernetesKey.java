@@ -1,0 +1,85 @@
+package io.binnacle.kubernetes;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.command.RawText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the key of a Kubernetes object says: {@code PREFIX/KIND/[NAMESPACE/]NAME}.
+ *
+ * @param kind such as {@code pods}, {@code services/specs} or {@code example.com/widgets}
+ * @param namespace empty for an object outside namespaces; a Namespace object belongs to itself
+ */
+public record KubernetesKey(String kind, String namespace, String name) {
+    /** The API server's default, with a slash at its end. */
+    public static final String USUAL_PREFIX = "/registry/";
+
+    private static final String NAMESPACES = "namespaces";
+    private static final Bytes USUAL_START = Bytes.utf8(USUAL_PREFIX);
+    /** The API server writes this key under any prefix. */
+    private static final Bytes COMPACTOR = Bytes.utf8("compact_rev_key");
+    /** The resources that are stored under another name. */
+    private static final Map<String, String> RESOURCES = Map.of(
+            "minions", "nodes",
+            "services/specs", "services",
+            "services/endpoints", "endpoints",
+            "controllers", "replicationcontrollers",
+            "ingress", "ingresses");
+
+    /** Whether a store with this key serves Kubernetes. */
+    public static boolean isTelltale(Bytes key) {
+        return key.startsWith(USUAL_START) || key.equals(COMPACTOR);
+    }
+
+    /** Takes the API server's prefix, ending in a slash. Returns null for a key of another shape. */
+    public static @Nullable KubernetesKey parse(Bytes key, String prefix) {
+        String text = RawText.of(key);
+        if (!text.startsWith(prefix)) return null;
+        String path = text.substring(prefix.length());
+        List<String> first = List.of(path.split("/", 2));
+        int kindParts = first.getFirst().contains(".") || first.getFirst().equals("services") ? 2 : 1;
+        List<String> parts = List.of(path.split("/", kindParts + 2));
+        if (parts.size() <= kindParts) return null;
+        String kind = String.join("/", parts.subList(0, kindParts));
+        boolean namespaced = parts.size() > kindParts + 1 || kind.equals(NAMESPACES);
+        return new KubernetesKey(kind, namespaced ? parts.get(kindParts) : "", parts.getLast());
+    }
+
+    /**
+     * Where an owner may be stored, the likeliest first. A reference tells neither the plural of its kind, nor whether
+     * that is built in and has namespaces.
+     */
+    public static List<KubernetesKey> guesses(Metadata.Owner owner, String namespace) {
+        String singular = owner.kind().toLowerCase(Locale.ROOT);
+        String plural = singular.replaceFirst("(?<=[^aeiou])y$", "ie").replaceFirst("(s|x|ch|sh)$", "$1e") + "s";
+        List<String> kinds = new ArrayList<>(List.of(plural));
+        RESOURCES.forEach((stored, resource) -> {
+            if (resource.equals(plural)) kinds.set(0, stored);
+        });
+        int slash = owner.apiVersion().indexOf('/');
+        if (owner.apiVersion().contains(".")) kinds.addFirst(owner.apiVersion().substring(0, slash + 1) + plural);
+        return Stream.of(namespace, "")
+                .flatMap(place -> kinds.stream().map(kind -> new KubernetesKey(kind, place, owner.name())))
+                .toList();
+    }
+
+    /** The API group if the key has one. The keys of most built-in resources do not. */
+    public String group() {
+        return kind.contains(".") && kind.contains("/") ? kind.substring(0, kind.indexOf('/')) : "";
+    }
+
+    /** What kubectl calls the resource, such as {@code nodes} or {@code widgets}. */
+    public String resource() {
+        return RESOURCES.getOrDefault(kind, kind.substring(kind.indexOf('/') + 1));
+    }
+
+    /** Whether this is the key of a Namespace object. */
+    public boolean isNamespace() {
+        return kind.equals(NAMESPACES);
+    }
+}

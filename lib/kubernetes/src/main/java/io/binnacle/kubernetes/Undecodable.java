@@ -1,0 +1,10 @@
+package io.binnacle.kubernetes;
+
+/** A value is not what it began like, or is too large to decode. The message never quotes it: it may be a secret. */
+final class Undecodable extends Exception {
+    private static final long serialVersionUID = 1;
+
+    Undecodable(String reason) {
+        super(reason, null, false, false);
+    }
+}
