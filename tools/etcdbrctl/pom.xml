@@ -46,6 +46,11 @@
     </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-kubernetes</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>binnacle-objects</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -1,6 +1,7 @@
 package io.binnacle.archive.history;
 
 import io.binnacle.api.kv.KeyValue;
+import io.binnacle.kubernetes.KubernetesKey;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

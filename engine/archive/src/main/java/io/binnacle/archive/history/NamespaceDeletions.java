@@ -1,5 +1,6 @@
 package io.binnacle.archive.history;
 
+import io.binnacle.kubernetes.KubernetesKey;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -1,6 +1,7 @@
 package io.binnacle.archive.history;
 
 import io.binnacle.api.kv.KeyValue;
+import io.binnacle.kubernetes.KubernetesKey;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,7 @@
 package io.binnacle.archive.history;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.kubernetes.KubernetesKey;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;

@@ -1,9 +1,9 @@
 package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.api.kv.KeyValue;
-import io.binnacle.archive.history.KubernetesKey;
 import io.binnacle.base.command.RawText;
 import io.binnacle.base.json.JsonObject;
+import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.restore.OrderedPairs;
 import java.io.IOException;
 import java.util.ArrayList;

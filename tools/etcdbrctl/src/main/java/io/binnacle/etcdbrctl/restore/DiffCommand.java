@@ -41,7 +41,8 @@ public final class DiffCommand {
                 .flags(ArchiveFlags.flags())
                 .flags(ClusterFlags.flags())
                 .flags(KeySelection.flags())
-                .flags(Moment.TIMELINE, Rows.VALUES)
+                .flags(Moment.TIMELINE)
+                .flags(Rows.flags())
                 .exactly(2)
                 .runs(ArchiveAction.of((call, archive) -> new DiffCommand(call, archive.source()).run()));
     }

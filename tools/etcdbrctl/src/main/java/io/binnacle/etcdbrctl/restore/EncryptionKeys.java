@@ -1,8 +1,8 @@
 package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.api.kv.KeyValue;
-import io.binnacle.archive.history.KubernetesKey;
-import io.binnacle.base.Bytes;
+import io.binnacle.kubernetes.Keyring;
+import io.binnacle.kubernetes.KubernetesKey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,16 +16,11 @@ import java.util.TreeSet;
  * kind. Its configuration is out of our sight, so a key counts as in use if a live value of the same kind names it.
  */
 final class EncryptionKeys {
-    private static final Bytes ENCRYPTED = Bytes.utf8("k8s:enc:");
-    /** The fields before the ciphertext: k8s, enc, provider, version and the key's name. */
-    private static final int LABEL_FIELDS = 5;
-
-    private static final int LABEL_BYTES_MAX = 512;
     private static final int LABELS_MAX = 10_000;
 
     private final String kubernetesPrefix;
     /** The labels that are needed, by the prefix of a kind. Keys of another shape are under the empty prefix. */
-    private final Map<String, Set<Bytes>> needed = new TreeMap<>();
+    private final Map<String, Set<String>> needed = new TreeMap<>();
 
     private int labels;
 
@@ -35,11 +30,11 @@ final class EncryptionKeys {
 
     /** Notes a pair that is to be written. */
     void need(KeyValue pair) throws IOException {
-        Bytes label = label(pair.value());
+        String label = Keyring.label(pair.value());
         if (label.isEmpty()) return;
         KubernetesKey key = KubernetesKey.parse(pair.key(), kubernetesPrefix);
         String prefix = key == null ? "" : kubernetesPrefix + key.kind() + "/";
-        if (needed.computeIfAbsent(prefix, _ -> new TreeSet<>()).add(label.compact())) labels++;
+        if (needed.computeIfAbsent(prefix, _ -> new TreeSet<>()).add(label)) labels++;
         if (labels > LABELS_MAX) {
             throw new IOException("the values name more than " + LABELS_MAX + " encryption keys: select fewer");
         }
@@ -48,22 +43,14 @@ final class EncryptionKeys {
     /** Describes the needed keys that are not in use. */
     List<String> unused(LiveCluster cluster) throws IOException {
         List<String> unused = new ArrayList<>();
-        for (Map.Entry<String, Set<Bytes>> kind : needed.entrySet()) {
-            Set<Bytes> unseen = new TreeSet<>(kind.getValue());
+        for (Map.Entry<String, Set<String>> kind : needed.entrySet()) {
+            Set<String> unseen = new TreeSet<>(kind.getValue());
             LivePairs live = new LivePairs(cluster, KeySelection.prefix(kind.getKey()));
-            for (KeyValue pair; !unseen.isEmpty() && (pair = live.next()) != null; ) unseen.remove(label(pair.value()));
-            for (Bytes label : unseen) unused.add(label.toUtf8() + " under " + kind.getKey() + "*");
+            for (KeyValue pair; !unseen.isEmpty() && (pair = live.next()) != null; ) {
+                unseen.remove(Keyring.label(pair.value()));
+            }
+            for (String label : unseen) unused.add(label + " under " + kind.getKey() + "*");
         }
         return unused;
-    }
-
-    /** Such as {@code k8s:enc:aescbc:v1:key1}; empty for a value that is not encrypted. */
-    private static Bytes label(Bytes value) {
-        if (!value.startsWith(ENCRYPTED)) return Bytes.EMPTY;
-        int fields = 0;
-        for (int at = 0; at < Math.min(value.length(), LABEL_BYTES_MAX); at++) {
-            if (value.at(at) == ':' && ++fields == LABEL_FIELDS) return value.slice(0, at);
-        }
-        return ENCRYPTED;
     }
 }

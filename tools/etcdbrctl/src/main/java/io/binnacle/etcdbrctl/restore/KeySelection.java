@@ -1,7 +1,6 @@
 package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.api.kv.Range;
-import io.binnacle.archive.history.KubernetesKey;
 import io.binnacle.archive.history.Scope;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.command.CommandFailure;
@@ -10,6 +9,7 @@ import io.binnacle.base.command.FlagType;
 import io.binnacle.base.command.FlagValues;
 import io.binnacle.base.command.RawText;
 import io.binnacle.etcdbrctl.cli.Options;
+import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.mvcc.index.KeyRange;
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,8 +1,8 @@
 package io.binnacle.etcdbrctl.restore;
 
-import io.binnacle.archive.history.KubernetesKey;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.command.RawText;
+import io.binnacle.kubernetes.KubernetesKey;
 import java.io.IOException;
 import java.util.SortedSet;
 import java.util.TreeSet;

@@ -7,7 +7,6 @@ import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.history.Burst;
-import io.binnacle.archive.history.KubernetesKey;
 import io.binnacle.archive.history.ObjectMeta;
 import io.binnacle.archive.history.Scope;
 import io.binnacle.archive.history.WriteOrder;
@@ -23,6 +22,7 @@ import io.binnacle.etcdbrctl.cli.Options;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.etcdbrctl.inspect.ArchiveFlags;
 import io.binnacle.etcdbrctl.store.Scratch;
+import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.restore.LeaseChanges;
 import io.binnacle.restore.OrderedPairs;
 import java.io.IOException;
@@ -84,8 +84,8 @@ public final class PutBackCommand {
                 .flags(KeySelection.flags())
                 .flags(Moment.flags())
                 .flags(LeasePolicy.flags())
+                .flags(Rows.flags())
                 .flags(
-                        Rows.VALUES,
                         Flag.bool(
                                 BEFORE_DELETION,
                                 "use the state just before their deletion began, up to --to-revision or --to-time"),

@@ -10,8 +10,14 @@ import io.binnacle.base.command.HumanBytes;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.command.RawText;
 import io.binnacle.base.json.JsonObject;
+import io.binnacle.etcdbrctl.cli.Options;
 import io.binnacle.etcdbrctl.cli.OutputFormat;
+import io.binnacle.kubernetes.Decoded;
+import io.binnacle.kubernetes.Decoder;
+import io.binnacle.kubernetes.Diff;
+import io.binnacle.kubernetes.View;
 import java.util.Base64;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,9 +25,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param layout for whom
  * @param values whether to show values, which may be secrets
+ * @param decoder null unless each line is followed by a diff of the values
  */
-record Rows(Layout layout, boolean values) {
-    static final Flag VALUES = Flag.bool("show-values", "print values, which may be secrets, and not only their sizes");
+record Rows(Layout layout, boolean values, @Nullable Decoder decoder) {
+    private static final Flag VALUES =
+            Flag.bool("show-values", "print values, which may be secrets, and not only their sizes");
+    private static final Flag DIFF = Flag.bool(
+            "show-diff",
+            "print the lines that differ, with Kubernetes objects as YAML and Secrets masked unless --show-values");
 
     enum Layout {
         JSON,
@@ -31,22 +42,44 @@ record Rows(Layout layout, boolean values) {
         COLUMNS
     }
 
+    static Flag[] flags() {
+        return new Flag[] {VALUES, DIFF, DecoderFlags.ENCRYPTION_CONFIG};
+    }
+
     static Rows of(Invocation call) throws CommandFailure {
         Layout text = call.console().terminal() && Console.onTerminal(1) ? Layout.COLUMNS : Layout.TABS;
         boolean json = OutputFormat.of(call.flags()) == OutputFormat.JSON;
-        return new Rows(json ? Layout.JSON : text, call.flags().bool(VALUES.name()));
+        boolean diff = call.flags().bool(DIFF.name());
+        if (!diff && call.flags().given(DecoderFlags.ENCRYPTION_CONFIG.name())) {
+            throw Options.invalid("--encryption-config needs --show-diff");
+        }
+        return new Rows(
+                json ? Layout.JSON : text,
+                call.flags().bool(VALUES.name()),
+                diff ? DecoderFlags.read(call.flags()) : null);
     }
 
     String line(Difference difference) {
         String change = difference.kind().word();
+        String diff = decoder == null
+                ? ""
+                : Diff.of(decode(decoder, difference.from()), decode(decoder, difference.to()), View.YAML)
+                        .unified();
         if (layout == Layout.JSON) {
-            return json(difference.key())
+            JsonObject json = json(difference.key())
                     .put("change", change)
                     .put("from", json(difference.from()))
-                    .put("to", json(difference.to()))
-                    .toString();
+                    .put("to", json(difference.to()));
+            return (decoder == null ? json : json.put("diff", diff)).toString();
         }
-        return line(change, difference.key(), text(difference.from()) + " -> " + text(difference.to()));
+        return line(change, difference.key(), text(difference.from()) + " -> " + text(difference.to()))
+                + diff.lines().map(each -> "\n    " + each).collect(Collectors.joining());
+    }
+
+    private @Nullable Decoded decode(Decoder decoder, @Nullable KeyValue pair) {
+        if (pair == null) return null;
+        Decoded decoded = decoder.decode(pair);
+        return values ? decoded.revealed() : decoded;
     }
 
     String skipped(Bytes key, String reason) {
@@ -67,7 +100,7 @@ record Rows(Layout layout, boolean values) {
 
     private String text(@Nullable KeyValue pair) {
         if (pair == null) return "none";
-        String value = values
+        String value = values && decoder == null
                 ? GoQuote.quote(pair.value().toByteArray())
                 : HumanBytes.format(pair.value().length());
         return value + " of revision " + pair.modRevision()

@@ -75,6 +75,25 @@ final class MomentsTest {
     }
 
     @Test
+    void aDiffShowsObjectsAsYamlAndSecretsOnlyWhenAsked() throws IOException {
+        kubernetes(1056);
+        String web = "diff 679 680 --etcd-key /registry/deployments/shop/web --show-diff";
+        assertThat(site.run(web + " --output table").out()).contains("\n    -  replicas: 2\n    +  replicas: 3\n");
+        assertThat(site.run(web).out()).contains("\"diff\":\"@@ -");
+
+        String secret = "diff 1040 1056 --etcd-key /registry/secrets/shop/under-aescbc --output table --show-diff";
+        String keys = " --encryption-config " + SharedFolder.file("golden/kubernetes/encryption.yaml");
+        assertThat(site.run(secret).out()).contains("encrypted as k8s:enc:aescbc:v1:aescbc-1");
+        assertThat(site.run(secret + keys).out()).contains("+kind: Secret", ": (hidden)");
+        assertThat(site.run(secret + keys + " --show-values").out())
+                .contains("+kind: Secret")
+                .doesNotContain("(hidden)");
+        assertThat(site.run(secret + " --encryption-config missing.yaml").failure())
+                .contains("missing.yaml: no such file");
+        assertThat(site.run("diff 1040 1056" + keys).failure()).contains("needs --show-diff");
+    }
+
+    @Test
     void aRehearsalPrintsNoTimeAndNoClusterIdThatItDoesNotKnow() throws IOException {
         kubernetes(1056);
         assertThat(site.run("restore --dry-run --to-revision 953 --bump-revision 0 --output table")
@@ -101,7 +120,7 @@ final class MomentsTest {
 
     @Test
     void rowsLineUpOnATerminal() {
-        Rows rows = new Rows(Rows.Layout.COLUMNS, false);
+        Rows rows = new Rows(Rows.Layout.COLUMNS, false, null);
         KeyValue pair = new KeyValue(Bytes.utf8("/k\033"), 2, 2, 1, Bytes.utf8("v"), 0);
         String added = rows.line(new Difference(null, pair));
         assertThat(added).endsWith("  \"/k\\x1b\"").hasSameSizeAs(rows.skipped(pair.key(), "it changed"));
