@@ -44,5 +44,17 @@
       <artifactId>binnacle-etcdutl</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- recover applies a survivor's last entries with the member's own code. It serves nothing. -->
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-member</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>io.binnacle</groupId>
+          <artifactId>binnacle-rpc</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 </project>

@@ -90,7 +90,8 @@ public final class DataDirectory {
         }
     }
 
-    private void checkStopped() throws IOException {
+    /** Throws if a member is running on the directory. */
+    public void checkStopped() throws IOException {
         Path database = root.resolve(DataLayout.DATABASE);
         if (!Files.isRegularFile(database)) return;
         try (DiskFile file = disk.open(database, Disk.Open.READ)) {

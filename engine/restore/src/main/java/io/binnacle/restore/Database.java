@@ -20,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
@@ -92,6 +93,18 @@ public final class Database implements Closeable {
                 ids.add(Long.parseUnsignedLong(id, 16));
             }
             return ids;
+        });
+    }
+
+    /** The cluster's members, each as the JSON that is stored. */
+    public List<Bytes> members() throws IOException {
+        return BoltAccess.get(path, () -> {
+            List<Bytes> members = new ArrayList<>();
+            BoltCursor cursor = BoltAccess.bucket(state, Bucket.MEMBERS).cursor();
+            for (boolean more = cursor.first(); more; more = cursor.next()) {
+                members.add(Bytes.of(cursor.value().toByteArray()));
+            }
+            return members;
         });
     }
 

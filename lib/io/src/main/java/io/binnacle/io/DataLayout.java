@@ -18,6 +18,9 @@ public final class DataLayout {
     /** Holds the write-ahead log, unless {@code --wal-dir} names another place. */
     public static final String WAL = MEMBER + "/wal";
 
+    /** Is there while {@code binnacle recover} swaps {@link #MEMBER} for a new one. */
+    public static final String RECOVERY = "restore.part/recovery";
+
     /** Ends the name of a received database. */
     public static final String RECEIVED_SUFFIX = ".snap.db";
 

@@ -7,7 +7,7 @@ enum Program {
     ETCD("server", "server/etcd", "etcd.Etcd", "strongly consistent, replicated key-value store"),
     ETCDCTL("ctl", "tools/etcdctl", "etcdctl.Etcdctl", "client for etcd clusters"),
     ETCDUTL("utl", "tools/etcdutl", "etcdutl.Etcdutl", "tool for snapshots and the files of a stopped etcd member"),
-    BINNACLE("cli", "tools/cli", "cli.Binnacle", "status and checks for clusters of Binnacle or etcd"),
+    BINNACLE("cli", "tools/cli", "cli.Binnacle", "status, checks and repairs for clusters of Binnacle or etcd"),
     ETCDBRCTL("brctl", "tools/etcdbrctl", "etcdbrctl.Etcdbrctl", "continuous backup and restore for etcd");
 
     final String command = name().toLowerCase(Locale.ROOT);

@@ -111,7 +111,7 @@ class ArrowsTest {
         }
 
         assertThat(groupOfArtifact.values()).hasSameElementsAs(allowed.keySet());
-        Set<String> underCli = Set.of("binnacle-etcdctl", "binnacle-etcdutl"); // the only arrows between tools
+        Set<String> underCli = Set.of("binnacle-etcdctl", "binnacle-etcdutl", "binnacle-member"); // see ADR 0022
         uses.forEach((artifact, used) -> assertThat(used.stream()
                         .filter(each -> !(artifact.equals("binnacle-cli") && underCli.contains(each)))
                         .map(groupOfArtifact::get))

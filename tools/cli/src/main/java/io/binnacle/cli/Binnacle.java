@@ -9,6 +9,9 @@ import io.binnacle.base.command.FlagType;
 import io.binnacle.base.command.NativeLine;
 import io.binnacle.base.command.Program;
 import io.binnacle.base.command.ProgramStyle;
+import io.binnacle.cli.member.ReplaceCommand;
+import io.binnacle.cli.recover.RecoverCommand;
+import io.binnacle.cli.status.DoctorCommand;
 import io.binnacle.cli.status.StatusCommand;
 import io.binnacle.client.dns.NameCache;
 import io.binnacle.etcdctl.ConnectionFlags;
@@ -23,6 +26,7 @@ public final class Binnacle {
     /** Runs the program and exits the JVM with its exit code. */
     public static void main(String[] arguments) {
         NameCache.disableWhenNeeded();
+        System.setProperty("slf4j.internal.verbosity", "ERROR"); // a member's classes log, and nobody listens here
         Runtime.getRuntime().halt(run(NativeLine.of(arguments), Console.ofProcess())); // everything is flushed
     }
 
@@ -42,6 +46,9 @@ public final class Binnacle {
                         ConnectionFlags.all().stream().map(Binnacle::adapted).toArray(Flag[]::new))
                 .children(
                         StatusCommand.command(),
+                        DoctorCommand.command(),
+                        new Command("member", "Changes the membership safely").children(ReplaceCommand.command()),
+                        RecoverCommand.command(),
                         new Command("check", "Checks a cluster or a member's directory")
                                 .children(TakeoverCommand.command()),
                         new Command("version", "Prints the version")

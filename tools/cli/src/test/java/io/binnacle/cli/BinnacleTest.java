@@ -48,6 +48,12 @@ class BinnacleTest {
         "status, no available endpoints",
         "status --cacert=missing, open missing: no such file",
         "status --keepalive-time=1s, conflicting environment variable",
+        "doctor, no available endpoints",
+        "member replace, accepts 1 arg(s)",
+        "member replace a --peer-urls=a:1, URL scheme",
+        "recover, data-dir",
+        "recover --data-dir=missing, check --data-dir",
+        "recover --data-dir=missing --bump-revision=0, --bump-revision must",
         "check takeover --wal-dir=wal, --data-dir must name",
         "check takeover --data-dir=, --data-dir must name",
         "check takeover --data-dir=missing, missing/member/snap/db"
@@ -66,6 +72,11 @@ class BinnacleTest {
                     .startsWith("The cluster could not be judged.\n")
                     .contains("connection refused; check that a member is listening there");
             assertThat(run(1, status + " -w fields")).contains("use -w table or -w json");
+            String endpoint = "127.0.0.1:" + bound.getLocalPort();
+            assertThat(run(1, "doctor --observe=1h --endpoints=" + endpoint + " --backup-metrics=" + endpoint))
+                    .contains(
+                            "no voter could be checked", "backup (" + endpoint + "): " + endpoint + " does not answer");
+            assertThat(run(1, "member replace a --endpoints=" + endpoint)).contains("connection refused");
         }
     }
 
@@ -76,6 +87,8 @@ class BinnacleTest {
 
             assertThat(run(1, "status --command-timeout=200ms --dial-timeout=200ms --endpoints=" + endpoint))
                     .contains("no status from " + endpoint + ": timed out");
+            assertThat(run(1, "doctor --command-timeout=1h --dial-timeout=200ms --endpoints=" + endpoint))
+                    .contains("timed out");
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.binnacle.base.status;
 
-import io.binnacle.base.status.MemberStatus.State;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
@@ -23,6 +23,8 @@ public record ClusterStatus(
         List<Alarm> alarms,
         List<Certificate> certificates,
         List<Finding> gaps) {
+    /** What a busy cluster commits while its members are being asked. */
+    private static final long CAUGHT_UP_ENTRIES_MAX = 1_000;
 
     /** An active alarm, such as {@code NOSPACE}. The member may have been removed since, or be 0. */
     public record Alarm(long memberId, String type) {}
@@ -42,9 +44,7 @@ public record ClusterStatus(
 
     /** The number of voters through which an entry was committed. Even one proves that there is a quorum. */
     public int healthyVoters() {
-        return (int) members.stream()
-                .filter(member -> !member.learner() && member.state() == State.HEALTHY)
-                .count();
+        return (int) members.stream().filter(MemberStatus::commits).count();
     }
 
     /** How many more voters may fail, at least, before the quorum is lost; empty if the members are not all known. */
@@ -70,13 +70,27 @@ public record ClusterStatus(
         return OptionalLong.of(Math.max(0, committed - own.appliedIndex()));
     }
 
+    /** Whether a member has applied about all that is committed. */
+    public boolean isCaughtUp(MemberStatus member) {
+        return lag(member).orElse(Long.MAX_VALUE) <= CAUGHT_UP_ENTRIES_MAX;
+    }
+
+    /** Whether a healthy member is connected to this one, which then runs although the observer may not reach it. */
+    public boolean isConnected(MemberStatus member) {
+        return members.stream()
+                .anyMatch(each -> each.commits()
+                        && each.vitals() != null
+                        && each.vitals().connectedPeers().contains(member.id()));
+    }
+
+    /** The member with this id. */
+    public Optional<MemberStatus> member(long id) {
+        return members.stream().filter(member -> member.id() == id).findFirst();
+    }
+
     /** What a person calls the member with this id. */
     public String label(long memberId) {
-        return members.stream()
-                .filter(member -> member.id() == memberId)
-                .map(MemberStatus::label)
-                .findFirst()
-                .orElse(Long.toHexString(memberId));
+        return member(memberId).map(MemberStatus::label).orElse(Long.toHexString(memberId));
     }
 
     /** What is wrong, worst first. */
@@ -86,8 +100,7 @@ public record ClusterStatus(
 
     /** The worst finding's verdict. */
     public Verdict verdict() {
-        List<Finding> findings = findings();
-        return findings.isEmpty() ? Verdict.HEALTHY : findings.getFirst().verdict();
+        return Verdict.of(findings());
     }
 
     private List<Sample> samples() {

@@ -3,7 +3,6 @@ package io.binnacle.base.status;
 import io.binnacle.base.status.ClusterStatus.Alarm;
 import io.binnacle.base.status.MemberStatus.State;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /** The rules that turn a {@link ClusterStatus} into findings. */
@@ -11,7 +10,9 @@ final class Diagnosis {
     /** A member whose own commits are this far ahead of it rejects writes. */
     private static final long LAG_ENTRIES_MAX = 5_000;
     /** As in the alert {@code EtcdQuotaLow}. */
-    private static final long QUOTA_PERCENT_FULL = 90;
+    static final long QUOTA_PERCENT_FULL = 90;
+
+    private static final String DISARM = "etcdctl alarm disarm";
 
     private final ClusterStatus status;
     private final List<Finding> findings = new ArrayList<>();
@@ -30,9 +31,7 @@ final class Diagnosis {
         status.members().forEach(diagnosis::state);
         status.members().forEach(diagnosis::figures);
         status.certificates().forEach(diagnosis::certificate);
-        return diagnosis.findings.stream()
-                .sorted(Comparator.comparing(Finding::verdict).reversed())
-                .toList();
+        return diagnosis.findings.stream().sorted(Finding.WORST_FIRST).toList();
     }
 
     private void quorum() {
@@ -40,9 +39,12 @@ final class Diagnosis {
         if (!any(State.UNCHECKED) && (any(State.LEADERLESS) || any(State.STALLED))) {
             add(
                     Verdict.CRITICAL,
-                    "no quorum: no member that answers can commit a write. Bring back a majority of the voters");
+                    "quorum",
+                    "no quorum: no member that answers can commit a write. Bring back a majority of the voters."
+                            + " Only if they are lost for good, recover from a survivor's directory",
+                    "binnacle recover --data-dir=DIRECTORY");
         } else {
-            add(Verdict.UNKNOWN, "no voter could be checked");
+            add(Verdict.UNKNOWN, "quorum", "no voter could be checked");
         }
     }
 
@@ -61,44 +63,78 @@ final class Diagnosis {
         if (leaders.size() < 2) return;
         add(
                 Verdict.CRITICAL,
+                "leaders",
                 String.join(" and ", leaders) + " each lead and commit writes. If that lasts, the cluster has split:"
-                        + " stop the member that has lost its data");
+                        + " stop the member that has lost its data",
+                "binnacle member replace NAME");
     }
 
     private void alarm(Alarm alarm) {
-        String cure = switch (alarm.type()) {
-            case "NOSPACE" -> ": writes are refused. Delete keys, compact, defragment, then run etcdctl alarm disarm";
+        String text = "alarm " + alarm.type() + (alarm.memberId() == 0 ? "" : " on " + status.label(alarm.memberId()));
+        switch (alarm.type()) {
+            case "NOSPACE" -> {
+                List<String> cure = new ArrayList<>(Cures.reclaim(status));
+                cure.add(DISARM);
+                String advice = ": writes are refused. Delete keys, compact, defragment, then run " + DISARM;
+                findings.add(new Finding(Verdict.CRITICAL, "alarm", text + advice, cure));
+            }
             case "CORRUPT" ->
-                ": writes are refused. Compare etcdctl endpoint hashkv --cluster, and replace the member"
-                        + " that differs";
-            default -> "";
-        };
-        String where = alarm.memberId() == 0 ? "" : " on " + status.label(alarm.memberId());
-        add(cure.isEmpty() ? Verdict.DEGRADED : Verdict.CRITICAL, "alarm " + alarm.type() + where + cure);
+                add(
+                        Verdict.CRITICAL,
+                        "alarm",
+                        text + ": writes are refused. Compare the hashes, then stop and replace the member that differs"
+                                + " from the majority. The alarm may name another",
+                        "etcdctl endpoint hashkv --cluster",
+                        "binnacle member replace NAME",
+                        DISARM);
+            default -> add(Verdict.DEGRADED, "alarm", text, DISARM);
+        }
     }
 
     private void state(MemberStatus member) {
+        Vitals vitals = member.vitals();
+        if (vitals != null && vitals.shedsClients()) {
+            add(
+                    Verdict.DEGRADED,
+                    vitals.damaged() ? "damage" : "disk",
+                    member.label() + (vitals.damaged() ? " has a damaged database" : " has a stalled disk")
+                            + ". If that lasts, stop and replace it",
+                    Cures.replace(member));
+            return;
+        }
+        boolean hidden = status.isConnected(member);
         String problem = switch (member.state()) {
             case HEALTHY -> "";
             case UNCHECKED -> "could not be checked";
             case STALLED -> "has a leader, but committed nothing in time";
             case LEADERLESS -> "has no leader";
-            case UNREACHABLE -> "does not answer" + (member.endpoint().isEmpty() ? "" : " at " + member.endpoint());
+            case UNREACHABLE ->
+                (hidden ? "is connected to its peers, but " : "") + "does not answer"
+                        + (member.endpoint().isEmpty() ? "" : " at " + member.endpoint());
             case UNSTARTED -> "has never started. Start it, or run etcdctl member remove " + member.label();
         };
         if (problem.isEmpty()) return;
-        add(Verdict.DEGRADED, member.label() + " " + problem + (member.error().isEmpty() ? "" : ": " + member.error()));
+        String text = member.label() + " " + problem + (member.error().isEmpty() ? "" : ": " + member.error());
+        List<String> cure = switch (member.state()) {
+            case HEALTHY, UNCHECKED -> List.of();
+            case STALLED, LEADERLESS, UNREACHABLE -> hidden ? List.of() : List.of(Cures.replace(member));
+            case UNSTARTED -> List.of("etcdctl member remove " + member.label());
+        };
+        // Without a quorum, the membership cannot change.
+        findings.add(new Finding(Verdict.DEGRADED, "member", text, status.healthyVoters() > 0 ? cure : List.of()));
     }
 
     private void figures(MemberStatus member) {
         long lag = status.lag(member).orElse(0);
-        if (lag > LAG_ENTRIES_MAX) add(Verdict.DEGRADED, member.label() + " is " + lag + " entries behind");
+        if (lag > LAG_ENTRIES_MAX) add(Verdict.DEGRADED, "lag", member.label() + " is " + lag + " entries behind");
         Sample sample = member.sample();
         if (sample == null || sample.quotaPercent() < QUOTA_PERCENT_FULL) return;
-        add(
+        findings.add(new Finding(
                 Verdict.DEGRADED,
+                "quota",
                 member.label() + " has used " + sample.quotaPercent()
-                        + "% of its quota. Compact and defragment, or raise --quota-backend-bytes");
+                        + "% of its quota. Compact and defragment, or raise --quota-backend-bytes",
+                Cures.reclaim(status)));
     }
 
     private void certificate(Certificate certificate) {
@@ -111,11 +147,12 @@ final class Diagnosis {
         if (problem.isEmpty()) return;
         add(
                 Verdict.DEGRADED,
+                "certificate",
                 "certificate " + certificate.subject() + " (" + String.join(", ", certificate.holders()) + ") "
                         + problem);
     }
 
-    private void add(Verdict verdict, String text) {
-        findings.add(new Finding(verdict, text));
+    private void add(Verdict verdict, String check, String text, String... cure) {
+        findings.add(new Finding(verdict, check, text, cure));
     }
 }

@@ -1,23 +1,33 @@
 package io.binnacle.base.status;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One member of a {@link ClusterStatus}.
  *
  * @param name empty if it has never started, or the member list is unknown
+ * @param peerUrls empty if the member list is unknown
  * @param endpoint where it was asked; empty if nowhere
  * @param error what went wrong when it was asked; empty if nothing did
  * @param sample null if it did not answer
+ * @param vitals null if its metrics could not be read
  */
 public record MemberStatus(
         long id,
         String name,
         boolean learner,
+        List<String> peerUrls,
         String endpoint,
         State state,
         String error,
-        @Nullable Sample sample) {
+        @Nullable Sample sample,
+        @Nullable Vitals vitals) {
+
+    /** Copies the list. */
+    public MemberStatus {
+        peerUrls = List.copyOf(peerUrls);
+    }
 
     /** How a member is doing. */
     public enum State {
@@ -33,6 +43,11 @@ public record MemberStatus(
         UNREACHABLE,
         /** It was added, and has not joined yet. */
         UNSTARTED
+    }
+
+    /** Whether it is a voter through which an entry was committed. */
+    public boolean commits() {
+        return !learner && state == State.HEALTHY;
     }
 
     /** Its name, or else its id. */

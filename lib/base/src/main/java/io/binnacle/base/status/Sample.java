@@ -61,6 +61,20 @@ public record Sample(
         UNKNOWN
     }
 
+    /** The program and its version, for people. */
+    public String release() {
+        return switch (server) {
+            case BINNACLE -> "Binnacle " + version;
+            case ETCD -> "etcd " + version;
+            case UNKNOWN -> version;
+        };
+    }
+
+    /** What fills the database, if the member says. */
+    public Space space() {
+        return autopilot == null ? Space.UNKNOWN : autopilot.space();
+    }
+
     /** What counts against the quota: the pages in use for Binnacle, the whole file for etcd and in doubt. */
     public long chargedBytes() {
         return server == Server.BINNACLE ? inUseBytes : fileBytes;

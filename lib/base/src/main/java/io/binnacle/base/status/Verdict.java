@@ -1,5 +1,7 @@
 package io.binnacle.base.status;
 
+import java.util.List;
+
 /** How a cluster is doing, from best to worst. */
 public enum Verdict {
     /** Nothing is wrong. */
@@ -9,5 +11,10 @@ public enum Verdict {
     /** The observer cannot tell whether it serves. */
     UNKNOWN,
     /** It refuses writes, or may lose them. */
-    CRITICAL
+    CRITICAL;
+
+    /** That of the first of findings that stand worst first. */
+    static Verdict of(List<Finding> findings) {
+        return findings.isEmpty() ? HEALTHY : findings.getFirst().verdict();
+    }
 }

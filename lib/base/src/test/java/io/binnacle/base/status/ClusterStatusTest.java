@@ -21,7 +21,7 @@ class ClusterStatusTest {
     }
 
     private static MemberStatus voter(long id, State state, Sample sample) {
-        return new MemberStatus(id, "m" + id, false, "", state, "", sample);
+        return new MemberStatus(id, "m" + id, false, List.of(), "", state, "", sample, null);
     }
 
     private static ClusterStatus cluster(MemberStatus... members) {
@@ -54,7 +54,7 @@ class ClusterStatusTest {
         for (String state : states.split(" ", -1)) {
             members.add(voter(members.size() + 1, State.valueOf(state), sample(1, 9, 9)));
         }
-        members.add(new MemberStatus(99, "learner", true, "", State.HEALTHY, "", sample(1, 9, 9)));
+        members.add(new MemberStatus(99, "learner", true, List.of(), "", State.HEALTHY, "", sample(1, 9, 9), null));
         ClusterStatus status = cluster(members.toArray(MemberStatus[]::new));
 
         assertThat(status.tolerance()).hasValue(tolerance);

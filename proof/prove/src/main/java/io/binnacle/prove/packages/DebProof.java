@@ -62,7 +62,12 @@ final class DebProof {
                 "man etcd", manual("etcd"), "--listen-client-urls", "BINNACLE_JAVA_OPTS", "ETCD GRPC-PROXY START");
         Claim.contains("man etcdctl", manual("etcdctl"), "ETCDCTL LEASE GRANT", "--command-timeout");
         Claim.contains("man etcdutl", manual("etcdutl"), "ETCDUTL SNAPSHOT RESTORE");
-        Claim.contains("man binnacle", manual("binnacle"), "BINNACLE STATUS", "BINNACLE CHECK TAKEOVER");
+        Claim.contains(
+                "man binnacle",
+                manual("binnacle"),
+                "BINNACLE STATUS",
+                "BINNACLE MEMBER REPLACE",
+                "BINNACLE CHECK TAKEOVER");
         String completions = system.sh("for file in /usr/share/bash-completion/completions/etcd*"
                 + " /usr/share/bash-completion/completions/binnacle; do . $file; done; complete -p");
         Claim.contains("bash's completions", completions, "--data-dir", " etcdctl\n", " etcdutl\n", " binnacle\n");

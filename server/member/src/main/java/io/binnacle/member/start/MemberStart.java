@@ -10,6 +10,7 @@ import io.binnacle.base.Check;
 import io.binnacle.base.command.HumanBytes;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.io.Clock;
+import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.MemberCounts;
@@ -85,6 +86,7 @@ public final class MemberStart {
      * @throws IOException on a disk error
      */
     public LocalMember start() throws StartError, IOException {
+        checkNoRecovery();
         boolean hasLog = directory.hasLog();
         ClusterBootstrap.Decision decision = hasLog ? null : bootstrap.decide(); // before anything is written
         directory.prepare();
@@ -106,6 +108,14 @@ public final class MemberStart {
                 closeQuietly("log", wal);
                 closeQuietly("database", backend);
             }
+        }
+    }
+
+    /** A recovery that was killed between its renames has left no data, and the member would start empty. */
+    private void checkNoRecovery() throws StartError, IOException {
+        Path root = setup.storage().dataDir();
+        if (disk.exists(root.resolve(DataLayout.RECOVERY)) && !disk.exists(root.resolve(DataLayout.MEMBER))) {
+            throw new StartError("a recovery of " + root + " is unfinished: run binnacle recover on it again");
         }
     }
 

@@ -1,6 +1,7 @@
 package io.binnacle.cli.status;
 
-import io.binnacle.base.command.GoQuote;
+import static io.binnacle.base.status.Words.printable;
+
 import io.binnacle.base.command.HumanBytes;
 import io.binnacle.base.command.TextTable;
 import io.binnacle.base.status.AutopilotStatus;
@@ -9,12 +10,13 @@ import io.binnacle.base.status.ClusterStatus;
 import io.binnacle.base.status.Finding;
 import io.binnacle.base.status.MemberStatus;
 import io.binnacle.base.status.Sample;
+import io.binnacle.base.status.Verdict;
+import io.binnacle.base.status.Words;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** A status for people: one sentence, the members, the certificates, what they did, and what is wrong. */
@@ -26,25 +28,20 @@ final class StatusText {
     private StatusText() {}
 
     static String of(ClusterStatus status) {
-        StringBuilder text = new StringBuilder(summary(status)).append('\n');
+        StringBuilder text = new StringBuilder(summary(status, status.verdict())).append('\n');
         if (!status.members().isEmpty()) text.append(members(status));
         if (!status.certificates().isEmpty()) text.append(certificates(status));
         text.append(actions(status));
         for (Finding finding : status.findings()) {
-            text.append(word(finding.verdict()) + ": " + printable(finding.text()) + "\n");
+            text.append(Words.of(finding.verdict()) + ": " + printable(finding.text()) + "\n");
         }
         return text.toString();
     }
 
-    /** How both formats spell a verdict, a state and the like. */
-    static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT);
-    }
-
-    private static String summary(ClusterStatus status) {
+    static String summary(ClusterStatus status, Verdict judged) {
         String verdict = "The cluster "
-                + switch (status.verdict()) {
-                    case HEALTHY, DEGRADED, CRITICAL -> "is " + word(status.verdict());
+                + switch (judged) {
+                    case HEALTHY, DEGRADED, CRITICAL -> "is " + Words.of(judged);
                     case UNKNOWN -> "could not be judged";
                 };
         if (!status.complete()) return verdict + ".";
@@ -62,23 +59,15 @@ final class StatusText {
                     printable(member.label()),
                     printable(member.endpoint()),
                     member.learner() ? "learner" : member.id() == status.leader() ? "leader" : "voter",
-                    word(member.state()),
-                    sample == null ? "" : printable(server(sample)),
+                    Words.of(member.state()),
+                    sample == null ? "" : printable(sample.release()),
                     sample == null ? "" : Long.toString(status.lag(member).orElseThrow()),
                     sample == null ? "" : space(sample));
         }
         return table.text();
     }
 
-    private static String server(Sample sample) {
-        return switch (sample.server()) {
-            case BINNACLE -> "Binnacle " + sample.version();
-            case ETCD -> "etcd " + sample.version();
-            case UNKNOWN -> sample.version();
-        };
-    }
-
-    private static String space(Sample sample) {
+    static String space(Sample sample) {
         String charged = HumanBytes.format(sample.chargedBytes());
         if (sample.quotaBytes() == 0) return charged;
         return charged + " of " + HumanBytes.format(sample.quotaBytes()) + " (" + sample.quotaPercent() + "%)";
@@ -90,7 +79,7 @@ final class StatusText {
             Duration left = Duration.between(status.time(), each.notAfter());
             table.row(
                     printable(each.subject()),
-                    each.holders().stream().map(StatusText::printable).collect(Collectors.joining("\n")),
+                    each.holders().stream().map(Words::printable).collect(Collectors.joining("\n")),
                     each.notAfter().toString(),
                     left.isNegative() ? "expired" : Long.toString(left.toDays()));
         }
@@ -116,10 +105,5 @@ final class StatusText {
                     printable(act.taken().reason()));
         }
         return table.text();
-    }
-
-    /** Names come from the cluster, and must not steer the terminal. */
-    private static String printable(String text) {
-        return text.chars().anyMatch(Character::isISOControl) ? GoQuote.quote(text) : text;
     }
 }

@@ -1,9 +1,9 @@
 /**
- * {@code binnacle status}: gathers a {@link io.binnacle.base.status.ClusterStatus} through the client API, and prints
- * it.
+ * {@code binnacle status} and {@code binnacle doctor}: they print what {@code client.status} observes and
+ * {@code base.status} makes of it.
  *
- * <p>Entry point: {@link io.binnacle.cli.status.StatusCommand}. {@code Survey} runs on the caller's thread and lends
- * each {@code Probe} to a virtual one. What the facts mean is decided in {@code base.status}, not here.
+ * <p>Entry points: {@link io.binnacle.cli.status.StatusCommand} and {@link io.binnacle.cli.status.DoctorCommand}.
+ * Owning thread: the one that runs the program. No rule belongs here.
  */
 @NullMarked
 package io.binnacle.cli.status;

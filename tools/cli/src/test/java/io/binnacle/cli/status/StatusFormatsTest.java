@@ -3,12 +3,15 @@ package io.binnacle.cli.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.status.AutopilotStatus;
+import io.binnacle.base.status.Backup;
 import io.binnacle.base.status.Certificate;
+import io.binnacle.base.status.Checkup;
 import io.binnacle.base.status.ClusterStatus;
 import io.binnacle.base.status.MemberStatus;
 import io.binnacle.base.status.MemberStatus.State;
 import io.binnacle.base.status.Sample;
 import io.binnacle.base.status.Space;
+import io.binnacle.client.status.StatusJson;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,8 +25,9 @@ class StatusFormatsTest {
             0xc1,
             true,
             List.of(
-                    new MemberStatus(-1, "a", false, "a:1", State.HEALTHY, "", SAMPLE),
-                    new MemberStatus(0xb, "b\u001b", true, "b:1", State.UNREACHABLE, "timed out", null)),
+                    new MemberStatus(-1, "a", false, List.of(), "a:1", State.HEALTHY, "", SAMPLE, null),
+                    new MemberStatus(
+                            0xb, "b\u001b", true, List.of(), "b:1", State.UNREACHABLE, "timed out", null, null)),
             List.of(new ClusterStatus.Alarm(0, "7")),
             List.of(new Certificate("CN=a", Instant.EPOCH, Instant.parse("2031-01-01T00:00:00Z"), List.of("a", "b"))),
             List.of());
@@ -53,13 +57,47 @@ class StatusFormatsTest {
     void bothFormatsListWhatTheAutopilotsDid() {
         var taken = new AutopilotStatus.Taken(NOW.plusMillis(5), "hand-over", "slow");
         Sample acted = SAMPLE.with(new AutopilotStatus("self", Duration.ofMinutes(5), List.of(taken), Space.UNKNOWN));
-        List<MemberStatus> members = List.of(new MemberStatus(-1, "a", false, "a:1", State.HEALTHY, "", acted));
+        List<MemberStatus> members =
+                List.of(new MemberStatus(-1, "a", false, List.of(), "a:1", State.HEALTHY, "", acted, null));
         ClusterStatus status = new ClusterStatus(NOW, 0xc1, true, members, List.of(), List.of(), List.of());
 
         assertThat(StatusText.of(status)).contains("│ 2030-01-01T00:00:00Z │      a │ hand-over │   slow │");
         assertThat(StatusJson.of(status)).contains("""
             "autopilot":{"mode":"self","patienceSeconds":300,\
             "actions":[{"time":"2030-01-01T00:00:00.005Z","action":"hand-over","reason":"slow"}],\
+            """);
+    }
+
+    @Test
+    void theDoctorGivesEachCureAndLeavesNoneToPasteThatHasControlCharacters() {
+        List<Space.Prefix> prefixes = List.of(new Space.Prefix("/a/", 2, 200, 0, false));
+        Checkup checkup = new Checkup(STATUS, null, prefixes, new Backup("c:1", Duration.ofMinutes(3), ""));
+
+        assertThat(DoctorText.of(checkup)).isEqualTo("""
+            The cluster is degraded. Voters serving: 1 of 1, and none may fail.
+
+            degraded: alarm 7
+                etcdctl alarm disarm
+
+            degraded: "b\\x1b does not answer at b:1: timed out"
+                # "binnacle member replace 'b\\x1b'"
+
+            note: no voter may fail: it takes three to outlive one. Add members
+                binnacle member replace NEW_NAME --peer-urls=URL
+
+            note: a could give back 650 B of its file
+                etcdctl --endpoints=a:1 defrag
+
+            space         250 B of 1.0 kB (25%)
+            largest       /a/ 200 B
+            lag           a 2
+            versions      Binnacle 3.7.4
+            certificates  the first to expire is CN=a, at 2031-01-01T00:00:00Z
+            backup        3 minutes old
+            """);
+        assertThat(StatusJson.of(checkup)).endsWith("""
+            "trend":null,"prefixes":[{"name":"/a/","keys":2,"bytes":200,"refused":false}],\
+            "backup":{"source":"c:1","ageSeconds":180,"problem":""}}\
             """);
     }
 
@@ -75,8 +113,9 @@ class StatusFormatsTest {
             "alarms":[{"type":"7","member":null}],\
             "certificates":[{"subject":"CN=a","notBefore":"1970-01-01T00:00:00Z","notAfter":"2031-01-01T00:00:00Z",\
             "state":"valid","holders":["a","b"]}],\
-            "findings":[{"verdict":"degraded","text":"alarm 7"},\
-            {"verdict":"degraded","text":"b\\u001b does not answer at b:1: timed out"}]}\
+            "findings":[{"verdict":"degraded","text":"alarm 7","check":"alarm","cure":["etcdctl alarm disarm"]},\
+            {"verdict":"degraded","text":"b\\u001b does not answer at b:1: timed out","check":"member",\
+            "cure":["binnacle member replace 'b\\u001b'"]}]}\
             """);
     }
 }

@@ -1,8 +1,7 @@
-package io.binnacle.cli.status;
+package io.binnacle.client.status;
 
 import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Console;
 import io.binnacle.base.status.ClusterStatus;
 import io.binnacle.base.status.Finding;
 import io.binnacle.base.status.MemberStatus;
@@ -11,7 +10,6 @@ import io.binnacle.base.status.Sample;
 import io.binnacle.base.status.Verdict;
 import io.binnacle.client.Endpoint;
 import io.binnacle.client.etcd.ClientConfig;
-import io.binnacle.etcdctl.ConnectionFlags;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -31,7 +29,7 @@ import java.util.stream.Stream;
  * Gathers a cluster's status in three rounds, each with all its members at once: the given endpoints, the other members
  * that these list, and everybody's figures again, so that the lag compares one moment. Not thread-safe.
  */
-final class Survey {
+final class Survey implements AutoCloseable {
     private static final long REFRESH_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
     private interface Question {
@@ -39,33 +37,39 @@ final class Survey {
     }
 
     private final ClientConfig config;
-    private final Console console;
+    private final Surveyor surveyor;
     /** By {@link #address}; those of the given endpoints come first. */
     private final Map<String, Probe> probes = new LinkedHashMap<>();
 
-    private Survey(ClientConfig config, Console console) {
-        this.config = config;
-        this.console = console;
+    private List<Probe> given = List.of();
+
+    Survey(Surveyor surveyor) {
+        this.surveyor = surveyor;
+        this.config = surveyor.config();
     }
 
-    /**
-     * Returns within twice the given time and a second.
-     *
-     * @param nanos how long a member may take
-     * @throws CommandFailure if the TLS files are unusable
-     */
-    static ClusterStatus of(ClientConfig config, Console console, long nanos)
-            throws CommandFailure, InterruptedException {
-        Survey survey = new Survey(config, console);
-        try {
-            List<Probe> given = survey.add(config.endpoints());
-            ask(given, probe -> probe.ask(nanos));
-            ask(survey.add(survey.urlsOfSilentMembers()), probe -> probe.ask(nanos));
-            ask(List.copyOf(survey.probes.values()), probe -> probe.refresh(Math.min(nanos, REFRESH_NANOS_MAX)));
-            return survey.status(given);
-        } finally {
-            survey.probes.values().forEach(Probe::close);
-        }
+    ClusterStatus ask() throws CommandFailure, InterruptedException {
+        Question all = probe -> probe.ask(surveyor.reachNanos(), surveyor.nanos());
+        given = add(config.endpoints());
+        ask(given, all);
+        ask(add(urlsOfSilentMembers()), all);
+        return refresh(false);
+    }
+
+    /** Reads the figures and metrics of those that answered once more. Their states stay as they were. */
+    ClusterStatus askAgain() throws CommandFailure, InterruptedException {
+        return refresh(true);
+    }
+
+    private ClusterStatus refresh(boolean metrics) throws CommandFailure, InterruptedException {
+        long nanos = Math.min(surveyor.nanos(), REFRESH_NANOS_MAX);
+        ask(List.copyOf(probes.values()), probe -> probe.refresh(nanos, metrics));
+        return status();
+    }
+
+    @Override
+    public void close() {
+        probes.values().forEach(Probe::close);
     }
 
     /** Makes a probe for each endpoint that has none. */
@@ -73,8 +77,7 @@ final class Survey {
         List<Probe> added = new ArrayList<>();
         for (String endpoint : endpoints) {
             if (probes.containsKey(address(endpoint))) continue;
-            ClientConfig one = config.at(List.of(endpoint));
-            Probe probe = new Probe(one, ConnectionFlags.transport(one, console));
+            Probe probe = new Probe(surveyor, endpoint);
             probes.put(address(endpoint), probe);
             added.add(probe);
         }
@@ -143,13 +146,13 @@ final class Survey {
         return sample == null ? 0 : sample.appliedIndex();
     }
 
-    private ClusterStatus status(List<Probe> given) throws CommandFailure {
+    private ClusterStatus status() throws CommandFailure {
         List<Member> listed = listed();
         Stream<MemberStatus> found = listed.isEmpty()
                 ? answered()
                         .map(Probe::memberId)
                         .distinct()
-                        .map(id -> answerOf(id).orElseThrow().member(""))
+                        .map(id -> answerOf(id).orElseThrow().member("", List.of()))
                 : listed.stream().map(this::member);
         List<MemberStatus> members =
                 found.sorted(Comparator.comparing(MemberStatus::label)).toList();
@@ -159,12 +162,12 @@ final class Survey {
             answerOf(member.id()).ifPresent(probe -> {
                 certificates.addMember(member.label(), probe);
                 // A member that is behind may still hold an alarm that was disarmed.
-                if (probe.state() == State.HEALTHY || members.stream().noneMatch(Survey::commits)) {
+                if (probe.state() == State.HEALTHY || members.stream().noneMatch(MemberStatus::commits)) {
                     alarms.addAll(probe.alarms());
                 }
             });
         }
-        if (config.secured()) certificates.addOwn(config.tls(), console);
+        if (config.secured()) certificates.addOwn(config.tls(), surveyor.console());
         return new ClusterStatus(
                 Instant.now().truncatedTo(ChronoUnit.SECONDS),
                 clusterId(),
@@ -172,21 +175,26 @@ final class Survey {
                 members,
                 alarms.stream().distinct().toList(),
                 certificates.all(),
-                gaps(given, members));
-    }
-
-    private static boolean commits(MemberStatus member) {
-        return member.state() == State.HEALTHY && !member.learner();
+                gaps(members));
     }
 
     private MemberStatus member(Member listed) {
         Optional<Probe> answer = answerOf(listed.getID());
-        if (answer.isPresent()) return answer.orElseThrow().member(listed.getName());
+        if (answer.isPresent()) return answer.orElseThrow().member(listed.getName(), listed.getPeerURLsList());
         String url = listed.getClientURLsCount() == 0 ? "" : listed.getClientURLs(0);
         Probe probe = probes.get(address(url));
         String error = probe == null ? "" : probe.memberId() == 0 ? probe.error() : stranger(probe);
         State state = listed.getName().isEmpty() ? State.UNSTARTED : State.UNREACHABLE;
-        return new MemberStatus(listed.getID(), listed.getName(), listed.getIsLearner(), url, state, error, null);
+        return new MemberStatus(
+                listed.getID(),
+                listed.getName(),
+                listed.getIsLearner(),
+                listed.getPeerURLsList(),
+                url,
+                state,
+                error,
+                null,
+                null);
     }
 
     private static String stranger(Probe probe) {
@@ -196,7 +204,7 @@ final class Survey {
     }
 
     /** What is wrong with the given endpoints, as far as the members do not show it. */
-    private List<Finding> gaps(List<Probe> given, List<MemberStatus> members) {
+    private List<Finding> gaps(List<MemberStatus> members) {
         List<Finding> gaps = new ArrayList<>();
         for (Probe probe : given) {
             if (probe.memberId() == 0) {
@@ -204,11 +212,12 @@ final class Survey {
                     continue;
                 }
                 Verdict verdict = members.isEmpty() ? Verdict.UNKNOWN : Verdict.DEGRADED;
-                gaps.add(new Finding(verdict, "no status from " + probe.endpoint() + ": " + probe.error()));
+                gaps.add(new Finding(verdict, "endpoint", "no status from " + probe.endpoint() + ": " + probe.error()));
             } else if (answered().noneMatch(probe::equals)
                     || members.stream().noneMatch(each -> each.id() == probe.memberId())) {
                 gaps.add(new Finding(
                         Verdict.UNKNOWN,
+                        "endpoint",
                         probe.endpoint() + " is not of this cluster: " + stranger(probe) + ". Check --endpoints"));
             }
         }
@@ -216,6 +225,7 @@ final class Survey {
             boolean learners = members.stream().allMatch(MemberStatus::learner);
             gaps.add(new Finding(
                     Verdict.UNKNOWN,
+                    "endpoint",
                     "the member list is unknown, so only the given endpoints are shown"
                             + (learners ? ". Add a voter to --endpoints" : "")));
         }

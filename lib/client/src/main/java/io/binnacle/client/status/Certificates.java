@@ -1,4 +1,4 @@
-package io.binnacle.cli.status;
+package io.binnacle.client.status;
 
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Console;
@@ -51,7 +51,7 @@ final class Certificates {
             }
             if (tls.authority().isEmpty() || tls.unchecked()) return;
             for (X509Certificate each :
-                    Authorities.in(console.file(tls.authority()), _ -> {}).current()) {
+                    Authorities.in(console.file(tls.authority()), warning -> {}).current()) {
                 if (issuers.contains(each.getSubjectX500Principal())) add(Certificate.of(each), "--cacert");
             }
         } catch (IOException | CertificateException unusable) {
@@ -60,7 +60,7 @@ final class Certificates {
     }
 
     private void add(Certificate certificate, String holder) {
-        holders.computeIfAbsent(certificate, _ -> new LinkedHashSet<>()).add(holder);
+        holders.computeIfAbsent(certificate, key -> new LinkedHashSet<>()).add(holder);
     }
 
     /** The first to expire comes first. */

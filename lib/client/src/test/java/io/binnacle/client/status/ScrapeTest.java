@@ -1,9 +1,10 @@
-package io.binnacle.cli.status;
+package io.binnacle.client.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.status.Certificate;
 import io.binnacle.base.status.Sample;
+import io.binnacle.base.status.Vitals;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -50,6 +51,22 @@ class ScrapeTest {
                         Instant.ofEpochSecond(5),
                         Instant.ofEpochSecond(1_800_000_000),
                         List.of("/a,subject=\"b\"} 1")));
+    }
+
+    @Test
+    void vitalsKeepFractionsAndOnlyThePeersThatAreConnected() {
+        Vitals vitals = scrape(ID + """
+            etcd_disk_wal_fsync_duration_seconds_sum 0.25
+            etcd_disk_wal_fsync_duration_seconds_count 5
+            etcd_network_active_peers{Local="1",Remote="ff"} 1
+            etcd_network_active_peers{Local="1",Remote="ee"} 0
+            process_open_fds 95
+            process_max_fds 100
+            """).vitals();
+
+        assertThat(vitals.logSyncs()).isEqualTo(new Vitals.Timing(5, 0.25));
+        assertThat(vitals.connectedPeers()).containsExactly(0xffL);
+        assertThat(vitals.descriptorsPercent()).isEqualTo(95);
     }
 
     @ParameterizedTest

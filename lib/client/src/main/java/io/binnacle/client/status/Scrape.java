@@ -1,8 +1,11 @@
-package io.binnacle.cli.status;
+package io.binnacle.client.status;
 
+import io.binnacle.base.status.Backup;
 import io.binnacle.base.status.Certificate;
 import io.binnacle.base.status.Sample;
 import io.binnacle.base.status.Sample.Server;
+import io.binnacle.base.status.Vitals;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,36 +13,47 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A member's {@code /metrics}. Unlike the API it needs no login, which takes a quorum. It also tells Binnacle from
  * etcd, and has the quota of etcd 3.5 and the certificate files of Binnacle.
  */
-final class Scrape {
+public final class Scrape {
     /** A series with a finite value. */
-    private static final Pattern LINE = Pattern.compile("(\\w++)(?:\\{(.*)})? (-?\\d+(?:\\.\\d+)?(?:e[+-]\\d+)?)");
+    private static final Pattern LINE = Pattern.compile("(\\w++)(?:\\{(.*)})? (-?\\d+(?:\\.\\d+)?(?:[eE][+-]?\\d+)?)");
 
     private static final Pattern ID = Pattern.compile("[0-9a-f]{1,16}");
+    private static final String LOG_SYNCS = "etcd_disk_wal_fsync_duration_seconds";
     private static final String NOT_BEFORE = "binnacle_certificate_not_before_seconds";
     private static final String NOT_AFTER = "binnacle_certificate_not_after_seconds";
 
     /** Values by name, then by the text of the labels. */
-    private final Map<String, Map<String, Long>> series = new LinkedHashMap<>();
+    private final Map<String, Map<String, Double>> series = new LinkedHashMap<>();
+
+    private final Instant read = Instant.now();
 
     private Scrape() {}
 
     /** Null if this is not the page of a member. */
-    static @Nullable Scrape of(String page) {
+    public static @Nullable Scrape of(String page) {
+        Scrape scrape = parse(page);
+        return scrape.memberId() == 0 ? null : scrape;
+    }
+
+    /** Reads the page of any program. */
+    static Scrape parse(String page) {
         Scrape scrape = new Scrape();
         page.lines().map(LINE::matcher).filter(Matcher::matches).forEach(scrape::add);
-        return scrape.memberId() == 0 ? null : scrape;
+        return scrape;
     }
 
     private void add(Matcher line) {
         String labels = line.group(2);
-        series.computeIfAbsent(line.group(1), _ -> new LinkedHashMap<>())
-                .put(labels == null ? "" : labels, (long) Double.parseDouble(line.group(3)));
+        series.computeIfAbsent(line.group(1), name -> new LinkedHashMap<>())
+                .put(labels == null ? "" : labels, Double.parseDouble(line.group(3)));
     }
 
     long memberId() {
@@ -65,28 +79,74 @@ final class Scrape {
                 Math.max(0, gauge("etcd_server_quota_backend_bytes")));
     }
 
+    Vitals vitals() {
+        long descriptors = gauge("process_max_fds");
+        return new Vitals(
+                read,
+                gauge("etcd_debugging_mvcc_current_revision"),
+                new Vitals.Timing(gauge(LOG_SYNCS + "_count"), sum(LOG_SYNCS + "_sum")),
+                gauge("binnacle_disk_stalled") == 1,
+                gauge("binnacle_damaged") == 1,
+                gauge("binnacle_hash_mismatch") == 1,
+                descriptors <= 0 ? 0 : gauge("process_open_fds") * 100 / descriptors,
+                raised("etcd_network_active_peers", "Remote")
+                        .filter(ID.asMatchPredicate())
+                        .map(id -> Long.parseUnsignedLong(id, 16))
+                        .collect(Collectors.toSet()),
+                raised("binnacle_ca_file_stale", "file").toList());
+    }
+
+    /** What a page of {@code etcdbrctl} says; null unless that process takes the backups. */
+    @Nullable
+    Backup backup(String source) {
+        if (sum("etcdbr_backup_writer") != 1) return null;
+        String problem = sum("etcdbr_backup_healthy") == 1 ? "" : "it lags, or its newest state cannot be restored";
+        if (sum("etcdbr_verification_failed") == 1) problem = "its last trial restore failed";
+        return new Backup(source, Duration.ofSeconds((long) sum("etcdbr_backup_age_seconds")), problem);
+    }
+
+    /** The sum of all series with this name. */
+    public double sum(String name) {
+        return all(name).values().stream().mapToDouble(Double::doubleValue).sum();
+    }
+
+    /** The sums of the series with this name, by the value of one label. */
+    public Map<String, Double> by(String name, String label) {
+        Map<String, Double> sums = new LinkedHashMap<>();
+        all(name).forEach((labels, value) -> sums.merge(label(labels, label), value, Double::sum));
+        return sums;
+    }
+
+    /** The values of a label for which the series is above 0. */
+    private Stream<String> raised(String name, String label) {
+        return by(name, label).entrySet().stream()
+                .filter(each -> each.getValue() > 0)
+                .map(Map.Entry::getKey);
+    }
+
     /** The certificates in the member's files, each with its file as the holder. */
     List<Certificate> certificates() {
         List<Certificate> all = new ArrayList<>();
         all(NOT_AFTER)
                 .forEach((labels, seconds) -> all.add(new Certificate(
                         label(labels, "subject"),
-                        time(all(NOT_BEFORE).getOrDefault(labels, 0L)),
+                        time(all(NOT_BEFORE).getOrDefault(labels, 0.0)),
                         time(seconds),
                         List.of(label(labels, "file")))));
         return all;
     }
 
-    private static Instant time(long seconds) {
-        return Instant.ofEpochSecond(Math.clamp(seconds, Instant.MIN.getEpochSecond(), Instant.MAX.getEpochSecond()));
+    private static Instant time(double seconds) {
+        return Instant.ofEpochSecond(
+                Math.clamp((long) seconds, Instant.MIN.getEpochSecond(), Instant.MAX.getEpochSecond()));
     }
 
-    private Map<String, Long> all(String name) {
+    private Map<String, Double> all(String name) {
         return series.getOrDefault(name, Map.of());
     }
 
     private long gauge(String name) {
-        return all(name).getOrDefault("", 0L);
+        return all(name).getOrDefault("", 0.0).longValue();
     }
 
     /** The label of a series that exists only to carry it. */

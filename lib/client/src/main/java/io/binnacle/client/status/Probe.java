@@ -1,4 +1,4 @@
-package io.binnacle.cli.status;
+package io.binnacle.client.status;
 
 import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
@@ -8,6 +8,7 @@ import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.status.AutopilotStatus;
 import io.binnacle.base.status.Certificate;
 import io.binnacle.base.status.ClusterStatus.Alarm;
@@ -56,18 +57,18 @@ final class Probe implements AutoCloseable {
     private boolean committed;
     private @Nullable RpcFailure failure;
 
-    /** Prepares for the configuration's only endpoint, without connecting. */
-    Probe(ClientConfig config, ChannelSettings transport) {
-        this.config = config;
-        this.transport = transport;
-        client = Client.open(config, transport, (_, _, _, _) -> {});
+    /** Prepares for one endpoint, without connecting. */
+    Probe(Surveyor surveyor, String endpoint) throws CommandFailure {
+        config = surveyor.config().at(List.of(endpoint));
+        transport = surveyor.transport(endpoint);
+        client = Client.open(config, transport, (method, attempt, failed, peer) -> {});
     }
 
     /** Asks within the given time. What needs a quorum comes last, and is left out where it cannot succeed. */
-    void ask(long nanos) throws InterruptedException {
+    void ask(long reachNanos, long nanos) throws InterruptedException {
         long deadline = System.nanoTime() + nanos;
         try {
-            chain = client.reach(nanos).certificates();
+            chain = client.reach(reachNanos).certificates();
             readMetrics(left(deadline) / 2);
             readAutopilot(left(deadline) / 2);
             if (config.credentials().login() && mayCommit()) client.login(left(deadline));
@@ -83,18 +84,28 @@ final class Probe implements AutoCloseable {
             committed = true;
         } catch (RpcFailure failed) {
             failure = failed;
+            if (scrape == null && DIAL_ERROR.matcher(failed.description()).matches()) {
+                readMetricsOfShedding(Math.min(reachNanos, left(deadline)));
+            }
         }
     }
 
-    /** Reads the member's figures once more. If that fails, the earlier ones stay. */
-    void refresh(long nanos) throws InterruptedException {
+    /** A member whose disk has stalled or is damaged takes no gRPC, but still serves its metrics. */
+    private void readMetricsOfShedding(long nanos) throws InterruptedException {
+        readMetrics(nanos);
+        if (scrape != null && !scrape.vitals().shedsClients()) scrape = null;
+    }
+
+    /**
+     * Reads the member's figures once more. If that fails, the earlier ones stay.
+     *
+     * @param metrics whether to read those too, although the API answers
+     */
+    void refresh(long nanos, boolean metrics) throws InterruptedException {
+        if (scrape != null && (metrics || status == null)) readMetrics(nanos);
         try {
-            if (status != null) {
-                readStatus(nanos);
-            } else if (scrape != null) {
-                readMetrics(nanos);
-            }
-        } catch (RpcFailure _) {
+            if (status != null) readStatus(nanos);
+        } catch (RpcFailure late) {
             return;
         }
     }
@@ -118,7 +129,7 @@ final class Probe implements AutoCloseable {
         try {
             Scrape read = Scrape.of(HttpPage.get(transport, "/metrics", nanos));
             if (read != null && (scrape == null || read.memberId() == scrape.memberId())) scrape = read;
-        } catch (IOException _) {
+        } catch (IOException unserved) {
             return; // a member may serve HTTP on another port; the API tells most of it
         }
     }
@@ -127,7 +138,7 @@ final class Probe implements AutoCloseable {
         if (scrape == null || scrape.sample().server() != Server.BINNACLE) return;
         try {
             autopilot = AutopilotStatus.parse(HttpPage.get(transport, AutopilotStatus.PATH, nanos));
-        } catch (IOException _) {
+        } catch (IOException unserved) {
             return; // an earlier release has no such page
         }
     }
@@ -230,8 +241,17 @@ final class Probe implements AutoCloseable {
     }
 
     /** The member that answered. */
-    MemberStatus member(String name) {
-        return new MemberStatus(memberId(), name, learner(), endpoint(), state(), error(), sample());
+    MemberStatus member(String name, List<String> peerUrls) {
+        return new MemberStatus(
+                memberId(),
+                name,
+                learner(),
+                peerUrls,
+                endpoint(),
+                state(),
+                error(),
+                sample(),
+                scrape == null ? null : scrape.vitals());
     }
 
     @Override

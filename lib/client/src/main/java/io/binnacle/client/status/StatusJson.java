@@ -1,0 +1,144 @@
+package io.binnacle.client.status;
+
+import io.binnacle.base.json.JsonWriter;
+import io.binnacle.base.status.Backup;
+import io.binnacle.base.status.Certificate;
+import io.binnacle.base.status.Checkup;
+import io.binnacle.base.status.ClusterStatus;
+import io.binnacle.base.status.Finding;
+import io.binnacle.base.status.MemberStatus;
+import io.binnacle.base.status.Sample;
+import io.binnacle.base.status.Trend;
+import io.binnacle.base.status.Verdict;
+import io.binnacle.base.status.Words;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A status for programs, as docs/operations/status.md describes it. Fields may be added, but never changed. */
+public final class StatusJson {
+    private static final int PREFIXES_MAX = 20;
+
+    private StatusJson() {}
+
+    /** One object. */
+    public static String of(ClusterStatus status) {
+        return begin(status, status.verdict(), status.findings(), null)
+                .close('}')
+                .toString();
+    }
+
+    /** The object of its status, with the checkup's verdict and findings and some more fields. */
+    public static String of(Checkup checkup) {
+        JsonWriter json = begin(checkup.status(), checkup.verdict(), checkup.findings(), checkup);
+        Trend trend = checkup.trend().orElse(null);
+        if (trend == null) {
+            json.field("trend", null);
+        } else {
+            json.name("trend")
+                    .open('{')
+                    .field("bytesPerHour", trend.bytesPerHour())
+                    .field("measuredSeconds", seconds(trend.measured()))
+                    .field("untilFullSeconds", seconds(trend.untilFull()))
+                    .close('}');
+        }
+        json.name("prefixes").open('[');
+        checkup.prefixes().stream()
+                .limit(PREFIXES_MAX)
+                .forEach(prefix -> json.open('{')
+                        .field("name", prefix.name())
+                        .field("keys", prefix.keys())
+                        .field("bytes", prefix.bytes())
+                        .field("refused", prefix.refused())
+                        .close('}'));
+        json.close(']');
+        Backup backup = checkup.backup();
+        if (backup == null) return json.field("backup", null).close('}').toString();
+        return json.name("backup")
+                .open('{')
+                .field("source", backup.source())
+                .field("ageSeconds", seconds(backup.age()))
+                .field("problem", backup.problem())
+                .close('}')
+                .close('}')
+                .toString();
+    }
+
+    private static @Nullable Long seconds(@Nullable Duration time) {
+        return time == null ? null : time.toSeconds();
+    }
+
+    private static JsonWriter begin(
+            ClusterStatus status, Verdict verdict, List<Finding> findings, @Nullable Checkup checkup) {
+        JsonWriter json = new JsonWriter(new StringBuilder())
+                .open('{')
+                .field("verdict", Words.of(verdict))
+                .field("time", status.time())
+                .field("clusterId", id(status.clusterId()))
+                .field("leader", id(status.leader()))
+                .field("voters", status.complete() ? status.voters() : null)
+                .field("healthyVoters", status.healthyVoters())
+                .field("tolerance", status.complete() ? status.tolerance().orElseThrow() : null);
+        json.name("members").open('[');
+        for (MemberStatus member : status.members()) {
+            member(json, status, member);
+            if (checkup != null) checkup.syncSeconds(member).ifPresent(seconds -> json.field("syncSeconds", seconds));
+            json.close('}');
+        }
+        json.close(']').name("alarms").open('[');
+        for (ClusterStatus.Alarm alarm : status.alarms()) {
+            json.open('{')
+                    .field("type", alarm.type())
+                    .field("member", id(alarm.memberId()))
+                    .close('}');
+        }
+        json.close(']').name("certificates").open('[');
+        for (Certificate certificate : status.certificates()) {
+            json.open('{')
+                    .field("subject", certificate.subject())
+                    .field("notBefore", certificate.notBefore())
+                    .field("notAfter", certificate.notAfter())
+                    .field("state", Words.of(certificate.age(status.time())))
+                    .field("holders", certificate.holders())
+                    .close('}');
+        }
+        json.close(']').name("findings").open('[');
+        for (Finding finding : findings) {
+            json.open('{')
+                    .field("verdict", Words.of(finding.verdict()))
+                    .field("text", finding.text())
+                    .field("check", finding.check())
+                    .field("cure", finding.cure())
+                    .close('}');
+        }
+        return json.close(']');
+    }
+
+    private static void member(JsonWriter json, ClusterStatus status, MemberStatus member) {
+        json.open('{')
+                .field("id", id(member.id()))
+                .field("name", member.name())
+                .field("endpoint", member.endpoint())
+                .field("learner", member.learner())
+                .field("state", Words.of(member.state()))
+                .field("error", member.error());
+        Sample sample = member.sample();
+        if (sample != null) {
+            json.field("server", Words.of(sample.server()))
+                    .field("version", sample.version())
+                    .field("committedIndex", sample.committedIndex())
+                    .field("appliedIndex", sample.appliedIndex())
+                    .field("lag", status.lag(member).orElseThrow())
+                    .field("fileBytes", sample.fileBytes())
+                    .field("inUseBytes", sample.inUseBytes())
+                    .field("chargedBytes", sample.chargedBytes())
+                    .field("quotaBytes", sample.quotaBytes() == 0 ? null : sample.quotaBytes());
+            if (sample.autopilot() != null) sample.autopilot().write(json.name("autopilot"));
+        }
+    }
+
+    /** In hexadecimal, as etcdctl takes it. As a number, it would be rounded by most readers of JSON. */
+    private static @Nullable String id(long id) {
+        return id == 0 ? null : Long.toHexString(id);
+    }
+}

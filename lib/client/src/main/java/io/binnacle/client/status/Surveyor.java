@@ -1,0 +1,125 @@
+package io.binnacle.client.status;
+
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.status.Backup;
+import io.binnacle.base.status.Checkup;
+import io.binnacle.base.status.ClusterStatus;
+import io.binnacle.base.status.MemberStatus;
+import io.binnacle.base.status.Sample;
+import io.binnacle.base.status.Space;
+import io.binnacle.client.ChannelSettings;
+import io.binnacle.client.HttpPage;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.ClientConfig;
+import io.binnacle.client.etcd.RpcFailure;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Observes one cluster. It keeps no connection between calls, and is thread-safe. Its methods throw
+ * {@link CommandFailure} only if the TLS files are unusable.
+ *
+ * @param reachNanos how long a member may take to accept a connection
+ * @param nanos how long it may take in all
+ */
+public record Surveyor(ClientConfig config, Transports transports, Console console, long reachNanos, long nanos) {
+
+    /** Says how to reach an endpoint. A member's URL may call for TLS although the given endpoints do not. */
+    @FunctionalInterface
+    public interface Transports {
+        /** The settings for the configuration's endpoints. */
+        ChannelSettings of(ClientConfig config, Console console) throws CommandFailure;
+    }
+
+    /** Gives a member the same time to connect as to answer. */
+    public Surveyor(ClientConfig config, Transports transports, Console console, long nanos) {
+        this(config, transports, console, nanos, nanos);
+    }
+
+    /** A copy that gives up on a member that has not connected within the configured dial timeout. */
+    public Surveyor hasty() {
+        return new Surveyor(config, transports, console, config.dialNanos() > 0 ? config.dialNanos() : nanos, nanos);
+    }
+
+    /** A copy that begins with other endpoints. */
+    public Surveyor at(List<String> endpoints) {
+        return new Surveyor(config.at(endpoints), transports, console, reachNanos, nanos);
+    }
+
+    /** One look, within twice {@link #nanos} and a second. It adds an entry to the log for each voter. */
+    public ClusterStatus status() throws CommandFailure, InterruptedException {
+        try (Survey survey = new Survey(this)) {
+            return survey.ask();
+        }
+    }
+
+    /** Two looks, this far apart. Without a quorum nothing changes, and there is only one. */
+    public Checkup checkup(Duration pause, @Nullable Backup backup) throws CommandFailure, InterruptedException {
+        try (Survey survey = new Survey(this)) {
+            ClusterStatus first = survey.ask();
+            long began = System.nanoTime();
+            List<Space.Prefix> prefixes = prefixes(first);
+            if (first.healthyVoters() == 0 || pause.isZero()) return new Checkup(first, null, prefixes, backup);
+            Thread.sleep(pause.minusNanos(System.nanoTime() - began));
+            return new Checkup(survey.askAgain(), first, prefixes, backup);
+        }
+    }
+
+    /**
+     * The largest prefixes as a member counts them, or else an estimate from a follower's keys. Empty if no member
+     * lets its keys be read.
+     */
+    public List<Space.Prefix> prefixes(ClusterStatus status) throws CommandFailure {
+        List<Space.Prefix> refused = new ArrayList<>();
+        List<MemberStatus> readable = new ArrayList<>();
+        for (MemberStatus member : status.members()) {
+            Sample sample = member.sample();
+            if (sample == null) continue;
+            List<Space.Prefix> own = sample.space().prefixes();
+            // With authentication, a member lists only those that it limits.
+            if (own.stream().anyMatch(each -> !each.refused() && each.limitBytes() == 0)) return own;
+            if (refused.isEmpty()) refused.addAll(own);
+            if (member.commits() || member.state() == MemberStatus.State.LEADERLESS) readable.add(member);
+        }
+        if (readable.isEmpty()
+                || (status.healthyVoters() == 0 && config.credentials().login())) return refused;
+        readable.sort(Comparator.comparing(MemberStatus::state).thenComparing(each -> each.id() == status.leader()));
+        try (Client client = open(readable.getFirst().endpoint())) {
+            if (config.credentials().login()) client.login(nanos);
+            return PrefixScan.of(client, nanos, refused);
+        } catch (RpcFailure unreadable) {
+            return refused;
+        }
+    }
+
+    /** Asks {@code etcdbrctl} at each address until one takes the backups. An address without a scheme is HTTP. */
+    public Backup backup(List<String> addresses) throws CommandFailure, InterruptedException {
+        List<String> problems = new ArrayList<>();
+        for (String address : addresses) {
+            String url = address.contains("://") ? address : "http://" + address;
+            try {
+                Backup backup = Scrape.parse(HttpPage.get(transport(url), "/metrics", reachNanos))
+                        .backup(address);
+                if (backup != null) return backup;
+                problems.add(address + " takes no backups");
+            } catch (IOException silent) {
+                problems.add(address + " does not answer");
+            }
+        }
+        return new Backup(String.join(",", addresses), null, String.join(", ", problems));
+    }
+
+    /** A client of one member, which has neither connected nor logged in. */
+    public Client open(String endpoint) throws CommandFailure {
+        return Client.open(config.at(List.of(endpoint)), transport(endpoint), (method, attempt, failure, peer) -> {});
+    }
+
+    ChannelSettings transport(String endpoint) throws CommandFailure {
+        return transports.of(config.at(List.of(endpoint)), console);
+    }
+}

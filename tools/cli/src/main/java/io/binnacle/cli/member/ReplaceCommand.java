@@ -1,0 +1,183 @@
+package io.binnacle.cli.member;
+
+import static io.binnacle.base.status.Words.forShell;
+import static io.binnacle.base.status.Words.printable;
+
+import io.binnacle.api.etcdserverpb.MemberAddRequest;
+import io.binnacle.api.etcdserverpb.MemberPromoteRequest;
+import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
+import io.binnacle.base.command.Command;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.FlagType;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.base.status.ClusterStatus;
+import io.binnacle.base.status.MemberStatus;
+import io.binnacle.base.url.UrlCheck;
+import io.binnacle.cli.status.Examination;
+import io.binnacle.client.Code;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.client.status.Surveyor;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** {@code member replace}: looks, takes the step that {@link Replacement} names, and looks again. Not thread-safe. */
+public final class ReplaceCommand {
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
+    /** Peers take 5 s to notice a dead member, and a cluster refuses changes for 5 s after a member has connected. */
+    private static final long OBSTACLE_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
+
+    private static final Set<Code> FINAL = Set.of(Code.UNAUTHENTICATED, Code.PERMISSION_DENIED, Code.INVALID_ARGUMENT);
+
+    private final Invocation call;
+    private final Surveyor surveyor;
+    private final Replacement replacement;
+    private final long beganNanos = System.nanoTime();
+    private long unhinderedNanos = beganNanos;
+    private String said = "";
+
+    private ReplaceCommand(Invocation call, Surveyor surveyor, Replacement replacement) {
+        this.call = call;
+        this.surveyor = surveyor;
+        this.replacement = replacement;
+    }
+
+    /** The command, for a root that has etcdctl's connection flags. */
+    public static Command command() {
+        return new Command("replace <name or id>", "Replaces a member that is dead or has lost its data")
+                .describes("""
+                    Removes the member, adds its successor as a learner, prints the flags to start it with, waits until
+                    it has caught up, and promotes it. It refuses to remove a member that runs, and any change that
+                    could cost the quorum. If it is interrupted, run it again: it goes on from what it finds. With a
+                    name that the cluster lacks and --peer-urls, it adds a member.
+
+                    Exits with 0 once the member is healthy, and with 1 otherwise.\
+                    """)
+                .flags(
+                        Flag.of(FlagType.STRING, "peer-urls", "", "the successor's peer URLs, if they are new"),
+                        Flag.bool("learner", "leave the successor a learner"),
+                        Flag.of(FlagType.DURATION, "wait", "30m", "how long to wait for the successor"))
+                .exactly(1)
+                .runs(ReplaceCommand::run);
+    }
+
+    private static void run(Invocation call) throws CommandFailure, InterruptedException {
+        String word = call.arguments().getFirst();
+        if (word.isEmpty()) throw CommandFailure.of(1, "the member's name is empty");
+        String given = call.flags().string("peer-urls");
+        List<String> urls = given.isEmpty() ? List.of() : UrlCheck.list(given);
+        Surveyor surveyor = Examination.surveyor(call);
+        ClusterStatus status = surveyor.status();
+        Replacement replacement =
+                Replacement.of(status, word, urls, call.flags().bool("learner"));
+        ReplaceCommand command = new ReplaceCommand(call, surveyor, replacement);
+        while (!command.advance(status)) { // bounded by --wait and OBSTACLE_NANOS_MAX
+            Thread.sleep(BETWEEN_LOOKS);
+            status = surveyor.status();
+        }
+    }
+
+    /** Takes one step, and returns whether the successor is in place. */
+    private boolean advance(ClusterStatus status) throws CommandFailure {
+        switch (replacement.next(status)) {
+            case Step.Change change -> change(status, change);
+            case Step.Start(String initialCluster) ->
+                await(
+                        "Waiting for " + replacement.name() + " to start. Move its old data aside, and start it with",
+                        "    --name=" + forShell(replacement.name()),
+                        "    --initial-advertise-peer-urls=" + forShell(String.join(",", replacement.peerUrls())),
+                        "    --initial-cluster=" + forShell(initialCluster),
+                        "    --initial-cluster-state=existing");
+            case Step.Await(String what) -> await("Waiting for " + what + ".");
+            case Step.Blocked(String reason) -> hindered(reason);
+            case Step.Refused(String reason) -> throw CommandFailure.of(1, printable(reason));
+            case Step.Done(MemberStatus successor) -> {
+                String healthy = successor.label() + " is a healthy " + (successor.learner() ? "learner" : "voter");
+                say(healthy
+                        + (said.isEmpty() ? ", so nothing was done. To replace it all the same, stop it first." : "."));
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void change(ClusterStatus status, Step.Change change) throws CommandFailure {
+        MemberStatus voter = status.members().stream()
+                .filter(MemberStatus::commits)
+                .findFirst()
+                .orElseThrow();
+        long nanos = surveyor.nanos();
+        try (Client client = surveyor.open(voter.endpoint())) {
+            if (surveyor.config().credentials().login()) client.login(nanos);
+            switch (change) {
+                case Step.Remove(MemberStatus old) -> {
+                    // The cluster is about to forget the URLs, so they are printed first.
+                    if (said.isEmpty()) say("If this is interrupted, go on with: " + replacement.command());
+                    client.unary(
+                            Rpc.memberRemove(),
+                            MemberRemoveRequest.newBuilder().setID(old.id()).build(),
+                            nanos);
+                    say("Removed " + old.label() + " (" + Long.toHexString(old.id()) + ").");
+                }
+                case Step.Add() -> {
+                    MemberAddRequest add = MemberAddRequest.newBuilder()
+                            .addAllPeerURLs(replacement.peerUrls())
+                            .setIsLearner(true)
+                            .build();
+                    long id = client.unary(Rpc.memberAdd(), add, nanos)
+                            .getMember()
+                            .getID();
+                    say("Added the learner " + Long.toHexString(id) + ".");
+                }
+                case Step.Promote(MemberStatus learner) -> {
+                    client.unary(
+                            Rpc.memberPromote(),
+                            MemberPromoteRequest.newBuilder()
+                                    .setID(learner.id())
+                                    .build(),
+                            nanos);
+                    say("Promoted " + learner.label() + ".");
+                }
+            }
+            unhinderedNanos = System.nanoTime();
+        } catch (RpcFailure failed) {
+            if (FINAL.contains(failed.code())) throw unfinished(failed.text());
+            hindered(failed.text() + advice(failed)); // it may have worked, or somebody else was first
+        }
+    }
+
+    private static String advice(RpcFailure failed) {
+        if (failed.is("etcdserver: unhealthy cluster")) return ". Bring back or remove the other voters that are down";
+        return failed.description().contains("too many learner") ? ". Promote or remove the other learner" : "";
+    }
+
+    private void await(String... lines) throws CommandFailure {
+        say(lines);
+        unhinderedNanos = System.nanoTime();
+        if (unhinderedNanos - beganNanos >= call.flags().nanos("wait")) {
+            throw unfinished(replacement.name() + " is not ready after --wait="
+                    + call.flags().text("wait"));
+        }
+    }
+
+    private void hindered(String reason) throws CommandFailure {
+        if (System.nanoTime() - unhinderedNanos >= OBSTACLE_NANOS_MAX) throw unfinished(reason);
+    }
+
+    private CommandFailure unfinished(String reason) {
+        return CommandFailure.of(1, printable(reason + ". To go on: " + replacement.command()));
+    }
+
+    /** Prints lines, unless they were the last that it printed. */
+    private void say(String... lines) {
+        String text = String.join("\n", lines);
+        if (text.equals(said)) return;
+        said = text;
+        for (String line : lines) call.out().line(printable(line));
+        call.out().flush();
+    }
+}

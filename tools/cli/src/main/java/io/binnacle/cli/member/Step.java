@@ -1,0 +1,28 @@
+package io.binnacle.cli.member;
+
+import io.binnacle.base.status.MemberStatus;
+
+/** What a {@link Replacement} needs next. */
+sealed interface Step {
+    /** A step that goes through the log. */
+    sealed interface Change extends Step {}
+
+    record Remove(MemberStatus old) implements Change {}
+
+    record Add() implements Change {}
+
+    record Promote(MemberStatus learner) implements Change {}
+
+    /** Somebody must start the successor with this {@code --initial-cluster}. */
+    record Start(String initialCluster) implements Step {}
+
+    /** The successor needs time. */
+    record Await(String what) implements Step {}
+
+    /** It is not safe to go on. That may pass within seconds, as an election does. */
+    record Blocked(String reason) implements Step {}
+
+    record Refused(String reason) implements Step {}
+
+    record Done(MemberStatus successor) implements Step {}
+}

@@ -1,0 +1,156 @@
+package io.binnacle.cli.recover;
+
+import static io.binnacle.base.status.Words.forShell;
+import static io.binnacle.base.status.Words.printable;
+import static io.binnacle.cli.recover.Survivor.label;
+
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.TextTable;
+import io.binnacle.member.apply.Member;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What became of each member, and whether that allows a recovery from this survivor. Pure.
+ *
+ * @param stopped where the logs of the other survivors end, by id, as the operator says
+ * @param lost the ids that the operator has given up
+ */
+record Census(Survivor survivor, SignsOfLife life, Map<Long, Position> stopped, Set<Long> lost) {
+
+    /** Reads the values of {@code --survivor} and {@code --lost}. */
+    static Census of(Survivor survivor, SignsOfLife life, List<String> survivors, List<String> lostNames)
+            throws CommandFailure {
+        Map<Long, Position> stopped = new HashMap<>();
+        for (String text : survivors) {
+            int equals = text.lastIndexOf('=');
+            Position position = equals < 0 ? null : Position.parse(text.substring(equals + 1));
+            if (position == null) {
+                throw CommandFailure.of(
+                        1, "--survivor=" + text + ": want NAME=TERM/INDEX, as binnacle recover prints it on that host");
+            }
+            String name = text.substring(0, equals);
+            if (!name.equals(label(survivor.self()))) stopped.put(other(survivor, name), position);
+        }
+        Set<Long> lost = new HashSet<>();
+        for (String name : lostNames) {
+            long id = other(survivor, name);
+            if (stopped.containsKey(id)) throw CommandFailure.of(1, name + " is in both --survivor and --lost");
+            lost.add(id);
+        }
+        return new Census(survivor, life, stopped, lost);
+    }
+
+    private static long other(Survivor survivor, String word) throws CommandFailure {
+        List<Member> found = survivor.others().stream()
+                .filter(each ->
+                        each.name().equals(word) || Member.hex(each.id()).equals(word))
+                .toList();
+        if (found.size() == 1) return found.getFirst().id();
+        String known = survivor.others().stream()
+                .map(each -> each.name() + " (" + Member.hex(each.id()) + ")")
+                .collect(Collectors.joining(", "));
+        throw CommandFailure.of(1, printable(word + " is not exactly one of the other members: " + known));
+    }
+
+    /** Why the recovery must not go on, and what to do; null if it may. */
+    @Nullable
+    String refusal() {
+        String self = label(survivor.self());
+        if (life.quorum()) {
+            return "the cluster has a quorum, so a recovery would split it. Start " + self + ", or run binnacle member"
+                    + " replace " + forShell(self);
+        }
+        if (2 * voters(this::survives) > voters(_ -> true)) {
+            return "a majority of the voters has survived. Start them, and let them reach each other: nothing is lost";
+        }
+        if (!life.running().isEmpty()) {
+            return "stop " + names(each -> life.running().contains(each.id()))
+                    + " first, and run binnacle recover there" + " to learn where the log ends";
+        }
+        if (!life.listening().isEmpty()) {
+            return "something listens on the peer port of "
+                    + names(each -> life.listening().contains(each.id()))
+                    + ". Stop it. If it is no member of this cluster, give --ignore-open-ports";
+        }
+        Member best = survivor.others().stream()
+                .filter(each -> stopped.containsKey(each.id()))
+                .max(Comparator.comparing(each -> stopped.get(each.id())))
+                .orElse(null);
+        if (best != null && stopped.get(best.id()).compareTo(survivor.position()) > 0) {
+            return label(best) + " has a newer log. Recover there, with " + ownFlag();
+        }
+        String unknown = names(each -> !survives(each) && !lost.contains(each.id()));
+        if (unknown.isEmpty()) return null;
+        return "say what became of " + unknown + ". For each directory that still exists, run binnacle recover on its"
+                + " host, and give the --survivor that it prints. If they are all lost for good, give --lost="
+                + forShell(names(each -> !survives(each)));
+    }
+
+    private boolean survives(Member member) {
+        return member.equals(survivor.self())
+                || stopped.containsKey(member.id())
+                || life.running().contains(member.id());
+    }
+
+    private Stream<Member> members() {
+        return Stream.concat(Stream.of(survivor.self()), survivor.others().stream());
+    }
+
+    private long voters(Predicate<Member> which) {
+        return members().filter(each -> !each.learner() && which.test(each)).count();
+    }
+
+    private String names(Predicate<Member> which) {
+        return members().filter(which).map(Survivor::label).collect(Collectors.joining(","));
+    }
+
+    /** How to tell another host of this survivor. */
+    private String ownFlag() {
+        return "--survivor=" + forShell(label(survivor.self()) + "=" + survivor.position());
+    }
+
+    /**
+     * Whether a write may have been acknowledged that no survivor has. It was on a majority, so it is in the newest
+     * surviving log unless a majority is gone. A learner counts too, since its promotion may be unknown here.
+     */
+    boolean mayLoseWrites() {
+        long gone = members().filter(each -> !survives(each)).count();
+        return 2 * gone > voters(_ -> true) || survivor.membershipChanges();
+    }
+
+    /** The members, and what a recovery would cost. */
+    String report() {
+        TextTable table = new TextTable("member", "role", "state", "log ends at");
+        members().forEach(each -> {
+            Position end = each.equals(survivor.self()) ? survivor.position() : stopped.get(each.id());
+            table.row(
+                    printable(label(each)),
+                    each.learner() ? "learner" : "voter",
+                    state(each),
+                    end == null ? "" : end.toString());
+        });
+        if (life.quorum()) return table.text();
+        String cost = mayLoseWrites()
+                ? "Acknowledged writes that reached only " + names(each -> !survives(each)) + " would be lost. This log"
+                        + " was last written at " + survivor.written() + "."
+                : "The newest surviving log has every acknowledged write.";
+        return table.text() + printable(cost) + "\n" + printable("To compare on another host: " + ownFlag()) + "\n";
+    }
+
+    private String state(Member member) {
+        if (member.equals(survivor.self())) return "this directory";
+        if (life.running().contains(member.id())) return "running";
+        if (life.listening().contains(member.id())) return "listening";
+        if (stopped.containsKey(member.id())) return "stopped";
+        return lost.contains(member.id()) ? "lost" : "silent";
+    }
+}

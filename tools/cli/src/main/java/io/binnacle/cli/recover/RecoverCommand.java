@@ -1,0 +1,145 @@
+package io.binnacle.cli.recover;
+
+import static io.binnacle.base.status.Words.forShell;
+import static io.binnacle.base.status.Words.printable;
+
+import io.binnacle.base.FileFault;
+import io.binnacle.base.command.Command;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.FlagType;
+import io.binnacle.base.command.FlagValues;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.base.url.UrlCheck;
+import io.binnacle.cli.status.Examination;
+import io.binnacle.client.status.Surveyor;
+import io.binnacle.io.DataLayout;
+import io.binnacle.member.apply.Member;
+import io.binnacle.restore.DataDirectory;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** {@code recover}: its help, its flags, and the order of its steps. */
+public final class RecoverCommand {
+    /** Leaves room for the revisions of the new cluster. */
+    private static final long BUMP_MAX = 1L << 60;
+
+    private final Invocation call;
+    private final FlagValues flags;
+    private final Path dataDir;
+    private final Path wal;
+
+    private RecoverCommand(Invocation call) {
+        this.call = call;
+        this.flags = call.flags();
+        this.dataDir = call.console().file(flags.string("data-dir")).toAbsolutePath();
+        String walDir = flags.string("wal-dir");
+        this.wal = walDir.isEmpty()
+                ? dataDir.resolve(DataLayout.WAL)
+                : call.console().file(walDir);
+    }
+
+    /** The command, for a root that has etcdctl's connection flags. */
+    public static Command command() {
+        return new Command("recover", "Makes a new cluster from a survivor, when the quorum is lost for good")
+                .describes("""
+                    Turns the directory of a stopped member into a cluster of one, with all of its log, new ids and a
+                    higher revision, so that watchers list again. The old data stays in DIRECTORY/quarantine-TIME.
+
+                    Stop all survivors, and run it with --data-dir on each. It says where that log ends and what may be
+                    lost, and changes nothing. Then run it on the survivor with the newest log, naming every other
+                    member in --survivor or --lost. It refuses while any of them answers, and if a majority survives.
+
+                    Exits with 0 if the directory is ready to be started, and with 1 otherwise. If it is interrupted,
+                    run it again.\
+                    """)
+                .flags(
+                        Flag.of(FlagType.STRING, "data-dir", "", "the survivor's data directory")
+                                .offeringDirectories(),
+                        Flag.of(FlagType.STRING, "wal-dir", "", "its WAL directory, if not the default")
+                                .offeringDirectories(),
+                        Flag.of(
+                                FlagType.STRINGS,
+                                "survivor",
+                                "",
+                                "where another survivor's log ends, as NAME=TERM/INDEX"),
+                        Flag.of(FlagType.STRINGS, "lost", "", "the members that are lost for good"),
+                        Flag.of(FlagType.STRING, "peer-urls", "", "the survivor's peer URLs, if they are new"),
+                        Flag.of(FlagType.INT, "bump-revision", "1000000000", "how far to raise the revision"),
+                        Flag.bool("ignore-open-ports", "go on although something listens at another member's peer URL"))
+                .requires("data-dir")
+                .exactly(0)
+                .runs(call -> new RecoverCommand(call).run());
+    }
+
+    private void run() throws CommandFailure, InterruptedException {
+        long bump = flags.number("bump-revision");
+        if (bump < 1 || bump > BUMP_MAX) throw CommandFailure.of(1, "--bump-revision must be from 1 to " + BUMP_MAX);
+        String given = flags.string("peer-urls");
+        List<String> peerUrls = given.isEmpty() ? List.of() : UrlCheck.list(given);
+        Recovery recovery = new Recovery(dataDir, wal);
+        try {
+            if (recovery.isHalfDone()) {
+                report(recovery.finish());
+                return;
+            }
+            Survivor survivor = read();
+            recovery.tidy();
+            if (survivor.others().isEmpty() && !survivor.membershipChanges()) {
+                call.out().line(dataDir + " holds a cluster of one, which needs no recovery. Start the member.");
+                return;
+            }
+            judge(survivor);
+            report(recovery.run(survivor, peerUrls.isEmpty() ? survivor.self().peerUrls() : peerUrls, bump));
+            for (Member other : survivor.others()) {
+                call.out()
+                        .line(printable("    binnacle member replace " + forShell(Survivor.label(other))
+                                + " --peer-urls=" + forShell(String.join(",", other.peerUrls()))
+                                + (other.learner() ? " --learner" : "")));
+            }
+        } catch (IOException failed) {
+            throw CommandFailure.of(1, describe(failed));
+        }
+    }
+
+    private Survivor read() throws CommandFailure, IOException {
+        Path database = dataDir.resolve(DataLayout.DATABASE);
+        if (Files.notExists(database)) throw CommandFailure.of(1, database + " does not exist: check --data-dir");
+        if (Files.notExists(wal)) throw CommandFailure.of(1, wal + " does not exist: check --wal-dir");
+        new DataDirectory(dataDir).checkStopped();
+        try {
+            return Survivor.read(dataDir, wal);
+        } catch (IOException unusable) {
+            throw CommandFailure.of(
+                    1,
+                    describe(unusable) + ". Choose another survivor or a backup. To use the database without"
+                            + " its log: etcdutl snapshot restore --skip-hash-check --bump-revision=1000000000"
+                            + " --mark-compacted --data-dir=NEW_DIRECTORY " + database);
+        }
+    }
+
+    private static String describe(IOException failed) {
+        return (failed instanceof FileSystemException named ? named.getFile() + ": " : "") + FileFault.reason(failed);
+    }
+
+    private void judge(Survivor survivor) throws CommandFailure, InterruptedException {
+        Surveyor surveyor = Examination.surveyor(call);
+        List<String> endpoints = flags.given("endpoints") ? surveyor.config().endpoints() : List.of();
+        SignsOfLife life = SignsOfLife.of(survivor, surveyor, endpoints, !flags.bool("ignore-open-ports"));
+        Census census = Census.of(survivor, life, flags.strings("survivor"), flags.strings("lost"));
+        call.out().print(census.report()).flush();
+        String refusal = census.refusal();
+        if (refusal != null) throw CommandFailure.of(1, "nothing was changed: " + printable(refusal));
+    }
+
+    private void report(Recovery.Outcome outcome) {
+        Path old = outcome.oldData() == null ? dataDir.resolve("quarantine-…") : outcome.oldData();
+        call.out()
+                .line("Recovered, at revision " + outcome.revision() + ". The old data is in " + old + ".")
+                .line("Start the member with its usual flags. Never start another member on its old data.")
+                .line("Then add members with binnacle member replace, one at a time.");
+    }
+}

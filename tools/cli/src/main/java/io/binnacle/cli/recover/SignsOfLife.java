@@ -1,0 +1,72 @@
+package io.binnacle.cli.recover;
+
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.status.ClusterStatus;
+import io.binnacle.base.status.MemberStatus;
+import io.binnacle.client.Endpoint;
+import io.binnacle.client.status.Surveyor;
+import io.binnacle.member.apply.Member;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What is heard of a survivor's peers.
+ *
+ * @param quorum whether one of them commits, or has a leader and will not be checked further
+ * @param running the ids of those that answer on a client URL
+ * @param listening the ids of those whose peer port takes connections. This needs no certificate and no login
+ */
+record SignsOfLife(boolean quorum, Set<Long> running, Set<Long> listening) {
+
+    /**
+     * Asks at the URLs that the survivor knows.
+     *
+     * @param endpoints further ones
+     * @param peerPorts whether to try those too
+     */
+    static SignsOfLife of(Survivor survivor, Surveyor surveyor, List<String> endpoints, boolean peerPorts)
+            throws CommandFailure, InterruptedException {
+        List<String> all = new ArrayList<>(endpoints);
+        Set<Long> ids = new HashSet<>();
+        Set<Long> listening = new HashSet<>();
+        for (Member member : survivor.others()) {
+            ids.add(member.id());
+            all.addAll(member.clientUrls());
+            if (peerPorts && member.peerUrls().stream().anyMatch(url -> isOpen(url, surveyor.reachNanos()))) {
+                listening.add(member.id());
+            }
+        }
+        Set<Long> running = new HashSet<>();
+        boolean quorum = false;
+        if (all.isEmpty()) return new SignsOfLife(quorum, running, listening);
+        ClusterStatus status = surveyor.at(all).status();
+        for (MemberStatus member : status.members()) {
+            // Another cluster may have taken over an address. Without a login, a member tells only its own id.
+            boolean ours =
+                    status.clusterId() == 0 ? ids.contains(member.id()) : status.clusterId() == survivor.clusterId();
+            if (!ours || member.sample() == null) continue;
+            running.add(member.id());
+            quorum |= member.commits() || member.state() == MemberStatus.State.UNCHECKED;
+        }
+        return new SignsOfLife(quorum, running, listening);
+    }
+
+    private static boolean isOpen(String url, long nanos) {
+        Endpoint endpoint = Endpoint.of(url);
+        if (endpoint.socketFile()) return false;
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            int millis = Math.clamp(TimeUnit.NANOSECONDS.toMillis(nanos), 1, Integer.MAX_VALUE);
+            socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), millis);
+            return true;
+        } catch (IOException closed) {
+            return false;
+        }
+    }
+}

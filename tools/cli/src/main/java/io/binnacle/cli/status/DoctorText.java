@@ -1,0 +1,109 @@
+package io.binnacle.cli.status;
+
+import static io.binnacle.base.status.Words.printable;
+
+import io.binnacle.base.command.HumanBytes;
+import io.binnacle.base.status.Backup;
+import io.binnacle.base.status.Checkup;
+import io.binnacle.base.status.ClusterStatus;
+import io.binnacle.base.status.Finding;
+import io.binnacle.base.status.MemberStatus;
+import io.binnacle.base.status.Sample;
+import io.binnacle.base.status.Trend;
+import io.binnacle.base.status.Verdict;
+import io.binnacle.base.status.Words;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** A checkup for people: one sentence, the findings with their cures, and a line for each thing that was checked. */
+final class DoctorText {
+    private static final int PREFIXES_MAX = 5;
+
+    private final Checkup checkup;
+    private final ClusterStatus status;
+    private final StringBuilder text = new StringBuilder();
+
+    private DoctorText(Checkup checkup) {
+        this.checkup = checkup;
+        this.status = checkup.status();
+    }
+
+    static String of(Checkup checkup) {
+        DoctorText report = new DoctorText(checkup);
+        report.text
+                .append(StatusText.summary(checkup.status(), checkup.verdict()))
+                .append('\n');
+        report.findings();
+        checkup.fullest().map(MemberStatus::sample).ifPresent(report::figures);
+        return report.text.toString();
+    }
+
+    private void findings() {
+        Set<String> given = new HashSet<>();
+        for (Finding finding : checkup.findings()) {
+            String word = finding.verdict() == Verdict.HEALTHY ? "note" : Words.of(finding.verdict());
+            text.append("\n" + word + ": " + printable(finding.text()) + "\n");
+            if (given.containsAll(finding.cure())) continue; // one cure often serves several findings
+            for (String command : finding.cure()) {
+                // Quoted, it would no longer mean the same to a shell.
+                text.append("    " + (printable(command).equals(command) ? command : "# " + printable(command)) + "\n");
+            }
+            given.addAll(finding.cure());
+        }
+    }
+
+    private void figures(Sample fullest) {
+        text.append('\n');
+        line(
+                "space",
+                List.of(StatusText.space(fullest)
+                        + checkup.trend().map(DoctorText::trend).orElse("")));
+        line(
+                "largest",
+                checkup.prefixes().stream()
+                        .limit(PREFIXES_MAX)
+                        .map(each -> (each.name().isEmpty() ? "other keys" : each.name()) + " "
+                                + HumanBytes.format(each.bytes()))
+                        .toList());
+        List<String> syncs = new ArrayList<>();
+        List<String> lags = new ArrayList<>();
+        Set<String> versions = new TreeSet<>();
+        for (MemberStatus member : status.members()) {
+            checkup.syncSeconds(member)
+                    .ifPresent(seconds ->
+                            syncs.add(String.format(Locale.ROOT, "%s %.1f ms", member.label(), seconds * 1000)));
+            status.lag(member).ifPresent(entries -> lags.add(member.label() + " " + entries));
+            if (member.sample() != null) versions.add(member.sample().release());
+        }
+        line("log syncs", syncs);
+        line("lag", lags);
+        line("versions", List.copyOf(versions));
+        line(
+                "certificates",
+                status.certificates().stream()
+                        .limit(1)
+                        .map(first -> "the first to expire is " + first.subject() + ", at " + first.notAfter())
+                        .toList());
+        line("backup", List.of(backup()));
+    }
+
+    private static String trend(Trend trend) {
+        String rate =
+                trend.bytesPerHour() <= 0 ? "no growth" : HumanBytes.format(trend.bytesPerHour()) + " more an hour";
+        return ", " + rate + " in the last " + Words.of(trend.measured());
+    }
+
+    private String backup() {
+        Backup backup = checkup.backup();
+        if (backup == null) return "not checked; give --backup-metrics";
+        return backup.age() == null ? "unknown" : Words.of(backup.age()) + " old";
+    }
+
+    private void line(String name, List<String> parts) {
+        if (!parts.isEmpty()) text.append("%-14s%s\n".formatted(name, printable(String.join(", ", parts))));
+    }
+}

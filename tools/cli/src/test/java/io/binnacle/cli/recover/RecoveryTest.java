@@ -1,0 +1,118 @@
+package io.binnacle.cli.recover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.InternalRaftRequest;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.raftpb.Entry;
+import io.binnacle.backend.BackendConfig;
+import io.binnacle.backend.BoltBackend;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.command.Output;
+import io.binnacle.cli.Binnacle;
+import io.binnacle.io.DataLayout;
+import io.binnacle.io.Disk;
+import io.binnacle.io.SystemClock;
+import io.binnacle.io.SystemDisk;
+import io.binnacle.restore.DataDirectory;
+import io.binnacle.restore.Database;
+import io.binnacle.restore.DatabaseFacts;
+import io.binnacle.restore.InitialCluster;
+import io.binnacle.restore.LeaseChanges;
+import io.binnacle.restore.Rewrite;
+import io.binnacle.wal.Wal;
+import io.binnacle.wal.WalConfig;
+import io.binnacle.wal.WalReading;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A recovery that is killed after each of its steps, and run again. */
+class RecoveryTest {
+    private static final Disk DISK = new SystemDisk();
+    /** Sockets in the file system are not dialled. */
+    private static final String MEMBERS = "p=unix://p:1,q=unix://q:1,r=unix://r:1";
+
+    @TempDir
+    private Path temp;
+
+    /** The directory of p, whose log ends with a put that is not known to be committed. */
+    private void makeSurvivor(Path data, Path wal) throws Exception {
+        Path empty = temp.resolve("empty.db");
+        BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, _ -> {});
+        BoltBackend.open(DISK, empty, config, new SystemClock(), () -> {}).close();
+        InitialCluster cluster = InitialCluster.of(MEMBERS, "token");
+        DataDirectory directory = new DataDirectory(data, wal);
+        try (Database source = Database.open(empty)) {
+            Rewrite.Goal goal =
+                    new Rewrite.Goal(1, -1, 0, new LeaseChanges(Map.of(), Set.of(), false, Map.of(), 1), false);
+            Rewrite.write(source, goal, cluster, directory.stageDatabase(), _ -> {});
+        }
+        directory.stageLog(cluster, "p");
+        directory.install(Instant.EPOCH);
+        InternalRaftRequest put = InternalRaftRequest.newBuilder()
+                .setPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("last")))
+                .build();
+        try (Wal log = Wal.open(DISK, wal, WalReading.newestSnapshot(DISK, wal), WalConfig.DEFAULT)) {
+            log.append(null, List.of(new Entry(0, true, 1, 4, Bytes.of(put.toByteArray()))));
+        }
+    }
+
+    private String recover(Path data, Path wal) {
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        Output output = new Output(said);
+        int exit = Binnacle.run(
+                List.of("recover", "--data-dir=" + data, "--wal-dir=" + wal, "--lost=q,r", "--bump-revision=1000"),
+                new Console(Map.of(), temp, InputStream.nullInputStream(), output, output, false));
+        String text = said.toString(StandardCharsets.UTF_8);
+        assertThat(exit).as(text).isZero();
+        return text;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"data/member/wal, 0", "data/member/wal, 1", "data/member/wal, 2", "log, 1", "log, 2", "log, 3"})
+    void aSecondRunEndsWhatTheFirstBeganAndAThirdChangesNothing(String walName, int stepsDone) throws Exception {
+        Path data = temp.resolve("data");
+        Path wal = temp.resolve(walName);
+        makeSurvivor(data, wal);
+        Survivor old = Survivor.read(data, wal);
+        DataDirectory directory = new DataDirectory(data, wal);
+        if (stepsDone >= 1) new Recovery(data, wal).stage(old, old.self().peerUrls(), 1000);
+        if (stepsDone >= 2) directory.setAside(Instant.EPOCH);
+        if (stepsDone >= 3) { // the new log is in place, and its database is not
+            directory.stageLog(InitialCluster.of("p=unix://p:1", "earlier"), "p");
+            Files.move(temp.resolve("log.restore.part"), wal);
+        }
+
+        assertThat(recover(data, wal)).contains("Recovered, at revision 1002.");
+        assertThat(recover(data, wal)).contains("needs no recovery");
+
+        Survivor now = Survivor.read(data, wal);
+        assertThat(now.others()).isEmpty();
+        assertThat(now.clusterId()).isNotEqualTo(old.clusterId());
+        assertThat(now.self().id()).isNotEqualTo(old.self().id());
+        assertThat(DatabaseFacts.read(now.database()).compactRevision()).isEqualTo(1002);
+        try (Database database = Database.open(now.database())) {
+            assertThat(database.lastChange(1002, Bytes.utf8("last")::equals)).isEqualTo(2);
+        }
+        try (Stream<Path> kept = Files.list(data)) {
+            assertThat(kept.filter(each -> !each.endsWith(DataLayout.MEMBER)))
+                    .singleElement()
+                    .satisfies(aside -> assertThat(DatabaseFacts.read(aside.resolve(DataLayout.DATABASE))
+                                    .revision())
+                            .isOne());
+        }
+    }
+}
