@@ -35,6 +35,23 @@ static long delay(void) {
     return micros;
 }
 
+// Whether the file asks to delay this sync: it may name how the path must end.
+static int concerns(const struct seccomp_notif *call) {
+    char ending[256] = "", link[64], path[4096];
+    FILE *f = fopen(file, "r");
+    int named = f && fscanf(f, "%*d %255s", ending) == 1;
+    if (f) fclose(f);
+    if (!named) return 1;
+    snprintf(link, sizeof link, "/proc/%u/fd/%d", call->pid, (int) call->data.args[0]);
+    ssize_t length = readlink(link, path, sizeof path), tail = strlen(ending);
+    return length >= tail && memcmp(path + length - tail, ending, tail) == 0;
+}
+
+static void release(uint64_t id) {
+    struct seccomp_notif_resp go = {.id = id, .flags = SECCOMP_USER_NOTIF_FLAG_CONTINUE};
+    ioctl(listener, SECCOMP_IOCTL_NOTIF_SEND, &go);
+}
+
 // A long wait ends early once the file asks for less.
 static void *hold(void *id) {
     for (long waited = 0, left; (left = delay() - waited) > 0;) {
@@ -42,8 +59,7 @@ static void *hold(void *id) {
         usleep(step);
         waited += step;
     }
-    struct seccomp_notif_resp go = {.id = (uintptr_t) id, .flags = SECCOMP_USER_NOTIF_FLAG_CONTINUE};
-    ioctl(listener, SECCOMP_IOCTL_NOTIF_SEND, &go);
+    release((uintptr_t) id);
     return NULL;
 }
 
@@ -72,7 +88,8 @@ int main(int argc, char **argv) {
         struct seccomp_notif call = {0};
         if (poll(&ready, 1, 500) <= 0 || ioctl(listener, SECCOMP_IOCTL_NOTIF_RECV, &call) < 0) continue;
         pthread_t thread;
-        if (pthread_create(&thread, NULL, hold, (void *) (uintptr_t) call.id) == 0) pthread_detach(thread);
+        if (!concerns(&call)) release(call.id);
+        else if (pthread_create(&thread, NULL, hold, (void *) (uintptr_t) call.id) == 0) pthread_detach(thread);
     }
     return 0;
 }

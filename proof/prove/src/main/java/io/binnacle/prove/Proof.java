@@ -15,6 +15,7 @@ import io.binnacle.prove.golden.DamageCase;
 import io.binnacle.prove.golden.GoldenCheck;
 import io.binnacle.prove.golden.GoldenDirectory;
 import io.binnacle.prove.golden.Undamaged;
+import io.binnacle.prove.incidents.IncidentsProof;
 import io.binnacle.prove.kill.DefragKillProof;
 import io.binnacle.prove.kill.KillProof;
 import io.binnacle.prove.kubernetes.KubernetesProof;
@@ -65,6 +66,7 @@ enum Proof {
     ROLLING(4, 1),
     PARTITION(10, 1),
     KUBERNETES(KubernetesProof.SCENARIOS, 1),
+    INCIDENTS(1, 1),
     ROTATION(100, 100),
     BACKUP(1_000, 100);
 
@@ -135,17 +137,11 @@ enum Proof {
                 case LEADER -> new LeaderKillProof(server, directory).run(count);
                 case MIXED -> mixed(server, seed, directory);
                 case PEERS -> peers(server, seed, directory);
-                case ROLLING ->
-                    new RollingProof(
-                                    seed % 2 == 0
-                                            ? newer.server()
-                                            : RealEtcd.v36().orElseThrow().server(),
-                                    server,
-                                    directory,
-                                    RollingProof.GAP_MAX)
-                            .run();
+                case ROLLING -> rolling(server, seed, directory);
                 case PARTITION -> partitions(newer, server, directory);
                 case KUBERNETES -> KubernetesProof.run(server, seed);
+                case INCIDENTS ->
+                    IncidentsProof.run(IncidentsProof.rows(), List.of(server, newer.server()), newer, directory);
                 case ROTATION -> new RotationProof(server, directory).run(count);
                 case BACKUP -> BackupProof.run(server, newer.server(), directory, seed, count);
                 case FUZZ -> new FuzzProof(newer.server(), server, directory, seed).run(count);
@@ -190,6 +186,11 @@ enum Proof {
                 (seed % 2 == 0 ? RealEtcd.v37() : RealEtcd.v36()).orElseThrow().server();
         List<ServerCommand> members = List.of(server, seed / 2 % 2 == 0 ? server : other, other);
         return new MixedProof(members, directory, seed, true, List.of()).run();
+    }
+
+    private static Optional<String> rolling(ServerCommand server, long seed, Path directory) throws StartFailure {
+        RealEtcd first = (seed % 2 == 0 ? RealEtcd.v37() : RealEtcd.v36()).orElseThrow();
+        return new RollingProof(first.server(), server, directory, RollingProof.GAP_MAX).run();
     }
 
     private static Optional<String> partitions(RealEtcd newer, ServerCommand server, Path directory)

@@ -1,5 +1,6 @@
 package io.binnacle.prove;
 
+import io.binnacle.prove.incidents.IncidentsProof;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.OurServer;
 import io.binnacle.prove.process.RealEtcd;
@@ -30,18 +31,19 @@ import java.util.concurrent.Executors;
 public final class Prove {
     private static final String USAGE = """
         usage: bin/prove [--ordinary-network] [NAME] [--server ours|slow|etcd] [--count N] [--seed N] [--part N]
-                         [--parallel N] [--keep-going] [--resume COMMIT] [--no-record]
+                         [--parallel N] [--keep-going] [--resume COMMIT] [--no-record] [--rows ROW,…]
           NAME: transcripts, ctl, tools, golden, damage, kill (300 kills), defrag (100 kills), swap (200 histories),
                 fuzz (1000000 requests), frames (1000000 frames), sim (10000 seeds), soak (60 minutes), mutations,
                 packages (2 parts: each package; a fresh clone, equal bytes and trained packages),
                 leader (100 dead leaders), mixed (300 migrations from real etcd), peers (8 clusters with real etcd),
                 rolling (4 swaps of all members), partition (10 rounds of cut networks),
                 kubernetes (seeds 1 to 5: stacked, move, external, figures, watch progress),
-                rotation (100 new certificates), extremes (1000000 requests), backup (1000 restored revisions);
-                without it, all
+                rotation (100 new certificates), extremes (1000000 requests), backup (1000 restored revisions),
+                incidents (20 of them on both servers); without it, all
           --ordinary-network runs in a separate network namespace, with 1,500-byte packets and small buffers
           --server etcd runs the proof on real etcd 3.7, to validate the proof itself
           --server slow delays the syncs of each of our members by 0 to 60 ms, anew every second
+          --rows 1,5a plays only these incidents. With it or with --server, incidents records nothing
           --part N runs about N of the count and exits; the next run on the same commit continues from there
           --parallel N runs N parts at a time; most of a swap is waiting
           --keep-going runs the remaining parts after a failure
@@ -54,6 +56,7 @@ public final class Prove {
     private record Options(
             List<Proof> proofs,
             String server,
+            List<String> rows,
             boolean record,
             long seed,
             int count,
@@ -63,7 +66,8 @@ public final class Prove {
             String begunOn) {
         static Options parse(Deque<String> words) {
             List<Proof> proofs = List.of(Proof.values());
-            String server = "ours";
+            String server = "";
+            List<String> rows = IncidentsProof.rows();
             boolean record = true;
             long seed = 1;
             int count = 0;
@@ -75,6 +79,7 @@ public final class Prove {
                 String word = words.pop();
                 switch (word) {
                     case "--server" -> server = value(words);
+                    case "--rows" -> rows = List.of(value(words).split(",", -1));
                     case "--count" -> count = Integer.parseInt(value(words));
                     case "--seed" -> seed = Long.parseLong(value(words));
                     case "--part" -> part = Integer.parseInt(value(words));
@@ -89,7 +94,8 @@ public final class Prove {
                                 .orElseThrow(Prove::usage));
                 }
             }
-            return new Options(proofs, server, record, seed, count, part, parallel, keepGoing, begunOn);
+            if (!IncidentsProof.rows().containsAll(rows)) throw usage();
+            return new Options(proofs, server, rows, record, seed, count, part, parallel, keepGoing, begunOn);
         }
     }
 
@@ -100,7 +106,7 @@ public final class Prove {
     public static void main(String[] args) throws IOException {
         Options options = Options.parse(new ArrayDeque<>(Arrays.asList(args)));
         Optional<ServerCommand> server = switch (options.server) {
-            case "ours" -> OurServer.find();
+            case "", "ours" -> OurServer.find();
             case "slow" -> Optional.of(OurServer.onSlowDisks());
             case "etcd" -> RealEtcd.v37().map(RealEtcd::server);
             default -> throw usage();
@@ -110,8 +116,26 @@ public final class Prove {
             System.exit(2);
         }
         boolean proved = true;
-        for (Proof proof : options.proofs) proved &= run(proof, server.orElseThrow(), options);
+        for (Proof proof : options.proofs) {
+            boolean chosen = !options.server.isEmpty() || !options.rows.equals(IncidentsProof.rows());
+            proved &= proof == Proof.INCIDENTS && chosen
+                    ? playSome(server.orElseThrow(), options)
+                    : run(proof, server.orElseThrow(), options);
+        }
         System.exit(proved ? 0 : 1);
+    }
+
+    private static boolean playSome(ServerCommand server, Options options) throws IOException {
+        RealEtcd etcd = RealEtcd.v37().orElseThrow();
+        List<ServerCommand> servers = options.server.isEmpty() ? List.of(server, etcd.server()) : List.of(server);
+        Path temp = Files.createTempDirectory("prove");
+        try {
+            Optional<String> wrong = IncidentsProof.run(options.rows, servers, etcd, temp);
+            wrong.ifPresent(text -> System.out.println("FAILED: " + text));
+            return wrong.isEmpty();
+        } finally {
+            Directories.delete(temp);
+        }
     }
 
     private static boolean run(Proof proof, ServerCommand server, Options options) throws IOException {

@@ -199,6 +199,12 @@ public final class Cluster implements AutoCloseable {
      * @param members the value of {@code --initial-cluster}
      */
     public void join(int member, ServerCommand command, String members) throws StartFailure {
+        prepareToJoin(member, members);
+        start(member, command);
+    }
+
+    /** Gives a stopped member the flags of one that joins, with this {@code --initial-cluster}. */
+    public void prepareToJoin(int member, String members) {
         Node node = nodes.get(member);
         ServerSetup old = node.setup;
         node.setup = new ServerSetup(
@@ -208,7 +214,6 @@ public final class Cluster implements AutoCloseable {
                 old.peerPort(),
                 identity(member, members, "existing", old.host(), old.peerPort(), old.clientPort(), old.flags()),
                 old.flags());
-        start(member, command);
     }
 
     /** Assigns a new peer port to a stopped member. */

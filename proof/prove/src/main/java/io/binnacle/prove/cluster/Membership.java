@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Queries and changes a cluster's membership with the real {@code etcdctl}. Not thread-safe. */
-final class Membership {
+public final class Membership {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final Pattern INITIAL_CLUSTER = Pattern.compile("ETCD_INITIAL_CLUSTER=\"([^\"]*)\"");
     private static final Duration CHANGE_MAX = Duration.ofSeconds(40);
@@ -22,13 +22,14 @@ final class Membership {
     private final Cluster cluster;
     private final RealEtcd tools;
 
-    Membership(Cluster cluster, RealEtcd tools) {
+    /** Takes the etcd whose {@code etcdctl} it runs. */
+    public Membership(Cluster cluster, RealEtcd tools) {
         this.cluster = cluster;
         this.tools = tools;
     }
 
     /** Runs {@code etcdctl} against one member. */
-    ToolRun ctl(int through, String... words) {
+    public ToolRun ctl(int through, String... words) {
         List<String> command = new ArrayList<>(List.of(tools.ctl(), "--endpoints=" + cluster.address(through)));
         command.addAll(List.of(words));
         return ToolRun.of(command);
@@ -53,7 +54,7 @@ final class Membership {
     }
 
     /** Adds a member and returns the initial cluster setting to start it with. */
-    String add(int through, int member, boolean learner) {
+    public String add(int through, int member, boolean learner) {
         List<String> words =
                 new ArrayList<>(List.of("member", "add", "m" + member, "--peer-urls=" + cluster.peerUrl(member)));
         if (learner) words.add("--learner");
@@ -63,24 +64,28 @@ final class Membership {
         return found.group(1);
     }
 
-    void promote(int through, int member) {
+    /** Promotes a learner that has started. */
+    public void promote(int through, int member) {
         change(through, "member", "promote", id(through, member));
     }
 
-    void remove(int through, int member) {
+    /** Removes a member that has started. */
+    public void remove(int through, int member) {
         change(through, "member", "remove", id(through, member));
     }
 
-    void update(int through, int member, String peerUrl) {
+    /** Changes a member's peer URL. */
+    public void update(int through, int member, String peerUrl) {
         change(through, "member", "update", id(through, member), "--peer-urls=" + peerUrl);
     }
 
-    void moveLeader(int leader, int to) {
+    /** Asks the leader to hand over. */
+    public void moveLeader(int leader, int to) {
         change(leader, "move-leader", id(leader, to));
     }
 
     /** The member list as reported by the given member. */
-    List<JsonNode> list(int through) {
+    public List<JsonNode> list(int through) {
         String json = ctl(through, "member", "list", "-w", "json").output();
         try {
             List<JsonNode> members = new ArrayList<>();

@@ -10,11 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** Damages the files of a stopped member. */
-final class MemberDamage {
+/** Damages a member's files. */
+public final class MemberDamage {
     private MemberDamage() {}
 
-    static Path database(Path dataDir) {
+    /** Its database file. */
+    public static Path database(Path dataDir) {
         return dataDir.resolve("member/snap/db");
     }
 
@@ -23,7 +24,7 @@ final class MemberDamage {
     }
 
     /** Flips a bit in the peer URL of the first entry, which every log has. */
-    static void flipLogBit(Path dataDir) throws IOException {
+    public static void flipLogBit(Path dataDir) throws IOException {
         flipBitOf(log(dataDir), "http://");
     }
 
@@ -35,7 +36,7 @@ final class MemberDamage {
     }
 
     /** Overwrites the headers of the leaf pages whose first key has the length of a revision. */
-    static void overwriteLeafHeader(Path dataDir) throws IOException {
+    public static void overwriteLeafHeader(Path dataDir) throws IOException {
         ByteBuffer pages =
                 ByteBuffer.wrap(Files.readAllBytes(database(dataDir))).order(ByteOrder.LITTLE_ENDIAN);
         int pageBytes = pages.getInt(24);
@@ -47,7 +48,8 @@ final class MemberDamage {
         Files.write(database(dataDir), pages.array());
     }
 
-    static void write(Path file, long position, byte[] bytes) throws IOException {
+    /** Overwrites bytes in place. */
+    public static void write(Path file, long position, byte[] bytes) throws IOException {
         try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
             open.seek(position);
             open.write(bytes);

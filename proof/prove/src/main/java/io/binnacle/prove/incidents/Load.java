@@ -1,0 +1,196 @@
+package io.binnacle.prove.incidents;
+
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.process.Waiting;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+
+/**
+ * Fifty requests a second to the members in turn, whatever became of the earlier ones: puts of new keys, and reads of
+ * one known value. As a client with all endpoints does, it takes a request elsewhere if a member is unavailable.
+ * Thread-safe.
+ */
+final class Load implements AutoCloseable {
+    static final String KNOWN_KEY = "/registry/leases/known";
+    /** Begins the known value, and occurs nowhere else in a database. */
+    static final String MARK = "the known value";
+
+    static final String KNOWN_VALUE = MARK + "-".repeat(8192);
+
+    private static final String PREFIX = "/registry/leases/load/";
+    private static final Duration PERIOD = Duration.ofMillis(20);
+    private static final Duration DEADLINE = Duration.ofSeconds(2);
+    private static final Duration CALM = Duration.ofSeconds(2);
+    private static final Duration CALM_PUT_MAX = Duration.ofMillis(200);
+    /** A shorter time without an acknowledged put is no outage. */
+    private static final Duration GAP_MAX = Duration.ofMillis(500);
+
+    private static final int UNAVAILABLE = 14;
+
+    /** A request that has ended. */
+    record Request(int number, long sentNanos, long endedNanos, boolean put, Result result) {}
+
+    enum Result {
+        DONE,
+        /** Answered, but after the deadline. */
+        LATE,
+        FAILED,
+        WRONG
+    }
+
+    private final List<EtcdClient> members;
+    private final Queue<Request> ended = new ConcurrentLinkedQueue<>();
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final Thread pacer;
+    private volatile boolean stopping;
+
+    Load(List<String> addresses) {
+        members = addresses.stream()
+                .map(address -> EtcdClient.impatient(address, DEADLINE))
+                .toList();
+        members.forEach(EtcdClient::awaitReads);
+        pacer = Thread.ofVirtual().start(this::pace);
+    }
+
+    private void pace() {
+        long began = System.nanoTime();
+        for (int sent = 0; !stopping; sent++) {
+            int number = sent;
+            threads.execute(() -> ended.add(send(number)));
+            Waiting.pause(PERIOD.multipliedBy(sent + 1L).minusNanos(System.nanoTime() - began));
+        }
+    }
+
+    private Request send(int number) {
+        long sent = System.nanoTime();
+        boolean put = number % 2 == 0;
+        Result result = Result.FAILED;
+        for (int tried = 0; tried < members.size(); tried++) {
+            EtcdClient member = members.get((number + tried) % members.size());
+            Answer<?> answer = put
+                    ? member.put(Kv.put(PREFIX + number, "v").build())
+                    : member.range(Kv.get(KNOWN_KEY).build());
+            boolean late = System.nanoTime() - sent > DEADLINE.toNanos();
+            if (!(answer instanceof Answer.Failed<?> failed)) {
+                result = answer.orThrow() instanceof RangeResponse read && !isRight(read)
+                        ? Result.WRONG
+                        : late ? Result.LATE : Result.DONE;
+                break;
+            }
+            if (late || (failed.code() != UNAVAILABLE && !failed.message().contains("for learner"))) break;
+            member.reconnect();
+        }
+        return new Request(number, sent, System.nanoTime(), put, result);
+    }
+
+    static boolean isRight(RangeResponse read) {
+        return read.getKvsCount() == 1 && read.getKvs(0).getValue().equals(Kv.bytes(KNOWN_VALUE));
+    }
+
+    /**
+     * Whether every request succeeded for two seconds, and most puts were quick. Those seconds end a deadline ago, so
+     * that a request that hangs is not overlooked.
+     *
+     * @param sinceNanos what was sent before does not count
+     */
+    boolean isCalm(long sinceNanos) {
+        long from = System.nanoTime() - DEADLINE.plus(CALM).toNanos();
+        if (from - sinceNanos < 0) return false;
+        List<Request> recent = since(from);
+        long due = recent.stream()
+                .filter(each -> each.sentNanos() - from < CALM.toNanos())
+                .count();
+        long[] puts = recent.stream()
+                .filter(Request::put)
+                .mapToLong(each -> each.endedNanos() - each.sentNanos())
+                .sorted()
+                .toArray();
+        return due >= CALM.dividedBy(PERIOD) * 9 / 10
+                && recent.stream().allMatch(each -> each.result() == Result.DONE)
+                && puts[puts.length / 2] < CALM_PUT_MAX.toNanos();
+    }
+
+    private List<Request> since(long nanos) {
+        return ended.stream().filter(each -> each.sentNanos() - nanos >= 0).toList();
+    }
+
+    long count(long sinceNanos, Result... results) {
+        return since(sinceNanos).stream()
+                .filter(each -> List.of(results).contains(each.result()))
+                .count();
+    }
+
+    /** The time that 99 of 100 requests stayed within, failed ones included. */
+    Duration p99(long sinceNanos) {
+        long[] nanos = since(sinceNanos).stream()
+                .mapToLong(each -> each.endedNanos() - each.sentNanos())
+                .sorted()
+                .toArray();
+        return Duration.ofNanos(nanos[nanos.length * 99 / 100]);
+    }
+
+    /** The sum of the times in which no member acknowledged a put. */
+    Duration outage(long sinceNanos) {
+        long last = sinceNanos;
+        long nanos = 0;
+        for (long time : acknowledged().stream()
+                .mapToLong(Request::endedNanos)
+                .filter(time -> time - sinceNanos > 0)
+                .sorted()
+                .toArray()) {
+            if (time - last > GAP_MAX.toNanos()) nanos += time - last;
+            last = time;
+        }
+        long lastSent =
+                since(sinceNanos).stream().mapToLong(Request::sentNanos).max().orElse(last);
+        return Duration.ofNanos(nanos + (lastSent - last > GAP_MAX.toNanos() ? lastSent - last : 0));
+    }
+
+    private List<Request> acknowledged() {
+        return ended.stream()
+                .filter(each -> each.put() && each.result() != Result.FAILED)
+                .toList();
+    }
+
+    /** How many acknowledged puts at least one of these members lacks. Call after {@link #stop}. */
+    long lost(List<EtcdClient> serving) {
+        Set<String> lost = new HashSet<>();
+        for (EtcdClient member : serving) {
+            var all = Kv.get(PREFIX)
+                    .setRangeEnd(Kv.bytes(PREFIX + "~"))
+                    .setKeysOnly(true)
+                    .build();
+            Set<String> present = EtcdClient.await("the load's keys", () -> member.range(all)).getKvsList().stream()
+                    .map(pair -> pair.getKey().toStringUtf8())
+                    .collect(Collectors.toSet());
+            acknowledged().stream()
+                    .map(each -> PREFIX + each.number())
+                    .filter(key -> !present.contains(key))
+                    .forEach(lost::add);
+        }
+        return lost.size();
+    }
+
+    /** Sends no more, and waits for what was sent. */
+    void stop() {
+        stopping = true;
+        Waiting.until("the load's end", DEADLINE.multipliedBy(10), () -> !pacer.isAlive());
+        threads.close();
+    }
+
+    @Override
+    public void close() {
+        stop();
+        members.forEach(EtcdClient::close);
+    }
+}

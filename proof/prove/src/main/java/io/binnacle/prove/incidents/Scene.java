@@ -1,0 +1,260 @@
+package io.binnacle.prove.incidents;
+
+import io.binnacle.api.etcdserverpb.HashKVResponse;
+import io.binnacle.api.etcdserverpb.Member;
+import io.binnacle.api.etcdserverpb.MemberListRequest;
+import io.binnacle.api.etcdserverpb.MemberListResponse;
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.cluster.Cluster;
+import io.binnacle.prove.cluster.Membership;
+import io.binnacle.prove.incidents.Incident.Trait;
+import io.binnacle.prove.process.RealEtcd;
+import io.binnacle.prove.process.Repository;
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.process.Waiting;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The three members of one incident, of which m0 leads at first, and their supervisor. Not thread-safe. */
+final class Scene implements AutoCloseable {
+    static final int MEMBERS = 3;
+    static final int QUOTA_BYTES = 32 << 20;
+    static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    private static final Duration RESTART_PAUSE = Duration.ofSeconds(2);
+
+    private final Path directory;
+    private final ServerCommand server;
+    private final List<ServerCommand> commands;
+    private final Cluster cluster;
+    private final Membership membership;
+    private final Set<Integer> writtenOff = new TreeSet<>();
+    private final long[] launchedNanos = new long[MEMBERS];
+    private final ExecutorService rogues = Executors.newVirtualThreadPerTaskExecutor();
+    private final AtomicBoolean roguesRun = new AtomicBoolean(true);
+    private int steps;
+
+    Scene(Incident incident, ServerCommand server, RealEtcd tools, Path directory)
+            throws StartFailure, IOException, GeneralSecurityException {
+        this.directory = directory;
+        this.server = server;
+        String slowsync = Repository.root().resolve("proof/interop/slowsync").toString();
+        commands = IntStream.range(0, MEMBERS)
+                .mapToObj(each -> incident.has(Trait.SLOW_DISKS)
+                        ? server.under(slowsync, delays(each).toString())
+                        : server)
+                .toList();
+        List<String> flags = new ArrayList<>(incident.flags());
+        flags.add("--quota-backend-bytes=" + QUOTA_BYTES);
+        if (isOurs()) flags.addAll(List.of("--autopilot=full", "--autopilot-patience=" + PATIENCE.toSeconds() + "s"));
+        if (incident.has(Trait.PEER_TLS)) flags.addAll(PeerCertificates.begin(directory));
+        cluster = incident.has(Trait.GROWN)
+                ? Cluster.foundOne(directory, server, MEMBERS, flags)
+                : Cluster.found(directory, commands, flags);
+        membership = new Membership(cluster, tools);
+    }
+
+    /** Completes the cluster and stores the value that the load reads. */
+    void ready() throws StartFailure {
+        for (int member = 0; member < MEMBERS; member++) {
+            if (cluster.runs(member)) continue;
+            cluster.join(member, server, membership.add(0, member, true));
+            membership.promote(0, member);
+        }
+        cluster.lead(0);
+        EtcdClient.await(
+                "a put",
+                () -> client(0).put(Kv.put(Load.KNOWN_KEY, Load.KNOWN_VALUE).build()));
+    }
+
+    boolean isOurs() {
+        return !server.name().startsWith("etcd");
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    Cluster cluster() {
+        return cluster;
+    }
+
+    Membership membership() {
+        return membership;
+    }
+
+    EtcdClient client(int member) {
+        return cluster.client(member);
+    }
+
+    Path dataDir(int member) {
+        return cluster.setup(member).dataDir();
+    }
+
+    private Path delays(int member) {
+        return directory.resolve("delay" + member);
+    }
+
+    /** Delays a member's syncs of the files whose names end in this way. */
+    void delaySyncs(int member, Duration delay, String ending) throws IOException {
+        Path next = Files.writeString(directory.resolve("delay"), delay.toNanos() / 1000 + " " + ending);
+        Files.move(next, delays(member), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Expects nothing more of a member whose hardware is gone, except that it keeps no client waiting. */
+    void writeOff(int member) {
+        writtenOff.add(member);
+    }
+
+    /** Starts a member, which the supervisor then keeps running. */
+    void launch(int member) {
+        launchedNanos[member] = System.nanoTime();
+        cluster.launch(member, commands.get(member));
+    }
+
+    /** Starts a member, and waits until it serves. */
+    void start(int member, String... flags) throws StartFailure {
+        cluster.startWith(member, commands.get(member), List.of(flags));
+        client(member).reconnect();
+    }
+
+    /** Restarts the members that have exited, as systemd and the kubelet do. */
+    void supervise() {
+        for (int member : cluster.running()) {
+            boolean rested = System.nanoTime() - launchedNanos[member] > RESTART_PAUSE.toNanos();
+            if (cluster.process(member).exit() != null && (rested || launchedNanos[member] == 0)) launch(member);
+        }
+    }
+
+    /** Lets time pass that belongs to the incident. */
+    void superviseFor(Duration time) {
+        long end = System.nanoTime() + time.toNanos();
+        Waiting.until("the end of a pause", time.multipliedBy(10), () -> {
+            supervise();
+            return System.nanoTime() - end > 0;
+        });
+    }
+
+    /** Gives a stopped member the flags with which it joins the others at its present address. */
+    void pointAtOthers(int member) {
+        pointAt(
+                member,
+                IntStream.range(0, MEMBERS)
+                        .mapToObj(each -> "m" + each + "=" + cluster.peerUrl(each))
+                        .collect(Collectors.joining(",")));
+    }
+
+    void pointAt(int member, String initialCluster) {
+        cluster.prepareToJoin(member, initialCluster);
+    }
+
+    /** Repeats what a client does wrong until the scene ends. */
+    void rogue(Runnable request) {
+        rogues.execute(() -> {
+            while (roguesRun.get()) request.run();
+        });
+    }
+
+    void stopRogues() {
+        roguesRun.set(false);
+        rogues.close();
+    }
+
+    /** Does and counts one step by hand. */
+    void step(Incident.Act act) throws Exception {
+        steps++;
+        act.on(this);
+    }
+
+    int steps() {
+        return steps;
+    }
+
+    /** The members that are expected to serve. */
+    List<Integer> sound() {
+        return cluster.running().stream()
+                .filter(member -> !writtenOff.contains(member))
+                .toList();
+    }
+
+    /** Whether a member answers a linearizable read with the right value. */
+    boolean serves(int member) {
+        client(member).reconnect();
+        return client(member).range(Kv.get(Load.KNOWN_KEY).build()) instanceof Answer.Done<RangeResponse>(var read)
+                && Load.isRight(read);
+    }
+
+    /** What keeps the cluster from being three voters that serve the same data without an alarm; empty if nothing. */
+    String flaw() {
+        if (sound().size() + writtenOff.size() < MEMBERS) return "only " + sound() + " run";
+        Set<String> peers =
+                IntStream.range(0, MEMBERS).mapToObj(cluster::peerUrl).collect(Collectors.toSet());
+        long revision = Long.MAX_VALUE;
+        for (int member : sound()) {
+            if (!serves(member)) return "m" + member + " does not serve the known value";
+            if (!(client(member).status() instanceof Answer.Done<StatusResponse>(var status)))
+                return "m" + member + " has no status";
+            if (status.getErrorsCount() > 0) return "m" + member + " reports " + status.getErrorsList();
+            revision = Math.min(revision, status.getHeader().getRevision());
+            List<Member> listed = members(member);
+            Set<String> voters = listed.stream()
+                    .filter(each -> !each.getIsLearner())
+                    .map(each -> each.getPeerURLs(0))
+                    .collect(Collectors.toSet());
+            if (listed.size() != MEMBERS || !voters.equals(peers))
+                return "m" + member + " lists the voters " + voters + " of " + listed.size() + " members";
+        }
+        Set<Integer> hashes = new HashSet<>();
+        for (int member : sound()) {
+            if (!(client(member).hashKv(revision) instanceof Answer.Done<HashKVResponse>(var hash)))
+                return "m" + member + " has no hash";
+            hashes.add(hash.getHash());
+        }
+        return hashes.size() == 1 ? "" : "the hashes differ";
+    }
+
+    private List<Member> members(int member) {
+        return client(member)
+                                .call(
+                                        "/etcdserverpb.Cluster/MemberList",
+                                        MemberListRequest.getDefaultInstance(),
+                                        MemberListResponse.parser())
+                        instanceof Answer.Done<MemberListResponse>(var list)
+                ? list.getMembersList()
+                : List.of();
+    }
+
+    /** Whether the witness knows another leader than this member. */
+    boolean isDeposed(int member, int witness) {
+        return client(witness).status() instanceof Answer.Done<StatusResponse>(var status)
+                && members(witness).stream()
+                        .anyMatch(each -> each.getID() == status.getLeader()
+                                && !each.getName().equals("m" + member));
+    }
+
+    @Override
+    public void close() {
+        roguesRun.set(false);
+        rogues.close();
+        cluster.close();
+    }
+}
