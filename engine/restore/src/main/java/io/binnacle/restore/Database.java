@@ -1,5 +1,8 @@
 package io.binnacle.restore;
 
+import com.google.protobuf.Parser;
+import io.binnacle.api.authpb.Role;
+import io.binnacle.api.authpb.User;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.api.leasepb.Lease;
 import io.binnacle.backend.Bucket;
@@ -135,6 +138,37 @@ public final class Database implements Closeable {
             Bytes stored = BoltAccess.bucket(state, Bucket.LEASE).get(MetaKeys.number(id));
             if (stored == null) return OptionalLong.empty();
             return OptionalLong.of(Lease.parseFrom(stored.toByteArray()).getTTL());
+        });
+    }
+
+    /** Whether authentication is on. */
+    public boolean authEnabled() throws IOException {
+        return BoltAccess.get(path, () -> {
+            BoltBucket auth = state.bucket(Bucket.AUTH.bucketName());
+            return auth != null && Bytes.of(new byte[] {1}).equals(auth.get(Bytes.utf8("authEnabled")));
+        });
+    }
+
+    /** The first users by name, with the hashes of their passwords. */
+    public List<User> users(int countMax) throws IOException {
+        return messages(Bucket.AUTH_USERS, User.parser(), countMax);
+    }
+
+    /** The first roles by name. */
+    public List<Role> roles(int countMax) throws IOException {
+        return messages(Bucket.AUTH_ROLES, Role.parser(), countMax);
+    }
+
+    private <T> List<T> messages(Bucket bucket, Parser<T> parser, int countMax) throws IOException {
+        return BoltAccess.get(path, () -> {
+            List<T> messages = new ArrayList<>();
+            BoltBucket found = state.bucket(bucket.bucketName());
+            if (found == null) return messages;
+            BoltCursor cursor = found.cursor();
+            for (boolean more = cursor.first(); more && messages.size() < countMax; more = cursor.next()) {
+                messages.add(parser.parseFrom(cursor.value().toByteArray()));
+            }
+            return messages;
         });
     }
 

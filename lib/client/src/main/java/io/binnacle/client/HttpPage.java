@@ -21,8 +21,14 @@ public final class HttpPage {
      */
     public static String get(ChannelSettings settings, String path, long nanos)
             throws IOException, InterruptedException {
+        return get(settings, path, "", nanos);
+    }
+
+    /** The same for the user with this token, unless it is empty. */
+    public static String get(ChannelSettings settings, String path, String token, long nanos)
+            throws IOException, InterruptedException {
         CompletableFuture<String> page = new CompletableFuture<>();
-        settings.threads().newThread(() -> read(settings, path, page)).start();
+        settings.threads().newThread(() -> read(settings, path, token, page)).start();
         try {
             return page.get(nanos, TimeUnit.NANOSECONDS);
         } catch (ExecutionException failed) {
@@ -35,12 +41,12 @@ public final class HttpPage {
     }
 
     /** Asks with HTTP/1.0, so that the answer is not chunked and ends with the connection. */
-    private static void read(ChannelSettings settings, String path, CompletableFuture<String> page) {
+    private static void read(ChannelSettings settings, String path, String token, CompletableFuture<String> page) {
         Endpoint endpoint = settings.endpoints().getFirst();
         try (Link link = Dialer.dial(endpoint, settings, Dialer.HTTP1)) {
             var unused = page.whenComplete((answer, failure) -> link.cut());
             String request = "GET " + path + " HTTP/1.0\r\nHost: " + settings.authority(endpoint) + "\r\nUser-Agent: "
-                    + settings.userAgent() + HEAD_END;
+                    + settings.userAgent() + (token.isEmpty() ? "" : "\r\nAuthorization: " + token) + HEAD_END;
             link.socket().getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
             byte[] bytes = link.input(0).readNBytes(BYTES_MAX + 1);
             if (bytes.length > BYTES_MAX) throw new IOException("the page is too long");

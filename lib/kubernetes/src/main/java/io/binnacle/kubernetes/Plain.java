@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /** Shows values that have no structure, and bounds the length of every text that is shown. */
-final class Plain {
+public final class Plain {
     /** Enough for the hex dump of the largest value that etcd takes by default. */
     static final int CHARS_MAX = 8_000_000;
 
@@ -34,7 +34,7 @@ final class Plain {
     }
 
     /** Rows of an offset, sixteen bytes and their ASCII. */
-    static String hex(Bytes bytes) {
+    public static String hex(Bytes bytes) {
         StringBuilder out = new StringBuilder();
         for (int row = 0; row < bytes.length() && !isFull(out); row += ROW_BYTES) {
             int end = Math.min(row + ROW_BYTES, bytes.length());

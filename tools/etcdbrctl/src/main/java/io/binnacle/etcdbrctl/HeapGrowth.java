@@ -8,14 +8,14 @@ import java.lang.ref.WeakReference;
  * Lets the heap grow only as far as live objects demand. The launcher allows a large one, so that no catalog ends a
  * restore, but the serial collector would fill all of it with garbage before its first full collection.
  */
-final class HeapGrowth {
+public final class HeapGrowth {
     private static final long USUAL_BYTES = 88L << 20;
     private static final long WAIT_MILLIS_MAX = 1000;
 
     private HeapGrowth() {}
 
     /** Looks at the heap after each collection, until the thread is interrupted. */
-    static void restrain() {
+    public static void restrain() {
         long limit = USUAL_BYTES;
         try {
             while (true) {

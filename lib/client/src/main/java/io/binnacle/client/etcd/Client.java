@@ -134,6 +134,11 @@ public final class Client implements AutoCloseable {
                         || refusal.endsWith("etcdserver: invalid auth token"));
     }
 
+    /** The token that calls carry, or the empty text. */
+    public String token() {
+        return token;
+    }
+
     /** The number of endpoints. */
     public int endpoints() {
         return config.endpoints().size();

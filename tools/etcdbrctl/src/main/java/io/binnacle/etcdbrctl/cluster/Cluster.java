@@ -66,6 +66,11 @@ public record Cluster(
 
     /** Says where a call failed, why, and what to do. */
     public String explain(RpcFailure failure) {
+        return explain(endpoints, failure);
+    }
+
+    /** The same for a call to any endpoints. */
+    public static String explain(List<String> endpoints, RpcFailure failure) {
         boolean denied = failure.description().endsWith("permission denied")
                 || failure.description().endsWith("user name is empty");
         String hint = denied ? "log in as a user with the root role (--etcd-username or --cert)" : failure.hint();

@@ -82,6 +82,17 @@ public final class WebServer implements AutoCloseable {
     /** Starts serving, over TLS if that is given. */
     public static WebServer start(InetSocketAddress address, @Nullable Tls tls, Map<String, Handler> paths, Log log)
             throws IOException {
+        HttpServer server = bind(address, tls);
+        WebServer web = new WebServer(server, paths, log);
+        server.setExecutor(web.threads);
+        server.createContext("/", web::serve);
+        server.start();
+        log.info("Serving " + (tls == null ? "HTTP" : "HTTPS") + " on " + address.getHostString() + ":" + web.port());
+        return web;
+    }
+
+    /** A server of the JDK with our limits, which listens but has not been started. */
+    public static HttpServer bind(InetSocketAddress address, @Nullable Tls tls) throws IOException {
         HttpServer server = tls == null ? HttpServer.create() : secure(tls);
         try {
             server.bind(address, 0);
@@ -91,12 +102,7 @@ public final class WebServer implements AutoCloseable {
                     "cannot listen on " + address.getHostString() + ":" + address.getPort() + ": " + Log.describe(e),
                     e);
         }
-        WebServer web = new WebServer(server, paths, log);
-        server.setExecutor(web.threads);
-        server.createContext("/", web::serve);
-        server.start();
-        log.info("Serving " + (tls == null ? "HTTP" : "HTTPS") + " on " + address.getHostString() + ":" + web.port());
-        return web;
+        return server;
     }
 
     private static HttpsServer secure(Tls tls) throws IOException {

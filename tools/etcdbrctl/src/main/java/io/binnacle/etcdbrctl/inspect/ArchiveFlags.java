@@ -96,6 +96,11 @@ public final class ArchiveFlags {
         return open(call, settings(call), store(call, StoreFlags.PRIMARY));
     }
 
+    /** The same for a command that only reads, to which a missing folder is a mistake and not an empty store. */
+    public static Archive openExisting(Invocation call) throws CommandFailure {
+        return open(call, settings(call), existing(call));
+    }
+
     private static Archive open(Invocation call, Archive.Settings settings, ObjectStore store) throws CommandFailure {
         StoreSettings second = StoreFlags.SECONDARY.read(call.flags(), call.console());
         Archive archive = call.flags().bool(IGNORE_JOURNAL.name())
@@ -120,7 +125,7 @@ public final class ArchiveFlags {
     /** Completes a command that works on one archive. */
     static Command with(Command command, Action action) {
         return command.flags(flags()).runs(call -> {
-            try (Archive archive = open(call, settings(call), existing(call))) {
+            try (Archive archive = openExisting(call)) {
                 action.run(call, archive);
             } catch (IOException failed) {
                 throw CommandFailure.of(1, Log.describe(failed));

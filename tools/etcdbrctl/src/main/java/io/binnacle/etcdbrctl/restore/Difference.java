@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param from the key in the first state, or null
  * @param to the key in the second state, or null
  */
-record Difference(@Nullable KeyValue from, @Nullable KeyValue to) {
+public record Difference(@Nullable KeyValue from, @Nullable KeyValue to) {
     /** What leads from the first state to the second. */
-    enum Kind {
+    public enum Kind {
         ADDED,
         CHANGED,
         REMOVED,
@@ -30,7 +30,10 @@ record Difference(@Nullable KeyValue from, @Nullable KeyValue to) {
         }
     }
 
-    interface Visitor {
+    /** Receives differences. */
+    @FunctionalInterface
+    public interface Visitor {
+        /** Takes the next one. */
         void accept(Difference difference) throws IOException;
     }
 
@@ -51,11 +54,13 @@ record Difference(@Nullable KeyValue from, @Nullable KeyValue to) {
         return to == null ? -1 : from.key().compareTo(to.key());
     }
 
-    Bytes key() {
+    /** The key. */
+    public Bytes key() {
         return Check.present(from == null ? to : from).key();
     }
 
-    Kind kind() {
+    /** What leads from the first state to the second. */
+    public Kind kind() {
         if (from == null) return Kind.ADDED;
         if (to == null) return Kind.REMOVED;
         return from.value().equals(to.value()) && from.lease() == to.lease() ? Kind.UNCHANGED : Kind.CHANGED;

@@ -36,20 +36,15 @@ final class GuardedWrites {
             "message larger than max",
             "requested lease not found");
 
-    /** Knows the TTL in seconds that a lease of the past was granted with. */
-    interface Ttls {
-        long of(long lease) throws IOException;
-    }
-
     private final LiveCluster cluster;
-    private final Ttls ttls;
+    private final PutBack.Ttls ttls;
     private final BiConsumer<Bytes, String> skips;
     private final List<TxnRequest> batch = new ArrayList<>();
     private long batchBytes;
     private long written;
 
     /** {@code skips} is told each key that was not written, and why. */
-    GuardedWrites(LiveCluster cluster, Ttls ttls, BiConsumer<Bytes, String> skips) {
+    GuardedWrites(LiveCluster cluster, PutBack.Ttls ttls, BiConsumer<Bytes, String> skips) {
         this.cluster = cluster;
         this.ttls = ttls;
         this.skips = skips;

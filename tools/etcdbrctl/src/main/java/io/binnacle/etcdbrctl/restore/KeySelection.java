@@ -21,9 +21,9 @@ import java.util.function.Predicate;
  * @param filter picks them from the range
  * @param shape how they were named
  */
-record KeySelection(KeyRange range, Predicate<Bytes> filter, Scope.Shape shape) {
+public record KeySelection(KeyRange range, Predicate<Bytes> filter, Scope.Shape shape) {
     static final KeySelection ALL = new KeySelection(KeyRange.ALL, _ -> true, Scope.Shape.RANGE);
-    static final Flag KUBERNETES_PREFIX =
+    public static final Flag KUBERNETES_PREFIX =
             Flag.of(FlagType.STRING, "kubernetes-prefix", "/registry", "the API server's --etcd-prefix");
 
     private static final List<String> WAYS = List.of("etcd-key", "prefix", "namespace");
@@ -69,7 +69,8 @@ record KeySelection(KeyRange range, Predicate<Bytes> filter, Scope.Shape shape) 
                 KeyRange.of(bytes(prefix), Range.prefixEnd(bytes(prefix))), _ -> true, Scope.Shape.RANGE);
     }
 
-    private static KeySelection namespace(String name, String prefix) {
+    /** A Kubernetes namespace and its objects. The API server's prefix ends in a slash. */
+    public static KeySelection namespace(String name, String prefix) {
         Predicate<Bytes> inside = key -> {
             KubernetesKey parsed = KubernetesKey.parse(key, prefix);
             return parsed != null && parsed.namespace().equals(name);
@@ -85,7 +86,8 @@ record KeySelection(KeyRange range, Predicate<Bytes> filter, Scope.Shape shape) 
         return new Scope(this::contains, shape, kubernetesPrefix(flags));
     }
 
-    boolean contains(Bytes key) {
+    /** Whether the key is selected. */
+    public boolean contains(Bytes key) {
         return range.contains(key) && filter.test(key);
     }
 }

@@ -11,17 +11,18 @@ import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.etcdbrctl.cluster.Cluster;
 import java.io.IOException;
+import java.util.List;
 
 /** A connection to the running cluster, whose failures say where they happened and what to do. */
-final class LiveCluster implements AutoCloseable {
+public final class LiveCluster implements AutoCloseable {
     /** A call failed. */
     static final class Failed extends IOException {
         private static final long serialVersionUID = 1;
 
         private final String description;
 
-        private Failed(Cluster cluster, RpcFailure cause) {
-            super(cluster.explain(cause), cause);
+        private Failed(List<String> endpoints, RpcFailure cause) {
+            super(Cluster.explain(endpoints, cause), cause);
             description = cause.description();
         }
 
@@ -31,23 +32,34 @@ final class LiveCluster implements AutoCloseable {
         }
     }
 
-    private final Cluster cluster;
     private final Client client;
+    private final List<String> endpoints;
+    private final long callNanos;
+
+    /** Uses a client that is connected. Closing this closes the client. */
+    public LiveCluster(Client client, List<String> endpoints, long callNanos) {
+        this.client = client;
+        this.endpoints = endpoints;
+        this.callNanos = callNanos;
+    }
 
     LiveCluster(Cluster cluster) throws Failed {
-        this.cluster = cluster;
+        this(connect(cluster), cluster.endpoints(), cluster.callNanos());
+    }
+
+    private static Client connect(Cluster cluster) throws Failed {
         try {
-            client = cluster.connect();
+            return cluster.connect();
         } catch (RpcFailure e) {
-            throw new Failed(cluster, e);
+            throw new Failed(cluster.endpoints(), e);
         }
     }
 
     <Q extends MessageLite, R extends MessageLite> R call(Method<Q, R> method, Q request) throws Failed {
         try {
-            return client.unary(method, request, cluster.callNanos());
+            return client.unary(method, request, callNanos);
         } catch (RpcFailure e) {
-            throw new Failed(cluster, e);
+            throw new Failed(endpoints, e);
         }
     }
 
@@ -61,10 +73,11 @@ final class LiveCluster implements AutoCloseable {
     }
 
     String endpoints() {
-        return String.join(",", cluster.endpoints());
+        return String.join(",", endpoints);
     }
 
-    static ByteString wire(Bytes bytes) {
+    /** A copy for a request. */
+    public static ByteString wire(Bytes bytes) {
         return ByteString.copyFrom(bytes.array(), bytes.offset(), bytes.length());
     }
 

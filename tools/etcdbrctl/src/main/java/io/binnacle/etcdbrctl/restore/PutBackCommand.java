@@ -1,15 +1,12 @@
 package io.binnacle.etcdbrctl.restore;
 
-import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.history.Burst;
-import io.binnacle.archive.history.ObjectMeta;
 import io.binnacle.archive.history.Scope;
-import io.binnacle.archive.history.WriteOrder;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.command.Command;
@@ -22,15 +19,12 @@ import io.binnacle.etcdbrctl.cli.Options;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.etcdbrctl.inspect.ArchiveFlags;
 import io.binnacle.etcdbrctl.store.Scratch;
-import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.restore.LeaseChanges;
 import io.binnacle.restore.OrderedPairs;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
-/** {@code put-back}: writes a part of the past into the live cluster. Values always return to the key they had. */
+/** {@code put-back}: writes a part of the past into the live cluster. */
 public final class PutBackCommand {
     private static final String ALLOW_UNUSED = "allow-unused-encryption-key";
     private static final String ALLOW_OTHER = "allow-other-cluster";
@@ -44,11 +38,6 @@ public final class PutBackCommand {
     private final KeySelection keys;
     private final Moment moment;
     private final LeasePolicy leases;
-    private final EncryptionKeys encryption;
-    private final Tally tally = new Tally();
-    private long newerKept;
-    private long leasedOmitted;
-    private long terminating;
 
     private PutBackCommand(Invocation call) throws CommandFailure {
         this.call = call;
@@ -69,7 +58,6 @@ public final class PutBackCommand {
         scope = keys.scope(flags);
         moment = Moment.read(flags);
         leases = LeasePolicy.read(flags);
-        encryption = new EncryptionKeys(scope.kubernetesPrefix());
     }
 
     public static Command command() {
@@ -109,21 +97,23 @@ public final class PutBackCommand {
             Moment from = flags.bool(BEFORE_DELETION) ? beforeDeletion(archive, end, scratch.path(), summary) : moment;
             try (Replayed past = new Replayer(archive, scratch.path(), mode, new RestoreProgress(), log::warn)
                             .reach(from, from.equals(moment) ? end : from.planTarget(archive));
-                    WriteOrder writes = new WriteOrder(scope.kubernetesPrefix(), scratch.path())) {
+                    PutBack writes =
+                            new PutBack(scope, flags.bool("delete-newer"), leases.drop(), scratch.path(), log::warn)) {
                 try (OrderedPairs old = past.pairs(keys, scratch.path())) {
-                    Difference.each(new LivePairs(cluster, keys), old, difference -> consider(difference, writes));
+                    writes.compare(
+                            new LivePairs(cluster, keys), old, one -> call.out().line(rows.line(one)));
+                } catch (PutBack.Incomplete e) {
+                    throw new IOException(e.getMessage() + ": use --before-deletion, or an earlier moment", e);
                 }
-                checkSelection(past);
+                checkSelection(past, writes);
                 summary.moment(past.plan(), past.revision(), past.time())
                         .put("cluster", Long.toHexString(clusterId))
                         .put("endpoints", cluster.endpoints());
-                tally.addTo(summary);
-                summary.put("newerKept", newerKept)
-                        .put("leasedOmitted", leasedOmitted)
-                        .print(call.out());
-                checkEncryption(cluster);
-                if (flags.bool("dry-run") || tally.changes() == 0) return;
-                if (!flags.bool("yes")) confirm(clusterId, cluster);
+                writes.addTo(summary);
+                summary.print(call.out());
+                checkEncryption(writes.danger(cluster));
+                if (flags.bool("dry-run") || writes.changes() == 0) return;
+                if (!flags.bool("yes")) confirm(clusterId, cluster, writes.changes());
                 write(cluster, past, writes);
             }
         }
@@ -155,50 +145,11 @@ public final class PutBackCommand {
         return new Moment(new Target.Revision(deletion.revisionBefore()), end.timeline(), Bytes.EMPTY);
     }
 
-    private void consider(Difference difference, WriteOrder writes) throws IOException {
-        checkMarks(difference);
-        KeyValue old = difference.to();
-        Difference.Kind kind = difference.kind();
-        if (kind == Difference.Kind.UNCHANGED) {
-            tally.count(kind);
-        } else if (old == null && !flags.bool("delete-newer")) {
-            newerKept++;
-        } else if (old != null && old.lease() != 0 && leases.drop()) {
-            leasedOmitted++;
-        } else {
-            tally.count(kind);
-            if (old != null) encryption.need(old);
-            call.out().line(rows.line(difference));
-            GuardedWrites.spool(difference, writes);
-        }
-    }
-
-    /** Kubernetes goes on deleting whatever is marked for it. */
-    private void checkMarks(Difference difference) throws IOException {
-        KubernetesKey object = KubernetesKey.parse(difference.key(), scope.kubernetesPrefix());
-        if (object == null) return;
-        boolean selected = object.isNamespace() && scope.shape() == Scope.Shape.NAMESPACE;
-        String name = "namespace " + Summary.printable(object.namespace());
-        if (isTerminating(difference.to())) {
-            if (selected) {
-                throw new IOException(name + " was already being deleted at that moment, so it is incomplete and"
-                        + " Kubernetes would delete it again: use --before-deletion, or an earlier moment");
-            }
-            if (difference.kind() != Difference.Kind.UNCHANGED) terminating++;
-        } else if (object.isNamespace() && difference.to() != null && isTerminating(difference.from())) {
-            log.warn(name + " is still being deleted, which may take written keys too: run this again afterwards");
-        }
-    }
-
-    private static boolean isTerminating(@Nullable KeyValue pair) {
-        return pair != null && ObjectMeta.isTerminating(pair.value());
-    }
-
-    private void checkSelection(Replayed past) throws IOException, CommandFailure {
+    private void checkSelection(Replayed past, PutBack writes) throws IOException, CommandFailure {
         String others = scope.shape() == Scope.Shape.NAMESPACE
                 ? OtherPrefixes.flagsFor(past, flags.string("namespace"), scope.kubernetesPrefix())
                 : "";
-        if (tally.changes() + tally.remaining() + leasedOmitted == 0) {
+        if (writes.foundNothing()) {
             String advice = others.isEmpty() ? "check the name, or choose another moment" : "try " + others;
             throw CommandFailure.of(1, "no such key existed at revision " + past.revision() + ": " + advice);
         }
@@ -206,16 +157,11 @@ public final class PutBackCommand {
             log.warn("keys under another prefix seem to belong to the namespace and are left out: for them, run this"
                     + " with --to-revision " + past.revision() + " and " + others);
         }
-        if (terminating > 0) {
-            log.warn("objects that were marked for deletion then, which Kubernetes will delete again: " + terminating);
-        }
+        writes.warnOfMarks();
     }
 
-    private void checkEncryption(LiveCluster cluster) throws IOException, CommandFailure {
-        List<String> unused = encryption.unused(cluster);
-        if (unused.isEmpty()) return;
-        String danger = "no live value is encrypted with " + String.join(" or ", unused)
-                + ", so the API server may be unable to read the old ones";
+    private void checkEncryption(String danger) throws CommandFailure {
+        if (danger.isEmpty()) return;
         if (!flags.bool(ALLOW_UNUSED)) {
             throw CommandFailure.of(
                     1, danger + ": make sure its EncryptionConfiguration lists the key, then add --" + ALLOW_UNUSED);
@@ -223,19 +169,19 @@ public final class PutBackCommand {
         log.warn(danger);
     }
 
-    private void confirm(long clusterId, LiveCluster cluster) throws IOException, CommandFailure, InterruptedException {
-        String changes = tally.changes() == 1 ? "this change" : "these " + tally.changes() + " changes";
+    private void confirm(long clusterId, LiveCluster cluster, long count)
+            throws IOException, CommandFailure, InterruptedException {
+        String changes = count == 1 ? "this change" : "these " + count + " changes";
         if (!Question.ask(call, "Write %s to cluster %x at %s?".formatted(changes, clusterId, cluster.endpoints()))) {
             throw CommandFailure.of(1, "nothing was written: answer yes, or add --yes");
         }
     }
 
-    private void write(LiveCluster cluster, Replayed past, WriteOrder writes) throws IOException, CommandFailure {
+    private void write(LiveCluster cluster, Replayed past, PutBack writes) throws IOException, CommandFailure {
         LeaseChanges known = past.leases(leases);
-        GuardedWrites.Ttls ttls = lease -> known.ttl(lease, past.database()).orElse(leases.defaultTtlSeconds());
-        long written =
-                new GuardedWrites(cluster, ttls, (key, why) -> call.out().line(rows.skipped(key, why))).apply(writes);
-        long skipped = tally.changes() - written;
+        PutBack.Ttls ttls = lease -> known.ttl(lease, past.database()).orElse(leases.defaultTtlSeconds());
+        long written = writes.write(cluster, ttls, (key, why) -> call.out().line(rows.skipped(key, why)));
+        long skipped = writes.changes() - written;
         new Summary(call).put("written", written).put("skipped", skipped).print(call.out());
         if (skipped > 0) {
             throw CommandFailure.of(1, "some keys were skipped: run the command again to see their new state");

@@ -9,6 +9,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.OptionalLong;
 
 /**
  * A local database that holds a moment. It may also hold later revisions.
@@ -18,11 +19,16 @@ import java.time.Instant;
  * @param time when the backup saw that revision, at the latest
  * @param database owned by this record
  */
-record Replayed(Plan plan, long revision, Instant time, Database database) implements Closeable {
+public record Replayed(Plan plan, long revision, Instant time, Database database) implements Closeable {
     LeaseChanges leases(LeasePolicy policy) {
         Leases known = plan.leases();
         return new LeaseChanges(
                 known.granted(), known.ended(), known.complete(), known.ttls(), policy.defaultTtlSeconds());
+    }
+
+    /** The TTL in seconds that a lease was granted with, if the backup records it. */
+    public OptionalLong leaseTtl(long id) throws IOException {
+        return leases(new LeasePolicy(false, 0)).ttl(id, database);
     }
 
     OrderedPairs pairs(KeySelection keys, Path scratch) throws IOException {
