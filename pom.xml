@@ -53,6 +53,7 @@
     <module>tools/etcdbrctl</module>
     <module>tools/cli</module>
     <module>tools/pages</module>
+    <module>tools/console</module>
     <module>packages/packager</module>
     <module>proof/lint</module>
     <module>proof/sim</module>

@@ -112,8 +112,11 @@ class ArrowsTest {
 
         assertThat(groupOfArtifact.values()).hasSameElementsAs(allowed.keySet());
         Set<String> underCli = Set.of("binnacle-etcdctl", "binnacle-etcdutl", "binnacle-member"); // see ADR 0022
+        Set<String> underConsole = // see ADR 0025
+                Set.of("binnacle-cli", "binnacle-etcdbrctl", "binnacle-embedded", "binnacle-pages");
         uses.forEach((artifact, used) -> assertThat(used.stream()
                         .filter(each -> !(artifact.equals("binnacle-cli") && underCli.contains(each)))
+                        .filter(each -> !(artifact.equals("binnacle-console") && underConsole.contains(each)))
                         .map(groupOfArtifact::get))
                 .as(artifact)
                 .isSubsetOf(allowed.get(groupOfArtifact.get(artifact))));

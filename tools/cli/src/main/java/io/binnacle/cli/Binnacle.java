@@ -2,6 +2,7 @@ package io.binnacle.cli;
 
 import io.binnacle.base.Release;
 import io.binnacle.base.command.Command;
+import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Completion;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.command.Flag;
@@ -32,10 +33,35 @@ public final class Binnacle {
 
     /** Runs a command line and returns the exit code. */
     public static int run(List<String> arguments, Console console) {
-        return new Program(root(), STYLE, "").run(arguments, console);
+        // This build does not know their flags, and must say why instead of refusing one.
+        boolean absent = !arguments.isEmpty() && List.of("console", "get").contains(arguments.getFirst());
+        return run(absent ? arguments.subList(0, 1) : arguments, console, console(), get());
     }
 
-    private static Command root() {
+    /** The same for the larger build, which has completed {@link #console} and {@link #get}. */
+    public static int run(List<String> arguments, Console console, Command viewer, Command get) {
+        return new Program(root(viewer, get), STYLE, "").run(arguments, console);
+    }
+
+    /** The command {@code console}, as far as this build has it. */
+    public static Command console() {
+        return absent("console", "Shows a cluster and its past in the browser");
+    }
+
+    /** The command {@code get}, as far as this build has it. */
+    public static Command get() {
+        return absent("get KEY", "Prints a key's value, decoded");
+    }
+
+    private static Command absent(String use, String summary) {
+        String advice = "This command is not in the server's packages. In a checkout, run bin/binnacle, or make a"
+                + " directory to copy with packages/runtime/build --console.";
+        return new Command(use, summary).describes(summary + ".\n" + advice).runs(_ -> {
+            throw CommandFailure.of(1, advice);
+        });
+    }
+
+    private static Command root(Command viewer, Command get) {
         return new Command("binnacle", "Commands that etcd does not have")
                 .describes("""
                     Commands that etcd does not have. They work on Binnacle and on etcd 3.5 to 3.7, and connect with
@@ -47,6 +73,8 @@ public final class Binnacle {
                 .children(
                         StatusCommand.command(),
                         DoctorCommand.command(),
+                        viewer,
+                        get,
                         new Command("member", "Changes the membership safely").children(ReplaceCommand.command()),
                         RecoverCommand.command(),
                         new Command("check", "Checks a cluster or a member's directory")

@@ -1,0 +1,113 @@
+package io.binnacle.console;
+
+import io.binnacle.base.command.Command;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.FlagType;
+import io.binnacle.base.command.FlagValues;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.base.pem.RotatingKey;
+import io.binnacle.cli.Binnacle;
+import io.binnacle.console.demo.Demo;
+import io.binnacle.console.source.Source;
+import io.binnacle.console.web.Site;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.http.WebServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/** {@code console}: serves the pages until it is stopped. */
+final class ConsoleCommand {
+    private static final String CERTIFICATE = "listen-cert-file";
+    private static final String KEY = "listen-key-file";
+    private static final List<String> NOT_WITH_DEMO =
+            List.of("snapshot", "endpoints", "store", "store-folder", "store-container", "storage-provider");
+
+    private ConsoleCommand() {}
+
+    static Command command() {
+        return Binnacle.console()
+                .describes("""
+                    Prints a URL, and serves pages there that show a cluster or a snapshot: its health, keys, history
+                    and what fills it. With a store of backups, they show the past as well. Whoever has the URL has
+                    the rights of this program. Stop it with Ctrl-C.\
+                    """)
+                .example("""
+                      binnacle console
+                      binnacle console --endpoints https://10.0.0.1:2379 --cacert ca.crt --store-folder backups
+                      binnacle console --snapshot backup.db
+                      binnacle console --demo\
+                    """)
+                .flags(
+                        Flag.of(
+                                FlagType.STRING,
+                                "listen",
+                                "127.0.0.1:0",
+                                "HOST:PORT to serve at; any address but loopback needs a certificate"),
+                        Flag.of(FlagType.STRING, CERTIFICATE, "", "serve HTTPS with this certificate"),
+                        Flag.of(FlagType.STRING, KEY, "", "the key of that certificate"),
+                        Flag.bool("allow-writes", "let the pages edit keys and put the past back"),
+                        Flag.bool("demo", "start three members with invented data and backups, and show those"))
+                .flags(SourceFlags.flags())
+                .exactly(0)
+                .runs(ConsoleCommand::run);
+    }
+
+    private static void run(Invocation call) throws CommandFailure {
+        FlagValues flags = call.flags();
+        Log log = Log.of(call);
+        InetSocketAddress address = WebServer.address("listen", flags.string("listen"));
+        RotatingKey key = key(call, log);
+        if (key == null && !address.getAddress().isLoopbackAddress()) {
+            throw CommandFailure.of(
+                    1,
+                    "--listen " + flags.string("listen") + " is not loopback, so it needs --" + CERTIFICATE + " and --"
+                            + KEY + "; or keep loopback, and use ssh -L");
+        }
+        boolean demo = flags.bool("demo");
+        for (String other : NOT_WITH_DEMO) {
+            if (demo && flags.given(other)) throw CommandFailure.of(1, "--demo has its own cluster: drop --" + other);
+        }
+        boolean writable = demo || flags.bool("allow-writes");
+        if (writable && flags.given("snapshot")) {
+            throw CommandFailure.of(1, "a snapshot is never written: drop --allow-writes");
+        }
+        try (Demo invented = demo ? Demo.start(call, log) : null;
+                Source source = invented == null ? SourceFlags.open(call) : invented.source();
+                Routes routes = new Routes(source, demo, writable, flags.given("encryption-config"), call);
+                Site site = Site.start(address, key, routes.table(), log)) {
+            source.follow();
+            call.out().line(site.url()).flush();
+            call.err()
+                    .line("Open this URL to see " + source.name() + (writable ? "" : ", read-only") + ". Ctrl-C stops.")
+                    .flush();
+            awaitInterrupt();
+        } catch (IOException failure) {
+            throw CommandFailure.of(1, Log.describe(failure));
+        }
+    }
+
+    /** Leaves the thread uninterrupted, so that it can close files and wait for other threads. */
+    private static void awaitInterrupt() {
+        while (!Thread.interrupted()) LockSupport.park();
+    }
+
+    private static @Nullable RotatingKey key(Invocation call, Log log) throws CommandFailure {
+        String certificate = call.flags().string(CERTIFICATE);
+        String key = call.flags().string(KEY);
+        if (certificate.isEmpty() && key.isEmpty()) return null;
+        if (certificate.isEmpty() || key.isEmpty()) {
+            throw CommandFailure.of(1, "give both --" + CERTIFICATE + " and --" + KEY);
+        }
+        try {
+            return new RotatingKey(
+                    call.console().file(certificate), call.console().file(key), _ -> {}, log::warn);
+        } catch (IOException | GeneralSecurityException unusable) {
+            throw CommandFailure.of(1, "--" + CERTIFICATE + " and --" + KEY + ": " + Log.describe(unusable));
+        }
+    }
+}

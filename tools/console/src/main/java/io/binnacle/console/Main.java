@@ -1,0 +1,47 @@
+package io.binnacle.console;
+
+import io.binnacle.base.Threads;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.command.NativeLine;
+import io.binnacle.cli.Binnacle;
+import io.binnacle.etcdbrctl.HeapGrowth;
+import io.binnacle.etcdbrctl.cli.Log;
+import java.time.Duration;
+import java.util.List;
+
+/** The program {@code binnacle} with the commands that need the backups' and the server's code. */
+public final class Main {
+    private static final Duration STOP = Duration.ofSeconds(20);
+
+    private Main() {}
+
+    /** Runs the program and exits the JVM with its exit code. SIGINT and SIGTERM interrupt the command. */
+    public static void main(String[] arguments) {
+        Console console = Console.ofProcess();
+        Log log = new Log(console.err(), Log.INFO);
+        Thread command = Thread.currentThread();
+        Runtime.getRuntime()
+                .addShutdownHook(Threads.platform("stop", log::error).unstarted(() -> stop(command)));
+        Threads.platform("heap", log::error).daemon().start(HeapGrowth::restrain);
+        command.setUncaughtExceptionHandler((_, bug) -> {
+            log.error("binnacle failed unexpectedly", bug);
+            Runtime.getRuntime().halt(2);
+        });
+        Runtime.getRuntime().halt(run(NativeLine.of(arguments), console));
+    }
+
+    /** Runs a command line and returns the exit code. Interrupting the thread stops the command as a signal does. */
+    public static int run(List<String> arguments, Console console) {
+        return Binnacle.run(arguments, console, ConsoleCommand.command(), Binnacle.get());
+    }
+
+    /** Gives the command the time to remove its temporary files. */
+    private static void stop(Thread command) {
+        command.interrupt();
+        try {
+            command.join(STOP);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.binnacle.console;
+
+import io.binnacle.archive.Archive;
+import io.binnacle.base.Check;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Flag;
+import io.binnacle.base.command.FlagType;
+import io.binnacle.base.command.FlagValues;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.client.etcd.ClientConfig;
+import io.binnacle.console.source.Connection;
+import io.binnacle.console.source.Source;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.inspect.ArchiveFlags;
+import io.binnacle.etcdbrctl.restore.DecoderFlags;
+import io.binnacle.etcdbrctl.restore.KeySelection;
+import io.binnacle.etcdbrctl.store.Scratch;
+import io.binnacle.etcdbrctl.store.StoreFlags;
+import io.binnacle.etcdbrctl.store.StoreSettings;
+import io.binnacle.etcdctl.ConnectionFlags;
+import io.binnacle.io.DataLayout;
+import io.binnacle.kubernetes.Decoder;
+import io.binnacle.restore.MalformedDatabase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The flags that say what to look at. etcdctl's are on the root command. */
+final class SourceFlags {
+    /** Flags of the store that only a writer needs, and those of the secondary store. */
+    private static final Pattern RARE = Pattern.compile("secondary-.*|compress.*|.*(upload|chunk).*|ignore-journal");
+
+    private SourceFlags() {}
+
+    static Flag[] flags() {
+        Stream<Flag> own = Stream.of(
+                Flag.of(
+                        FlagType.STRING,
+                        "snapshot",
+                        "",
+                        "look at this snapshot file or directory of a stopped member, instead of a cluster"),
+                KeySelection.KUBERNETES_PREFIX,
+                DecoderFlags.ENCRYPTION_CONFIG);
+        Stream<Flag> store = Arrays.stream(ArchiveFlags.flags())
+                .map(flag -> RARE.matcher(flag.name()).matches() ? flag.hide() : flag);
+        return Stream.concat(own, store).toArray(Flag[]::new);
+    }
+
+    /** Reads no key, and does not connect yet. */
+    static Source open(Invocation call) throws CommandFailure {
+        FlagValues flags = call.flags();
+        Decoder decoder = DecoderFlags.read(flags);
+        Path file = flags.given("snapshot") ? file(call) : null;
+        Connection connection = file == null ? connection(call) : null;
+        StoreSettings store = StoreFlags.PRIMARY.read(flags, call.console());
+        Archive archive = store.isConfigured() ? ArchiveFlags.openExisting(call) : null;
+        try {
+            Scratch scratch = Scratch.in(store.tempDirectory());
+            if (connection != null) return Source.of(connection, archive, decoder, scratch, Log.of(call));
+            try {
+                return Source.of(Check.present(file), archive, decoder, scratch, Log.of(call));
+            } catch (IOException unreadable) {
+                scratch.close();
+                String advice = unreadable instanceof MalformedDatabase
+                        ? "--snapshot takes what etcdctl snapshot save wrote, unpacked"
+                        : "if a member is using it, give --endpoints instead";
+                throw CommandFailure.of(1, Log.describe(unreadable) + ": " + advice);
+            }
+        } catch (IOException failure) {
+            throw CommandFailure.of(1, Log.describe(failure) + ": check --snapstore-temp-directory");
+        }
+    }
+
+    private static Connection connection(Invocation call) throws CommandFailure {
+        ClientConfig config = ConnectionFlags.read(call);
+        long nanos = call.flags().nanos("command-timeout");
+        if (nanos <= 0) throw CommandFailure.of(1, "--command-timeout must be positive");
+        return new Connection(config, call.console(), nanos);
+    }
+
+    private static Path file(Invocation call) throws CommandFailure {
+        String name = call.flags().string("snapshot");
+        if (name.isEmpty()) throw CommandFailure.of(1, "--snapshot is empty");
+        if (call.flags().given("endpoints")) throw CommandFailure.of(1, "give --snapshot or --endpoints, not both");
+        Path given = call.console().file(name);
+        Path file = Files.isDirectory(given) ? given.resolve(DataLayout.DATABASE) : given;
+        if (!Files.isRegularFile(file)) throw CommandFailure.of(1, "--snapshot: there is no file " + file);
+        return file;
+    }
+}

@@ -1,0 +1,129 @@
+package io.binnacle.console.api;
+
+import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.Compare;
+import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.etcdserverpb.RequestOp;
+import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.api.etcdserverpb.TxnResponse;
+import io.binnacle.api.kv.KeyValue;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.base.command.RawText;
+import io.binnacle.base.json.JsonObject;
+import io.binnacle.base.json.JsonWriter;
+import io.binnacle.base.status.Words;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.console.source.Keys;
+import io.binnacle.console.source.Moment;
+import io.binnacle.console.source.Problem;
+import io.binnacle.console.source.Source;
+import io.binnacle.console.web.Query;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.restore.LiveCluster;
+import io.binnacle.kubernetes.Decoded;
+import io.binnacle.kubernetes.Format;
+import io.binnacle.kubernetes.Metadata;
+import io.binnacle.kubernetes.Plain;
+import io.binnacle.kubernetes.View;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** Shows one key, and writes one if it is still as the page saw it. */
+public record Pairs(Source source, Log log) {
+    /** The key with its decoded value. */
+    public String get(Query query) throws IOException {
+        Bytes key = query.key("key");
+        String as = query.word("as", "yaml", "json", "hex");
+        Moment moment = source.at(query.text("at"));
+        KeyValue pair = moment.get(key);
+        if (pair == null) throw Problem.missing("the key does not exist at revision " + moment.revision());
+        Decoded decoded = source.decoder().decode(key, pair.value(), pair.modRevision());
+        Decoded shown = query.flag("reveal") ? decoded.revealed() : decoded;
+        JsonWriter json = new JsonWriter(new StringBuilder())
+                .open('{')
+                .field("shown", moment.json())
+                .field("key", Keys.text(key))
+                .field("createRevision", pair.createRevision())
+                .field("modRevision", pair.modRevision())
+                .field("version", pair.version())
+                .field("lease", pair.lease() == 0 ? null : Long.toHexString(pair.lease()))
+                .field("bytes", pair.value().length())
+                .field("editable", editable(pair, shown));
+        View view = new View(as.equals("json") ? View.Syntax.JSON : View.Syntax.YAML, query.flag("managedFields"));
+        boolean hex = as.equals("hex") && !shown.isMasked();
+        json.name("value")
+                .open('{')
+                .field("format", Words.of(shown.format()))
+                .field("syntax", hex ? "hex" : shown.language(view))
+                .field("text", hex ? Plain.hex(pair.value()) : shown.text(view))
+                .field("masked", shown.isMasked())
+                .field("encryption", shown.encryption().isEmpty() ? null : shown.encryption())
+                .field("note", shown.note().isEmpty() ? null : shown.note())
+                .field("object", object(shown.metadata()));
+        return json.close('}').close('}').toString();
+    }
+
+    private static @Nullable JsonObject object(@Nullable Metadata metadata) {
+        if (metadata == null) return null;
+        return new JsonObject()
+                .put("apiVersion", metadata.apiVersion())
+                .put("kind", metadata.kind())
+                .put("namespace", metadata.namespace())
+                .put("name", metadata.name())
+                .put("uid", metadata.uid());
+    }
+
+    /** A browser's text field would turn a carriage return into a line feed. */
+    private @Nullable String editable(KeyValue pair, Decoded shown) {
+        boolean plain = (shown.format() == Format.TEXT || shown.format() == Format.JSON)
+                && shown.encryption().isEmpty()
+                && !shown.isMasked()
+                && !isKubernetes(pair.key());
+        String text = plain ? RawText.of(pair.value()) : "";
+        return plain && RawText.isUtf8(text) && !text.contains("\r") ? text : null;
+    }
+
+    private boolean isKubernetes(Bytes key) {
+        return key.startsWith(Bytes.utf8(source.decoder().prefix()));
+    }
+
+    /** Creates a key or gives it a new value. It keeps its lease. */
+    public String put(Query query) throws IOException {
+        if (!query.has("value")) throw Problem.invalid("value is missing");
+        PutRequest.Builder put = PutRequest.newBuilder()
+                .setKey(LiveCluster.wire(query.key("key")))
+                .setValue(ByteString.copyFromUtf8(query.text("value")))
+                .setIgnoreLease(query.number("modRevision", 0, Long.MAX_VALUE) > 0);
+        return write(query, RequestOp.newBuilder().setRequestPut(put), "put");
+    }
+
+    /** Deletes a key. */
+    public String delete(Query query) throws IOException {
+        DeleteRangeRequest.Builder delete = DeleteRangeRequest.newBuilder().setKey(LiveCluster.wire(query.key("key")));
+        return write(query, RequestOp.newBuilder().setRequestDeleteRange(delete), "deleted");
+    }
+
+    private String write(Query query, RequestOp.Builder write, String done) throws IOException {
+        Bytes key = query.key("key");
+        if (query.text("modRevision").isEmpty()) throw Problem.invalid("modRevision is missing");
+        if (isKubernetes(key)) {
+            throw new Problem(Problem.Kind.FORBIDDEN, "this key is the API server's: change the object with kubectl");
+        }
+        TxnRequest guarded = TxnRequest.newBuilder()
+                .addCompare(Compare.newBuilder()
+                        .setKey(LiveCluster.wire(key))
+                        .setTarget(Compare.CompareTarget.MOD)
+                        .setModRevision(query.number("modRevision", 0, Long.MAX_VALUE)))
+                .addSuccess(write)
+                .build();
+        TxnResponse result = Check.present(source.connection()).call(Rpc.txn(), guarded);
+        if (!result.getSucceeded()) {
+            throw new Problem(Problem.Kind.CONFLICT, "somebody has changed the key meanwhile: load it again");
+        }
+        long revision = result.getHeader().getRevision();
+        log.info(done + " " + Keys.text(key) + " at revision " + revision);
+        return new JsonObject().put("revision", revision).toString();
+    }
+}

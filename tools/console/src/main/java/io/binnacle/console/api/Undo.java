@@ -1,0 +1,209 @@
+package io.binnacle.console.api;
+
+import io.binnacle.api.kv.KeyValue;
+import io.binnacle.archive.history.Entry;
+import io.binnacle.archive.history.Scope;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.base.command.RawText;
+import io.binnacle.base.json.JsonObject;
+import io.binnacle.base.json.JsonWriter;
+import io.binnacle.base.status.Words;
+import io.binnacle.console.source.Connection;
+import io.binnacle.console.source.Edit;
+import io.binnacle.console.source.Keys;
+import io.binnacle.console.source.Lease;
+import io.binnacle.console.source.Moment;
+import io.binnacle.console.source.Problem;
+import io.binnacle.console.source.Source;
+import io.binnacle.console.web.Query;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.restore.Difference;
+import io.binnacle.etcdbrctl.restore.KeySelection;
+import io.binnacle.etcdbrctl.restore.LiveCluster;
+import io.binnacle.etcdbrctl.restore.PutBack;
+import io.binnacle.etcdbrctl.store.Scratch;
+import io.binnacle.mvcc.index.KeyRange;
+import io.binnacle.restore.OrderedPairs;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Puts the past back with {@code put-back}'s engine: first a plan to look at, then its guarded writes. */
+public final class Undo implements Closeable {
+    private static final int PLANS_MAX = 4;
+    private static final int KEYS_MAX = 1_000;
+    private static final long PLAN_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
+    private static final int LEASES_MAX = 10_000;
+
+    /** As {@code put-back --default-lease-ttl}. */
+    private static final long LEASE_SECONDS = 3600;
+
+    /** It needs nothing of the past any more, which may be gone when it is applied. */
+    private record Plan(PutBack writes, Scratch directory, Map<Long, Long> ttls, String danger, long madeNanos)
+            implements Closeable {
+        @Override
+        public void close() throws IOException {
+            try (directory) {
+                writes.close();
+            }
+        }
+    }
+
+    private final Source source;
+    private final Log log;
+    private final LinkedHashMap<String, Plan> plans = new LinkedHashMap<>();
+
+    /** Takes the log that is told of each write. */
+    public Undo(Source source, Log log) {
+        this.source = source;
+        this.log = log;
+    }
+
+    /** Compares some keys with a moment, and keeps the writes that lead back to it. */
+    public String plan(Query query) throws IOException {
+        if (source.connection() == null) {
+            throw new Problem(Problem.Kind.UNSUPPORTED, "a snapshot is never written: give --endpoints instead");
+        }
+        KeySelection keys = selection(query);
+        Moment past = query.text("at").isEmpty() ? source.at(beforeDeletion(query)) : source.at(query.text("at"));
+        List<String> warnings = new ArrayList<>();
+        Scope scope = new Scope(keys::contains, keys.shape(), source.decoder().prefix());
+        Scratch directory = Scratch.in(source.scratch());
+        PutBack writes = new PutBack(scope, query.flag("deleteNewer"), false, directory.path(), warnings::add);
+        Plan plan = new Plan(writes, directory, new HashMap<>(), "", System.nanoTime());
+        boolean kept = false;
+        try {
+            JsonWriter json = new JsonWriter(new StringBuilder()).open('{');
+            compare(json, keys, past, plan, warnings);
+            String danger = writes.danger(cluster());
+            String id = writes.changes() == 0 ? null : UUID.randomUUID().toString();
+            if (id != null) keep(id, new Plan(writes, directory, plan.ttls, danger, plan.madeNanos));
+            kept = id != null;
+            return json.field("id", id)
+                    .field("warnings", warnings)
+                    .field("danger", danger.isEmpty() ? null : danger)
+                    .close('}')
+                    .toString();
+        } finally {
+            if (!kept) plan.close();
+        }
+    }
+
+    private KeySelection selection(Query query) throws Problem {
+        if (Stream.of("key", "prefix", "namespace").filter(query::has).count() != 1) {
+            throw Problem.invalid("give one of key, prefix and namespace");
+        }
+        if (query.has("key")) return new KeySelection(KeyRange.point(query.key("key")), _ -> true, Scope.Shape.KEY);
+        if (query.has("prefix")) return new KeySelection(Keys.under(query.key("prefix")), _ -> true, Scope.Shape.RANGE);
+        return KeySelection.namespace(
+                RawText.of(query.key("namespace")), source.decoder().prefix());
+    }
+
+    /** A Kubernetes object's deletion begins when it is marked, and a namespace's when its own object is. */
+    private long beforeDeletion(Query query) throws IOException {
+        if (query.has("prefix")) throw Problem.invalid("choose the moment to put the prefix back from");
+        Bytes key = query.has("key")
+                ? query.key("key")
+                : Keys.parse(
+                        Keys.text(Bytes.utf8(source.decoder().prefix())) + "namespaces/" + query.text("namespace"));
+        long began = 0;
+        for (Edit edit : source.edits(1, source.revision("")).reversed()) {
+            if (!edit.key().equals(key)) continue;
+            boolean ending = edit.kind() == Entry.Kind.TERMINATING || (edit.kind() == Entry.Kind.DELETED && began == 0);
+            if (ending) {
+                began = edit.revision();
+            } else if (began != 0) {
+                break;
+            }
+        }
+        if (began == 0) throw Problem.missing("it was not deleted in the latest changes: choose the moment yourself");
+        return began - 1;
+    }
+
+    private void compare(JsonWriter json, KeySelection keys, Moment past, Plan plan, List<String> warnings)
+            throws IOException {
+        Moment live = source.at("");
+        List<JsonObject> rows = new ArrayList<>();
+        PutBack writes = plan.writes;
+        try (OrderedPairs now = live.pairs(keys.range(), keys.filter());
+                OrderedPairs then = past.pairs(keys.range(), keys.filter())) {
+            writes.compare(now, then, difference -> {
+                KeyValue old = difference.to();
+                if (old != null && old.lease() != 0) noteLease(old.lease(), past, plan.ttls);
+                if (rows.size() == KEYS_MAX) return;
+                rows.add(new JsonObject()
+                        .put("key", Keys.text(difference.key()))
+                        .put("change", Words.of(difference.kind())));
+            });
+        } catch (PutBack.Incomplete incomplete) {
+            throw new Problem(Problem.Kind.CONFLICT, incomplete.getMessage() + ": choose an earlier moment");
+        }
+        if (writes.foundNothing()) throw Problem.missing("no such key existed at revision " + past.revision());
+        writes.warnOfMarks();
+        if (!plan.ttls.isEmpty()) {
+            warnings.add("some keys had a lease: one that has ended starts again, for an hour if its time is unknown");
+        }
+        json.field("shown", past.json()).field("liveRevision", live.revision());
+        for (Difference.Kind kind : Difference.Kind.values()) json.field(Words.of(kind), writes.count(kind));
+        json.field("newerKept", writes.newerKept()).field("keys", rows);
+    }
+
+    private static void noteLease(long id, Moment past, Map<Long, Long> ttls) throws IOException {
+        if (ttls.containsKey(id)) return;
+        if (ttls.size() == LEASES_MAX) throw Problem.invalid("the keys have too many leases: use etcdbrctl put-back");
+        Lease lease = past.lease(id);
+        ttls.put(id, lease == null ? LEASE_SECONDS : lease.grantedSeconds());
+    }
+
+    /** It borrows the connection's client, so it is not closed. */
+    private LiveCluster cluster() throws Problem {
+        Connection connection = Check.present(source.connection());
+        return new LiveCluster(connection.client(), connection.config().endpoints(), connection.callNanos());
+    }
+
+    private synchronized void keep(String id, Plan plan) throws IOException {
+        if (plans.size() == PLANS_MAX) plans.pollFirstEntry().getValue().close();
+        plans.put(id, plan);
+    }
+
+    /** A plan is applied once. */
+    private synchronized Plan take(Query query) throws Problem {
+        Plan plan = plans.get(query.text("id"));
+        if (plan == null || System.nanoTime() - plan.madeNanos > PLAN_NANOS_MAX) {
+            throw new Problem(Problem.Kind.CONFLICT, "the plan is used or too old: look at the differences again");
+        }
+        if (!plan.danger.isEmpty() && !query.flag("force")) throw new Problem(Problem.Kind.CONFLICT, plan.danger);
+        plans.remove(query.text("id"));
+        return plan;
+    }
+
+    /** Writes what a plan showed, except the keys that have changed since. */
+    public String apply(Query query) throws IOException {
+        try (Plan plan = take(query)) {
+            List<JsonObject> skips = new ArrayList<>();
+            long written = plan.writes.write(cluster(), id -> plan.ttls.getOrDefault(id, LEASE_SECONDS), (key, why) -> {
+                if (skips.size() == KEYS_MAX) return;
+                skips.add(new JsonObject().put("key", Keys.text(key)).put("reason", why));
+            });
+            log.info("put back " + written + " of " + plan.writes.changes() + " keys");
+            return new JsonObject()
+                    .put("written", written)
+                    .put("skipped", plan.writes.changes() - written)
+                    .list("skips", skips)
+                    .toString();
+        }
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        while (!plans.isEmpty()) plans.pollFirstEntry().getValue().close();
+    }
+}

@@ -1,0 +1,129 @@
+package io.binnacle.console.demo;
+
+import io.binnacle.archive.Archive;
+import io.binnacle.archive.format.Codec;
+import io.binnacle.base.Threads;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.command.Invocation;
+import io.binnacle.base.command.Output;
+import io.binnacle.client.etcd.ClientConfig;
+import io.binnacle.client.etcd.Credentials;
+import io.binnacle.client.etcd.TlsSettings;
+import io.binnacle.console.source.Connection;
+import io.binnacle.console.source.Source;
+import io.binnacle.embedded.EtcdCluster;
+import io.binnacle.etcdbrctl.Etcdbrctl;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.store.Scratch;
+import io.binnacle.etcdbrctl.store.StoreFlags;
+import io.binnacle.kubernetes.Decoder;
+import io.binnacle.kubernetes.Keyring;
+import io.binnacle.kubernetes.KubernetesKey;
+import io.binnacle.objects.FolderStore;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Three members on the heap, their backups in a temporary folder, and data that keeps changing. */
+public final class Demo implements Closeable {
+    private static final long CALL_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final Duration STOP = Duration.ofSeconds(10);
+
+    private final Scratch scratch;
+    private final EtcdCluster cluster;
+    private final Log log;
+
+    /** Without the user's variables, which may name another cluster or store. */
+    private final Console console;
+
+    private final List<Thread> threads = new ArrayList<>();
+
+    private Demo(Scratch scratch, EtcdCluster cluster, Log log) {
+        this.scratch = scratch;
+        this.cluster = cluster;
+        this.log = log;
+        Output nowhere = new Output(OutputStream.nullOutputStream());
+        console = new Console(Map.of(), scratch.path(), InputStream.nullInputStream(), nowhere, nowhere, false);
+    }
+
+    /** Starts the members, and returns once they serve. */
+    public static Demo start(Invocation call, Log log) throws IOException, CommandFailure {
+        Scratch scratch =
+                Scratch.in(StoreFlags.PRIMARY.read(call.flags(), call.console()).tempDirectory());
+        Files.createDirectory(scratch.path().resolve("backups"));
+        EtcdCluster cluster = EtcdCluster.builder()
+                .withNodes(3)
+                .withAdditionalArgs("--auto-compaction-retention=5m", "--quota-backend-bytes=" + (8L << 30))
+                .start();
+        Demo demo = new Demo(scratch, cluster, log);
+        Connection connection = demo.connect();
+        demo.threads.add(Threads.platform("demo-backups", log::error).daemon().start(demo::backUp));
+        demo.threads.add(Threads.platform("demo-data", log::error).daemon().start(() -> demo.live(connection)));
+        return demo;
+    }
+
+    private List<String> endpoints() {
+        return cluster.clientEndpoints().stream().map(URI::toString).toList();
+    }
+
+    private Connection connect() throws CommandFailure {
+        ClientConfig config = new ClientConfig(
+                endpoints(),
+                new TlsSettings(false, "", "", "", false),
+                Credentials.NOBODY,
+                CALL_NANOS,
+                CALL_NANOS,
+                CALL_NANOS,
+                0,
+                0,
+                ClientConfig::thread);
+        return new Connection(config, console, CALL_NANOS);
+    }
+
+    /** The cluster and its backups, for the caller to close. */
+    public Source source() throws IOException, CommandFailure {
+        Archive archive = new Archive(
+                new FolderStore(scratch.path().resolve("backups")),
+                new Archive.Settings(
+                        Codec.GZIP, () -> io.binnacle.archive.format.Keyring.NONE, "demo", InstantSource.system()));
+        Decoder decoder = new Decoder(KubernetesKey.USUAL_PREFIX, Keyring.EMPTY);
+        return Source.of(connect(), archive, decoder, Scratch.in(scratch.path()), log);
+    }
+
+    private void backUp() {
+        List<String> line = List.of(
+                "snapshot",
+                "--endpoints=" + String.join(",", endpoints()),
+                "--store-folder=backups",
+                "--snapstore-temp-directory=" + scratch.path().toAbsolutePath(),
+                "--delta-snapshot-period=5s");
+        int exit = Etcdbrctl.run(line, console);
+        if (exit == 1) log.warn("the demo's backups have stopped");
+    }
+
+    /** Writes the invented data until the thread is interrupted. */
+    private void live(Connection connection) {
+        connection.close();
+    }
+
+    @Override
+    public void close() throws IOException {
+        threads.forEach(Thread::interrupt);
+        try (scratch;
+                cluster) {
+            for (Thread thread : threads) thread.join(STOP);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,247 @@
+package io.binnacle.console.source;
+
+import io.binnacle.archive.Archive;
+import io.binnacle.archive.catalog.Catalog;
+import io.binnacle.archive.catalog.Plan;
+import io.binnacle.archive.catalog.Target;
+import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.catalog.Unrestorable;
+import io.binnacle.archive.history.ChangeLog;
+import io.binnacle.archive.history.Entry;
+import io.binnacle.archive.history.Scope;
+import io.binnacle.archive.history.Stamp;
+import io.binnacle.archive.journal.Fact;
+import io.binnacle.archive.journal.Item;
+import io.binnacle.base.Bytes;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.restore.Past;
+import io.binnacle.etcdbrctl.restore.Replayed;
+import io.binnacle.etcdbrctl.store.Scratch;
+import io.binnacle.kubernetes.Decoder;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The backups of the store's history. They are only read. Thread-safe, but one thread refreshes them. */
+public final class Backups implements Closeable {
+    private static final int REPLAYS_MAX = 3;
+
+    /** A replay goes this far beyond its moment, so that the next step of a slider needs no other. */
+    private static final long AHEAD_REVISIONS = 5_000;
+
+    /**
+     * What the store held when it was last asked.
+     *
+     * @param timeline null if there is none of this cluster
+     * @param spans the revisions that can be restored, in order
+     * @param fault what is wrong, and what to do; empty if nothing is
+     */
+    public record Holdings(@Nullable Timeline timeline, List<Span> spans, String fault) {}
+
+    private record Replay(FileStore store, Scratch directory) {}
+
+    private final Archive archive;
+    private final Path scratch;
+    private final Decoder decoder;
+    private final Log log;
+    private final Journal journal = new Journal();
+    private final Jobs<Replay> replays = new Jobs<>(REPLAYS_MAX, this::dispose);
+    private final Progress progress = new Progress("Reading the backups");
+    private volatile @Nullable Holdings holdings;
+    private volatile boolean reading = true;
+
+    /** The timeline that the journal is of; null if it is not whole. */
+    private Fact.@Nullable Began journaled;
+
+    Backups(Archive archive, Path scratch, Decoder decoder, Log log) {
+        this.archive = archive;
+        this.scratch = scratch;
+        this.decoder = decoder;
+        this.log = log;
+    }
+
+    /** Where they are. */
+    public String location() {
+        return archive.location();
+    }
+
+    /** Null until the store has been asked. */
+    public @Nullable Holdings holdings() {
+        return holdings;
+    }
+
+    Journal journal() {
+        return journal;
+    }
+
+    /** Null once the changes have been read for the first time. */
+    @Nullable
+    Progress reading() {
+        return reading ? progress : null;
+    }
+
+    /** Asks the store what it holds of a cluster, or with 0 of the newest. */
+    Holdings look(long clusterId) {
+        Holdings found;
+        try {
+            found = holdings(archive.catalog(), clusterId);
+        } catch (IOException failure) {
+            found = new Holdings(null, List.of(), "cannot read the backups: " + Log.describe(failure));
+        }
+        holdings = found;
+        return found;
+    }
+
+    private Holdings holdings(Catalog catalog, long clusterId) throws IOException {
+        Timeline newest = catalog.current();
+        if (newest == null || newest.last() == 0) {
+            return new Holdings(null, List.of(), location() + " holds no backup yet");
+        }
+        long stored = newest.origin().clusterId();
+        if (clusterId != 0 && stored != 0 && stored != clusterId) {
+            String fault = "the backups are of cluster %x, but this is cluster %x: check the store and --endpoints"
+                    .formatted(stored, clusterId);
+            return new Holdings(null, List.of(), fault);
+        }
+        Predicate<Item> usable = item -> !catalog.missing(item);
+        List<Span> spans = Stream.concat(
+                        newest.spans(usable).stream()
+                                .map(span ->
+                                        new Span(span.from().last(), span.to().last(), Origin.BACKUP)),
+                        newest.rewinds(usable).stream()
+                                .map(rewind -> new Span(rewind.first(), rewind.last(), Origin.BACKUP)))
+                .sorted(Comparator.comparingLong(Span::first))
+                .toList();
+        return new Holdings(newest, spans, "");
+    }
+
+    /** Looks again, and adds the new changes to the journal. */
+    void refresh(long clusterId) {
+        Holdings found = look(clusterId);
+        Timeline timeline = found.timeline;
+        try {
+            if (timeline == null || !timeline.origin().equals(journaled)) {
+                if (journaled != null) replays.clear();
+                journaled = null;
+                journal.restart(0);
+            }
+            if (timeline != null) readJournal(timeline);
+        } catch (IOException failure) {
+            journaled = null;
+            holdings = new Holdings(timeline, found.spans, "cannot read the changes: " + Log.describe(failure));
+        }
+        reading = false;
+    }
+
+    private void readJournal(Timeline timeline) throws IOException {
+        long last = timeline.last();
+        if (journaled == null) {
+            long usual = Past.log(archive, timeline, scratch)
+                    .span(null, new Target.Latest())
+                    .first();
+            journal.restart(Math.max(usual - 1, last - Journal.EDITS_MAX));
+        }
+        long first = journal.last() + 1;
+        read(timeline, first, last, _ -> true, change -> {
+            journal.add(change.edit(null));
+            progress.set(change.revision() - first, last - first);
+        });
+        journal.reached(last);
+        journaled = timeline.origin();
+    }
+
+    /** Visits changes in order. Their bytes are valid only during the visit. */
+    void read(Timeline timeline, long first, long last, Predicate<Bytes> keys, Consumer<Change> visitor)
+            throws IOException {
+        if (first > last) return;
+        try (Scratch directory = Scratch.in(scratch)) {
+            ChangeLog changes = Past.log(archive, timeline, directory.path());
+            changes.read(
+                    changes.span(new Target.Revision(first), new Target.Revision(last)),
+                    new Scope(keys, Scope.Shape.RANGE, decoder.prefix()),
+                    entry -> {
+                        if (!(entry instanceof Entry.Edit edit)) return;
+                        Stamp at = edit.at();
+                        visitor.accept(new Change(edit.kind(), edit.pair(), at.dated() ? at.time() : null));
+                    });
+        }
+    }
+
+    /** The last revision that had been made at a time. */
+    long revisionAt(Timeline timeline, Instant time) throws IOException {
+        return plan(timeline, new Target.Time(time)).revision();
+    }
+
+    /** About when a revision was made, by the delta that holds it. */
+    @Nullable
+    Instant time(long revision) {
+        Holdings known = holdings;
+        Timeline timeline = known == null ? null : known.timeline;
+        if (timeline == null) return null;
+        return timeline.deltas().stream()
+                .filter(delta -> delta.first() <= revision && revision <= delta.last())
+                .map(Item::time)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** A database that holds a revision. */
+    FileStore store(Timeline timeline, long revision, long nanos) throws IOException {
+        Replay replay = replays.find(one -> one.store.oldest() <= revision && revision <= one.store.newest());
+        if (replay != null) return replay.store;
+        String what = "Restoring revision " + revision + " from the backups";
+        return replays.await(revision, what, nanos, told -> replay(timeline, revision, told)).store;
+    }
+
+    private Replay replay(Timeline timeline, long revision, Progress told) throws IOException {
+        Plan plan = plan(timeline, new Target.Revision(revision));
+        for (Timeline.Span span : timeline.spans(_ -> true)) {
+            if (revision < span.from().last() || revision >= span.to().last()) continue;
+            long further = Math.min(span.to().last(), revision + AHEAD_REVISIONS);
+            try {
+                Plan longer = archive.plan(new Target.Revision(further), timeline.id(), Set.of());
+                if (longer.base().equals(plan.base())) plan = longer;
+            } catch (Unrestorable _) {
+                break; // an object after the moment is missing
+            }
+        }
+        Scratch directory = Scratch.in(scratch);
+        try {
+            Replayed past = Past.replay(archive, plan, directory.path(), told::set, log::warn);
+            return new Replay(new FileStore(past.database(), past::leaseTtl, directory.path()), directory);
+        } catch (IOException | RuntimeException failure) {
+            directory.close();
+            throw failure;
+        }
+    }
+
+    private Plan plan(Timeline timeline, Target target) throws IOException {
+        try {
+            return archive.plan(target, timeline.id(), Set.of());
+        } catch (Unrestorable why) {
+            throw new Problem(Problem.Kind.GONE, Log.describe(why));
+        }
+    }
+
+    private void dispose(Replay replay) {
+        try (Scratch _ = replay.directory) {
+            replay.store.close();
+        } catch (IOException failure) {
+            log.warn("cannot remove a restored database: " + Log.describe(failure));
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        replays.close();
+        archive.close();
+    }
+}

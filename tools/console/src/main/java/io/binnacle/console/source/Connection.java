@@ -1,0 +1,229 @@
+package io.binnacle.console.source;
+
+import com.google.protobuf.MessageLite;
+import io.binnacle.api.etcdserverpb.StatusRequest;
+import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Console;
+import io.binnacle.client.ChannelSettings;
+import io.binnacle.client.Code;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.ClientConfig;
+import io.binnacle.client.etcd.Method;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdctl.ConnectionFlags;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connection to a cluster. It stays with one member while that answers, because members are at different revisions
+ * and the console reads without a quorum. Thread-safe.
+ */
+public final class Connection implements AutoCloseable {
+    private static final int RESPONSE_BYTES_MAX = 32 << 20;
+    private static final long TOKEN_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
+    private static final Pattern DIAL_ERROR = Pattern.compile(
+            "latest balancer error: connection error: desc = \"(?:transport: )?(?:Error while dialing: )?(.*)\"");
+
+    private final ClientConfig config;
+    private final Console console;
+    private final long callNanos;
+    private final ReentrantLock dialing = new ReentrantLock();
+    private volatile @Nullable Client client;
+    private volatile long loginNanos = System.nanoTime();
+
+    /** The one to dial next. */
+    private volatile int endpoint;
+
+    /** Checks the TLS files, and does not connect yet. */
+    public Connection(ClientConfig given, Console console, long callNanos) throws CommandFailure {
+        config = new ClientConfig(
+                given.endpoints(),
+                given.tls(),
+                given.credentials(),
+                given.dialNanos(),
+                given.keepaliveNanos(),
+                given.keepaliveTimeoutNanos(),
+                given.sendBytesMax(),
+                given.receiveBytesMax() > 0 ? given.receiveBytesMax() : RESPONSE_BYTES_MAX,
+                given.threads());
+        this.console = console;
+        this.callNanos = callNanos;
+        var _ = ConnectionFlags.transport(config, console);
+    }
+
+    /** The settings. */
+    public ClientConfig config() {
+        return config;
+    }
+
+    /** How long a call may take. */
+    public long callNanos() {
+        return callNanos;
+    }
+
+    /** The endpoints, for people. */
+    public String name() {
+        return String.join(",", config.endpoints());
+    }
+
+    /** How to reach some members of the cluster. */
+    public ChannelSettings transport(List<String> endpoints) throws Problem {
+        try {
+            return ConnectionFlags.transport(config.at(endpoints), console);
+        } catch (CommandFailure unusable) {
+            throw new Problem(Problem.Kind.UNAVAILABLE, Log.describe(unusable));
+        }
+    }
+
+    /** Makes a call. One that is safe to repeat is tried once more if its member is lost. */
+    public <Q extends MessageLite, R extends MessageLite> R call(Method<Q, R> method, Q request) throws Problem {
+        try {
+            return attempt(method, request);
+        } catch (RpcFailure failure) {
+            throw problem(failure);
+        }
+    }
+
+    /** The same for a caller that knows what some failures mean. */
+    <Q extends MessageLite, R extends MessageLite> R attempt(Method<Q, R> method, Q request)
+            throws RpcFailure, Problem {
+        for (boolean again = method.repeatable(); ; again = false) {
+            Client used = client();
+            try {
+                used.reach(callNanos); // a call would wait for the member to return
+                return used.unary(method, request, callNanos);
+            } catch (InterruptedException _) {
+                throw Pace.interrupted();
+            } catch (RpcFailure failure) {
+                if (!isLoss(method, failure)) throw failure;
+                leave(used);
+                if (!again) throw failure;
+            }
+        }
+    }
+
+    /** Without a quorum, other calls than reads of keys fail or take long at every member. */
+    private static boolean isLoss(Method<?, ?> method, RpcFailure failure) {
+        if (failure.is("etcdserver: rpc not supported for learner")) return true;
+        if (failure.code() == Code.DEADLINE_EXCEEDED) return method.equals(Rpc.range());
+        return (failure.code() == Code.UNAVAILABLE || failure.code() == Code.CANCELLED)
+                && !failure.description().startsWith("etcdserver: ");
+    }
+
+    /** The client of the current member, or of the next one that answers. It stays this object's. */
+    public Client client() throws Problem {
+        Client current = client;
+        if (current != null) return current;
+        try {
+            if (!dialing.tryLock(callNanos, TimeUnit.NANOSECONDS)) {
+                throw new Problem(Problem.Kind.UNAVAILABLE, "no member answers at " + name());
+            }
+            try {
+                current = client;
+                if (current == null) current = dialAny();
+                client = current;
+                return current;
+            } finally {
+                dialing.unlock();
+            }
+        } catch (InterruptedException _) {
+            throw Pace.interrupted();
+        }
+    }
+
+    /** A token that every member takes, or the empty text. A member forgets one that it has not seen for minutes. */
+    public String token() throws Problem {
+        Client current = client();
+        try {
+            if (config.credentials().login() && System.nanoTime() - loginNanos > TOKEN_NANOS_MAX) {
+                current.login(callNanos);
+                loginNanos = System.nanoTime();
+            }
+            return current.token();
+        } catch (RpcFailure failure) {
+            throw problem(failure);
+        }
+    }
+
+    private Client dialAny() throws Problem, InterruptedException {
+        for (int left = config.endpoints().size(); ; left--) {
+            int at = endpoint;
+            endpoint = (at + 1) % config.endpoints().size();
+            try {
+                return dial(config.endpoints().get(at));
+            } catch (RpcFailure failure) {
+                if (left == 1) throw problem(failure);
+            }
+        }
+    }
+
+    private Client dial(String url) throws Problem, RpcFailure, InterruptedException {
+        Client dialed = Client.open(config.at(List.of(url)), transport(List.of(url)), (_, _, _, _) -> {});
+        boolean ready = false;
+        try {
+            dialed.reach(config.dialNanos());
+            if (config.credentials().login()) dialed.login(callNanos);
+            ready = true;
+            return dialed;
+        } finally {
+            if (!ready) dialed.close();
+        }
+    }
+
+    /** Gives up a member that has no leader, if another one has. */
+    void seekLeader(Client leaderless) throws Problem, InterruptedException {
+        for (int at = 0; at < config.endpoints().size(); at++) {
+            try (Client other = dial(config.endpoints().get(at))) {
+                StatusResponse status = other.unary(Rpc.status(), StatusRequest.getDefaultInstance(), callNanos);
+                if (status.getLeader() == 0 || status.getIsLearner()) continue;
+            } catch (RpcFailure _) {
+                continue; // it is no better
+            }
+            endpoint = at;
+            leave(leaderless);
+            return;
+        }
+    }
+
+    /** Gives up a member, so that the next call goes to another one if there is any. */
+    void leave(Client lost) {
+        dialing.lock();
+        try {
+            if (lost.equals(client)) client = null;
+        } finally {
+            dialing.unlock();
+        }
+        lost.close();
+    }
+
+    /** Says where a call failed, why, and what to do. */
+    Problem problem(RpcFailure failure) {
+        String said = failure.description();
+        if (said.endsWith("required revision has been compacted")) {
+            return new Problem(Problem.Kind.GONE, "the cluster has just compacted that moment: choose it again");
+        }
+        if (said.endsWith("permission denied") || said.endsWith("user name is empty")) {
+            return new Problem(
+                    Problem.Kind.FORBIDDEN,
+                    said + ": start the console with --user or --cert of a user with the root role");
+        }
+        if (failure.code() == Code.INVALID_ARGUMENT) return Problem.invalid(said);
+        String hint = failure.hint();
+        if (hint.isEmpty() && failure.code() == Code.DEADLINE_EXCEEDED) hint = "the cluster may have no quorum";
+        return new Problem(
+                Problem.Kind.UNAVAILABLE,
+                name() + ": " + DIAL_ERROR.matcher(said).replaceFirst("$1") + (hint.isEmpty() ? "" : ": " + hint));
+    }
+
+    @Override
+    public void close() {
+        Client current = client;
+        if (current != null) leave(current);
+    }
+}

@@ -1,0 +1,40 @@
+package io.binnacle.console.source;
+
+import io.binnacle.archive.history.Entry;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.json.JsonWriter;
+import java.time.Instant;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A change without its value.
+ *
+ * @param before the key as it was; null if the backups tell of the change, which do not say
+ * @param timeMillis Unix time, or 0 if it is unknown
+ */
+public record Edit(
+        long revision,
+        Entry.Kind kind,
+        Stat after,
+        @Nullable Stat before,
+        long timeMillis) {
+    /** The key. */
+    public Bytes key() {
+        return after.key();
+    }
+
+    /** When it was made, if that is known. */
+    public @Nullable Instant time() {
+        return timeMillis == 0 ? null : Instant.ofEpochMilli(timeMillis);
+    }
+
+    /** Writes the fields of a change. */
+    public JsonWriter fields(JsonWriter json) {
+        return json.field("revision", revision)
+                .field("time", time())
+                .field("key", Keys.text(key()))
+                .field("kind", kind.name().toLowerCase(Locale.ROOT))
+                .field("bytes", after.bytes());
+    }
+}

@@ -1,0 +1,402 @@
+package io.binnacle.console.source;
+
+import io.binnacle.api.kv.KeyValue;
+import io.binnacle.archive.Archive;
+import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.history.Times;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Threads;
+import io.binnacle.base.json.JsonObject;
+import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.etcdbrctl.store.Scratch;
+import io.binnacle.kubernetes.Decoder;
+import io.binnacle.mvcc.index.KeyRange;
+import io.binnacle.restore.Database;
+import io.binnacle.restore.DatabaseFacts;
+import io.binnacle.restore.OrderedPairs;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** A store and its backups as one history. Thread-safe. */
+public final class Source implements Closeable {
+    /** How long a request waits for work in the background. */
+    static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private static final int INDEXES_MAX = 2;
+    private static final long VALUES_BYTES_MAX = 32 << 20;
+    private static final Duration BACKUPS_PERIOD = Duration.ofSeconds(10);
+
+    private interface Routine {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private final Store store;
+    private final String name;
+    private final @Nullable Backups backups;
+    private final Changes changes;
+    private final Scratch scratch;
+    private final Log log;
+    private final Mirror mirror = new Mirror();
+    private final Jobs<KeyIndex> indexes = new Jobs<>(INDEXES_MAX, _ -> {});
+    private final List<Thread> threads = new CopyOnWriteArrayList<>();
+
+    private Source(Store store, String name, @Nullable Archive archive, Decoder decoder, Scratch scratch, Log log) {
+        this.store = store;
+        this.name = name;
+        this.scratch = scratch;
+        this.log = log;
+        changes = new Changes(decoder);
+        backups = archive == null ? null : new Backups(archive, scratch.path(), decoder, log);
+    }
+
+    /** A running cluster. Takes ownership of the connection, the archive and the directory. */
+    public static Source of(
+            Connection connection, @Nullable Archive archive, Decoder decoder, Scratch scratch, Log log) {
+        return new Source(new ClusterStore(connection), connection.name(), archive, decoder, scratch, log);
+    }
+
+    /** A database file. Once it is open, the source owns the archive and the directory. */
+    public static Source of(Path file, @Nullable Archive archive, Decoder decoder, Scratch scratch, Log log)
+            throws IOException {
+        Database database = Database.open(file);
+        FileStore store = new FileStore(database, database::leaseTtl, scratch.path());
+        return new Source(store, file.toString(), archive, decoder, scratch, log);
+    }
+
+    /** Starts to read all names and the latest changes. Until then, only single keys and ranges can be had. */
+    public void follow() {
+        start("mirror", () -> {
+            switch (store) {
+                case ClusterStore cluster -> new Follower(cluster, mirror, changes, indexes::clear).run();
+                case FileStore file -> file.mirror(mirror, changes);
+            }
+        });
+        if (backups == null) return;
+        start("backups", () -> {
+            while (true) {
+                backups.refresh(clusterId());
+                Thread.sleep(BACKUPS_PERIOD);
+            }
+        });
+    }
+
+    private void start(String job, Routine routine) {
+        Threads.Report report = (message, bug) -> {
+            mirror.stall(new Problem(Problem.Kind.INTERNAL, message + ": see the console's output"));
+            log.error(message, bug);
+        };
+        threads.add(Threads.platform(job, report).daemon().start(() -> {
+            try {
+                routine.run();
+            } catch (IOException failure) {
+                mirror.stall(Problem.of(failure));
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        }));
+    }
+
+    /** 0 for a file, and while the cluster does not answer. */
+    private long clusterId() {
+        try {
+            return store instanceof ClusterStore cluster ? cluster.header().getClusterId() : 0;
+        } catch (Problem _) {
+            return 0;
+        }
+    }
+
+    /** The endpoints, or the file. */
+    public String name() {
+        return name;
+    }
+
+    /** Decodes its values. */
+    public Decoder decoder() {
+        return changes.decoder();
+    }
+
+    /** Null for a file. */
+    public @Nullable Connection connection() {
+        return store instanceof ClusterStore cluster ? cluster.connection() : null;
+    }
+
+    /** Null for a cluster. */
+    public @Nullable DatabaseFacts facts() {
+        return store instanceof FileStore file ? file.facts() : null;
+    }
+
+    /** Null without a store of backups. */
+    public @Nullable Backups backups() {
+        return backups;
+    }
+
+    /** A private directory for temporary files. */
+    public Path scratch() {
+        return scratch.path();
+    }
+
+    /** Why changes do not arrive just now, or null. */
+    public @Nullable Problem stalled() {
+        return mirror.stalled();
+    }
+
+    private Origin origin() {
+        return store instanceof FileStore ? Origin.SNAPSHOT : Origin.CLUSTER;
+    }
+
+    /** The store's own revisions; null if it does not answer, and the backups may. */
+    private @Nullable Span held() throws IOException {
+        try {
+            return new Span(store.oldest(), store.newest(), origin());
+        } catch (Problem problem) {
+            if (problem.kind() != Problem.Kind.UNAVAILABLE || timeline() == null) throw problem;
+            return null;
+        }
+    }
+
+    private Backups.@Nullable Holdings holdings() {
+        if (backups == null) return null;
+        Backups.Holdings known = backups.holdings();
+        return known == null ? backups.look(clusterId()) : known;
+    }
+
+    private @Nullable Timeline timeline() {
+        Backups.Holdings known = holdings();
+        return known == null ? null : known.timeline();
+    }
+
+    /** What can be shown, in order; never nothing. */
+    public List<Span> spans() throws IOException {
+        Span held = held();
+        Backups.Holdings known = holdings();
+        long end = held == null ? Long.MAX_VALUE : held.first() - 1;
+        List<Span> spans = new ArrayList<>();
+        for (Span span : known == null ? List.<Span>of() : known.spans()) {
+            if (span.first() > end) continue;
+            boolean joins = !spans.isEmpty() && spans.getLast().last() + 1 >= span.first();
+            spans.add(new Span(
+                    joins ? spans.removeLast().first() : span.first(), Math.min(span.last(), end), Origin.BACKUP));
+        }
+        if (held != null) spans.add(held);
+        if (spans.isEmpty()) throw new Problem(Problem.Kind.UNAVAILABLE, "neither " + name + " nor a backup answers");
+        return spans;
+    }
+
+    /** The oldest revision that can be shown. */
+    public long first() throws IOException {
+        return spans().getFirst().first();
+    }
+
+    /** The newest revision that can be shown. */
+    public long last() throws IOException {
+        return spans().getLast().last();
+    }
+
+    /** The revision that a text names: a number, a time, or nothing for the present. */
+    public long revision(String moment) throws IOException {
+        if (moment.isEmpty()) return store.newest();
+        if (moment.matches("[0-9]{1,18}")) return Math.max(1, Long.parseLong(moment));
+        try {
+            return revisionAt(new Times(Instant.now(), ZoneId.systemDefault()).parse(moment));
+        } catch (Times.Unclear _) {
+            throw Problem.invalid("a moment is a revision, or a time such as 2026-05-04T03:00:00Z");
+        }
+    }
+
+    private long revisionAt(Instant time) throws IOException {
+        if (!time.isBefore(Instant.now())) return last();
+        if (!threads.isEmpty()) {
+            for (Edit edit : edits(1, last()).reversed()) {
+                Instant made = edit.time();
+                if (made != null && !made.isAfter(time)) return edit.revision();
+            }
+        }
+        Timeline timeline = timeline();
+        if (backups != null && timeline != null) return backups.revisionAt(timeline, time);
+        throw new Problem(
+                Problem.Kind.GONE, "no change is known by " + time + ", because etcd keeps no times: give a revision");
+    }
+
+    /** The moment that a text names, as for {@link #revision}. */
+    public Moment at(String moment) throws IOException {
+        return moment.isEmpty() ? inStore(store.newest()) : at(revision(moment));
+    }
+
+    /** The moment after a revision, from the store or else from the backups. */
+    public Moment at(long revision) throws IOException {
+        Span held = held();
+        if (held != null && revision > held.last()) {
+            throw Problem.invalid("revision " + revision + " lies ahead: the newest is " + held.last());
+        }
+        if (held != null && revision >= held.first()) return inStore(revision);
+        Timeline timeline = timeline();
+        if (backups == null || timeline == null) {
+            Backups.Holdings known = holdings();
+            throw new Problem(
+                    Problem.Kind.GONE,
+                    "revision " + revision + " is compacted, and the oldest is " + store.oldest() + ": "
+                            + (known == null ? "for earlier ones, name the store of backups" : known.fault()));
+        }
+        FileStore past = backups.store(timeline, revision, WAIT_NANOS);
+        return new Moment(past, Origin.BACKUP, revision, time(revision), nanos -> scanned(past, revision, nanos));
+    }
+
+    private Moment inStore(long revision) {
+        return new Moment(store, origin(), revision, time(revision), nanos -> {
+            KeyIndex index = threads.isEmpty() && nanos > 0 ? null : mirror.at(revision, nanos);
+            return index == null ? scanned(store, revision, nanos) : index;
+        });
+    }
+
+    /** An index that the mirror cannot give. */
+    private KeyIndex scanned(Store from, long revision, long nanos) throws IOException {
+        return indexes.await(revision, "Reading the keys of revision " + revision, nanos, progress -> {
+            IndexBuilder index = new IndexBuilder(KeyIndex.EMPTY);
+            try (OrderedPairs pairs = from.pairs(revision, KeyRange.ALL, _ -> true)) {
+                long count = 0;
+                for (KeyValue pair; (pair = pairs.next()) != null; progress.set(++count, 0)) index.put(Stat.of(pair));
+            }
+            return index.build();
+        });
+    }
+
+    /** About when a revision was made, or null if nothing tells. */
+    public @Nullable Instant time(long revision) {
+        Instant time = backups == null ? null : backups.journal().time(revision);
+        if (time == null) time = mirror.journal().time(revision);
+        return time == null && backups != null ? backups.time(revision) : time;
+    }
+
+    /** Null once the latest changes have been read; else how far that has come. */
+    public @Nullable JsonObject reading(long last) throws IOException {
+        Progress ofBackups = backups == null ? null : backups.reading();
+        if (ofBackups != null) return ofBackups.json();
+        try {
+            mirror.awaitJournal(last, WAIT_NANOS / 4);
+            return null;
+        } catch (Preparing preparing) {
+            return preparing.progress();
+        } catch (Problem _) {
+            return null; // see stalled()
+        }
+    }
+
+    /** The first revision whose changes {@link #edits} has. */
+    public long firstEdited() {
+        long own = mirror.journal().start() == 0
+                ? Long.MAX_VALUE
+                : mirror.journal().start() + 1;
+        if (backups == null || backups.journal().last() == 0) return own;
+        return Math.min(own, backups.journal().start() + 1);
+    }
+
+    /** The last revision whose changes have arrived. */
+    public long lastEdited() {
+        return Math.max(
+                mirror.journal().last(), backups == null ? 0 : backups.journal().last());
+    }
+
+    /** The changes of these revisions among the latest, in order. Waits until they have arrived, if they can. */
+    public List<Edit> edits(long first, long last) throws IOException {
+        try {
+            if (backups == null || backups.journal().last() < last) mirror.awaitJournal(last, WAIT_NANOS);
+        } catch (Problem stalled) {
+            if (firstEdited() == Long.MAX_VALUE) throw stalled;
+        }
+        return editsSoFar(first, last);
+    }
+
+    /** The same without waiting. Where both have a change, the backups know its time. */
+    public List<Edit> editsSoFar(long first, long last) {
+        Journal own = mirror.journal();
+        long ownLast = Math.min(last, own.last());
+        if (backups == null) return own.between(first, ownLast);
+        long start = backups.journal().start();
+        long end = Math.max(start, backups.journal().last());
+        List<Edit> edits = new ArrayList<>(own.between(first, Math.min(ownLast, start)));
+        edits.addAll(backups.journal().between(first, Math.min(last, end)));
+        edits.addAll(own.between(Math.max(first, end + 1), ownLast));
+        return edits;
+    }
+
+    /** The changes up to a revision whose earlier values the store itself still holds. */
+    public List<Edit> uncompacted(long last) throws IOException {
+        Span held = held();
+        if (held == null || last <= held.first()) return List.of();
+        mirror.awaitJournal(last, WAIT_NANOS);
+        return mirror.journal().between(held.first() + 1, last);
+    }
+
+    /** Those of {@link #edits} that concern some keys, newest first and with their values, as far as they fit. */
+    public List<Change> changes(Predicate<Bytes> keys, long first, long last, int countMax) throws IOException {
+        Span held = held();
+        Timeline timeline = timeline();
+        List<Change> found = new ArrayList<>();
+        List<Edit> compacted = new ArrayList<>();
+        long bytes = 0;
+        for (Edit edit : edits(first, last).reversed()) {
+            if (found.size() + compacted.size() == countMax || bytes > VALUES_BYTES_MAX) break;
+            if (!keys.test(edit.key())) continue;
+            bytes += edit.after().bytes();
+            if (held == null || edit.revision() < held.first()) {
+                compacted.add(edit);
+            } else {
+                KeyValue pair = edit.after().exists()
+                        ? store.get(edit.key(), edit.revision(), edit.revision())
+                        : new KeyValue(edit.key(), 0, edit.revision(), 0, Bytes.EMPTY, 0);
+                if (pair != null) found.add(new Change(edit.kind(), pair, edit.time()));
+            }
+        }
+        if (backups == null || timeline == null || compacted.isEmpty()) return found;
+        List<Change> older = new ArrayList<>();
+        long from = compacted.getLast().revision();
+        Set<Bytes> wanted = compacted.stream().map(Edit::key).collect(Collectors.toSet());
+        backups.read(timeline, from, compacted.getFirst().revision(), wanted::contains, change -> {
+            older.add(new Change(change.kind(), KeyValue.decode(change.pair().encoded()), change.time()));
+        });
+        found.addAll(older.reversed().subList(0, Math.min(older.size(), compacted.size())));
+        return found;
+    }
+
+    /** One key's changes up to a revision, newest first. Before the latest changes, it follows the key's versions. */
+    public List<Change> history(Bytes key, long last, int countMax) throws IOException {
+        List<Change> found = changes(key::equals, 1, last, countMax);
+        Span held = held();
+        long bytes =
+                found.stream().mapToLong(one -> one.pair().value().length()).sum();
+        while (held != null && found.size() < countMax && bytes <= VALUES_BYTES_MAX) {
+            if (!found.isEmpty() && found.getLast().pair().version() == 1) break;
+            long before = found.isEmpty() ? last : found.getLast().revision() - 1;
+            KeyValue pair = store.get(key, Math.clamp(before, held.first(), held.last()), 0);
+            if (pair == null || pair.modRevision() > before) break;
+            found.add(changes.ofPast(false, pair));
+            bytes += pair.value().length();
+        }
+        return found;
+    }
+
+    @Override
+    public void close() throws IOException {
+        threads.forEach(Thread::interrupt);
+        try (Scratch _ = scratch;
+                Store _ = store;
+                Backups _ = backups;
+                Jobs<KeyIndex> _ = indexes) {
+            for (Thread thread : threads) thread.join(Duration.ofNanos(5 * WAIT_NANOS));
+        } catch (InterruptedException _) {
+            throw Pace.interrupted();
+        }
+    }
+}

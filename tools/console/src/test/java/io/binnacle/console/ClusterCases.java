@@ -1,0 +1,285 @@
+package io.binnacle.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
+import io.binnacle.api.authpb.Permission;
+import io.binnacle.api.etcdserverpb.AuthEnableRequest;
+import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
+import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
+import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
+import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
+import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
+import io.binnacle.base.Seed;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.etcdbrctl.Etcdbrctl;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the console does on a running member, whichever program that is. Each test has a member of its own. */
+abstract class ClusterCases {
+    private static final String NAMESPACE = "/registry/namespaces/shop";
+
+    @TempDir
+    Path directory;
+
+    private String endpoint;
+    private Writer writer;
+
+    /** Starts a member with its data in {@link #data}, and returns its endpoint. */
+    abstract String startMember() throws IOException;
+
+    /** Stops it cleanly, if it runs. */
+    abstract void stopMember();
+
+    abstract Path data();
+
+    /** The word of the status for the program. */
+    abstract String server();
+
+    @BeforeEach
+    void start() throws IOException {
+        endpoint = startMember();
+        writer = new Writer(endpoint);
+    }
+
+    @AfterEach
+    void stop() {
+        if (writer != null) writer.close();
+        stopMember();
+    }
+
+    private RunningConsole console(Object... flags) {
+        return RunningConsole.start(
+                Stream.concat(Stream.of("--endpoints", endpoint, "--command-timeout=60s"), Arrays.stream(flags))
+                        .toArray());
+    }
+
+    private void backUp() {
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        List<String> line = List.of("snapshot", "--once", "--endpoints=" + endpoint, "--store-folder=" + backups());
+        assertThat(Etcdbrctl.run(line, RunningConsole.console(log, log)))
+                .as(log.toString(UTF_8))
+                .isZero();
+    }
+
+    private Path backups() {
+        return directory.resolve("backups");
+    }
+
+    @Test
+    void countsAndSizesAreTheClustersAtEveryRevisionAlthoughKeysChangeDuringTheScan() {
+        Random random = Seed.random();
+        writer.fill(3000, at -> "/k/" + at % 7 + "/" + at, "first");
+        List<Long> revisions = new ArrayList<>();
+        for (int step = 0; step < 20; step++) revisions.add(change(random));
+        try (RunningConsole console = console()) {
+            JsonNode early = console.get("/api/tree", "prefix", "/k/").ok();
+            assertThat(early.get("children").findValuesAsText("name")).startsWith("0/");
+            for (int step = 0; step < 150; step++) revisions.add(change(random));
+            console.tree();
+            for (int step = 0; step < 30; step++) revisions.add(change(random));
+            for (int at = 0; at < revisions.size(); at += 10) assertCounts(console, revisions.get(at));
+            assertCounts(console, revisions.getLast());
+        }
+    }
+
+    private long change(Random random) {
+        String key = "/k/" + random.nextInt(7) + "/" + (10 + random.nextInt(3000));
+        return random.nextInt(4) == 0
+                ? writer.delete(key.substring(0, 7))
+                : writer.put(key, "v".repeat(random.nextInt(99)));
+    }
+
+    private void assertCounts(Caller console, long revision) {
+        NavigableMap<String, String> pairs = writer.read("/k/", revision);
+        JsonNode folder = console.tree("prefix", "/k/", "at", revision);
+        assertThat(folder.get("keys").asInt()).as("at %d", revision).isEqualTo(pairs.size());
+        for (JsonNode child : folder.get("children")) {
+            String prefix = child.get("key").asText();
+            assertThat(child.get("bytes").asInt())
+                    .as("%s at %d", prefix, revision)
+                    .isEqualTo(pairs.subMap(prefix, prefix + "~").entrySet().stream()
+                            .mapToInt(pair ->
+                                    pair.getKey().length() + pair.getValue().length())
+                            .sum());
+        }
+    }
+
+    @Test
+    void changesAppearLiveAndAnEditIsGuardedByItsRevision() {
+        long lease = writer.call(
+                        Rpc.leaseGrant(),
+                        LeaseGrantRequest.newBuilder().setTTL(600).build())
+                .getID();
+        long first = writer.call(
+                        Rpc.put(),
+                        Writer.request("/app/mode", "slow").setLease(lease).build())
+                .getHeader()
+                .getRevision();
+        try (RunningConsole console = console("--allow-writes")) {
+            console.tree();
+            assertThat(console.get("/api/key", "key", "/app/mode")
+                            .ok()
+                            .get("editable")
+                            .asText())
+                    .isEqualTo("slow");
+            long second = console.post("/api/put", Map.of("key", "/app/mode", "value", "fast", "modRevision", first))
+                    .ok()
+                    .get("revision")
+                    .asLong();
+            for (String path : List.of("/api/put", "/api/delete")) {
+                assertThat(console.post(path, Map.of("key", "/app/mode", "value", "late", "modRevision", first))
+                                .status())
+                        .isEqualTo(409);
+                assertThat(console.post(path, Map.of("key", NAMESPACE, "value", "x", "modRevision", 0))
+                                .status())
+                        .isEqualTo(403);
+            }
+            assertThat(writer.read("/", 0)).isEqualTo(Map.of("/app/mode", "fast"));
+            assertThat(console.get("/api/leases").ok().at("/leases/0").toString())
+                    .contains(Long.toHexString(lease), "\"grantedSeconds\":600", "/app/mode");
+
+            console.post("/api/delete", Map.of("key", "/app/mode", "modRevision", second))
+                    .ok();
+            JsonNode changes = console.get("/api/changes", "after", first).ok().get("changes");
+            assertThat(changes.findValuesAsText("kind")).containsExactly("deleted", "updated");
+            assertThat(console.get(
+                                    "/api/key",
+                                    "key",
+                                    "/app/mode",
+                                    "at",
+                                    changes.at("/1/time").asText())
+                            .text())
+                    .contains("fast");
+            assertThat(console.log())
+                    .contains("put /app/mode", "deleted /app/mode")
+                    .doesNotContain("fast");
+            assertCluster(console);
+        }
+    }
+
+    private void assertCluster(Caller console) {
+        JsonNode cluster = Await.until(
+                () -> console.get("/api/cluster").json(),
+                one -> one.at("/status/members/0/server").asText().equals(server()));
+        assertThat(cluster.at("/space/usedBytes").asLong()).isPositive();
+        JsonNode load = Await.until(
+                () -> console.get("/api/load").ok().at("/members/0"),
+                one -> server().equals("etcd")
+                        ? one.toString().contains("runs etcd")
+                        : one.get("error").isNull());
+        assertThat(load.at("/traffic/clients").isEmpty()).isEqualTo(server().equals("etcd"));
+    }
+
+    @Test
+    void aDeletedNamespaceIsPutBackFromTheBackupsAfterACompaction() {
+        writer.put(NAMESPACE, "{\"kind\":\"Namespace\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\"shop\"}}");
+        backUp();
+        writer.fill(5, at -> "/registry/configmaps/shop/c" + at, "{}");
+        long whole = writer.put("/registry/configmaps/other/kept", "old");
+        Map<String, String> before = writer.read("/registry/", 0);
+        writer.put(NAMESPACE, "{\"metadata\":{\"deletionTimestamp\":\"2026-01-01T00:00:00Z\"}}");
+        writer.delete("/registry/configmaps/shop/");
+        writer.delete(NAMESPACE);
+        writer.put("/registry/configmaps/other/kept", "new");
+        backUp();
+        writer.compact();
+
+        try (RunningConsole forgetful = console()) {
+            assertThat(forgetful.get("/api/tree", "at", whole).text()).contains("gone", "store of backups");
+        }
+        try (RunningConsole console = console("--store-folder", backups(), "--allow-writes")) {
+            JsonNode timeline = Await.until(
+                    () -> console.get("/api/timeline").ok(),
+                    one -> one.get("reading").isNull());
+            assertThat(timeline.get("spans").findValuesAsText("from")).containsExactly("backup", "cluster");
+            assertThat(timeline.get("bursts").findValuesAsText("group")).contains("wholeNamespace");
+            JsonNode then = console.tree("at", whole);
+            assertThat(then.get("keys").asInt()).isEqualTo(before.size());
+            assertThat(then.at("/shown/from").asText()).isEqualTo("backup");
+            assertThat(console.post("/api/undo/plan", Map.of("namespace", "shop", "at", whole + 1))
+                            .text())
+                    .contains("conflict", "already being deleted");
+
+            JsonNode plan =
+                    console.post("/api/undo/plan", Map.of("namespace", "shop")).ok();
+            assertThat(plan.at("/shown/revision").asLong()).isEqualTo(whole);
+            assertThat(plan.get("added").asInt()).isEqualTo(6);
+            assertThat(writer.read("/registry/", 0)).hasSize(1);
+            writer.put("/registry/configmaps/shop/c3", "meanwhile");
+            Map<String, String> apply = Map.of("id", plan.get("id").asText());
+            assertThat(console.post("/api/undo/apply", apply).text()).contains("\"written\":5", "shop/c3");
+            assertThat(console.post("/api/undo/apply", apply).status()).isEqualTo(409);
+            before.put("/registry/configmaps/shop/c3", "meanwhile");
+            before.put("/registry/configmaps/other/kept", "new");
+            assertThat(writer.read("/registry/", 0)).isEqualTo(before);
+
+            stopMember();
+            assertThat(console.get("/api/key", "key", "/registry/configmaps/other/kept", "at", whole)
+                            .text())
+                    .contains("\"old\"");
+            assertThat(console.get("/api/tree").status()).isEqualTo(503);
+        }
+    }
+
+    @Test
+    void rootSeesUsersAndRolesAlsoInTheStoppedDirectoryAndOthersAreToldWhatToDo() {
+        writer.put("/app/a", "1");
+        writer.call(
+                Rpc.roleAdd(), AuthRoleAddRequest.newBuilder().setName("root").build());
+        Permission read = Permission.newBuilder()
+                .setKey(ByteString.copyFromUtf8("/app/"))
+                .setRangeEnd(ByteString.copyFromUtf8("/app0"))
+                .build();
+        writer.call(
+                Rpc.roleGrant(),
+                AuthRoleGrantPermissionRequest.newBuilder()
+                        .setName("root")
+                        .setPerm(read)
+                        .build());
+        writer.call(
+                Rpc.userAdd(),
+                AuthUserAddRequest.newBuilder()
+                        .setName("root")
+                        .setPassword("pw")
+                        .build());
+        writer.call(
+                Rpc.userGrant(),
+                AuthUserGrantRoleRequest.newBuilder()
+                        .setUser("root")
+                        .setRole("root")
+                        .build());
+        writer.call(Rpc.authEnable(), AuthEnableRequest.getDefaultInstance());
+        String users = "\"enabled\":true,\"users\":[{\"name\":\"root\",\"roles\":[\"root\"]}]";
+        try (RunningConsole root = console("--user", "root:pw");
+                RunningConsole nobody = console()) {
+            assertThat(root.tree().get("keys").asInt()).isOne();
+            assertThat(root.get("/api/access").text()).contains(users);
+            assertCluster(root);
+            assertThat(nobody.get("/api/tree").text()).contains("forbidden", "--user");
+        }
+        assertThat(RunningConsole.refusal("--snapshot", data())).contains("--endpoints");
+        stopMember();
+        try (RunningConsole stopped = RunningConsole.start("--snapshot", data())) {
+            assertThat(stopped.get("/api/access").text())
+                    .contains(users, "{\"type\":\"read\",\"shape\":\"prefix\",\"key\":\"/app/\"")
+                    .doesNotContain("$2a$");
+            assertThat(stopped.tree().get("keys").asInt()).isOne();
+        }
+    }
+}

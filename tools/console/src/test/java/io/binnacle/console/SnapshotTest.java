@@ -1,0 +1,205 @@
+package io.binnacle.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.binnacle.restore.Database;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The console on the recorded Kubernetes cluster, whose story is known. */
+class SnapshotTest {
+    @TempDir
+    static Path directory;
+
+    private static Path file;
+    private static byte[] before;
+    private static RunningConsole console;
+
+    @BeforeAll
+    static void start() throws IOException {
+        file = Golden.snapshot(directory);
+        before = Files.readAllBytes(file);
+        console = RunningConsole.start("--snapshot", file);
+    }
+
+    @AfterAll
+    static void theFileIsAsItWas() throws IOException {
+        if (console == null) return;
+        console.close();
+        assertThat(file).hasBinaryContent(before);
+    }
+
+    @Test
+    void theTreeHasEveryKeyOnceWhateverThePageSize() {
+        List<String> keys = new ArrayList<>();
+        JsonNode root = console.tree();
+        assertThat(walk("", keys)).isEqualTo(root.get("bytes").asLong());
+        assertThat(keys).hasSize(332).doesNotHaveDuplicates().contains("/app//empty/", "/app/binary\\x00\\xff");
+        assertThat(root.get("keys").asLong()).isEqualTo(332);
+        assertThat(console.get("/api/key", "key", "/app/binary\\x00\\xff").status())
+                .isEqualTo(200);
+    }
+
+    private static long walk(String prefix, List<String> keys) {
+        long bytes = 0;
+        for (String from = ""; from != null; ) {
+            JsonNode page = console.tree("prefix", prefix, "from", from, "limit", 17);
+            for (JsonNode child : page.get("children")) {
+                String key = child.get("key").asText();
+                bytes += child.get("bytes").asLong();
+                if (child.get("folder").asBoolean()) {
+                    assertThat(walk(key, keys)).isEqualTo(child.get("bytes").asLong());
+                } else {
+                    keys.add(key);
+                }
+            }
+            from = page.get("next").textValue();
+        }
+        return bytes;
+    }
+
+    @Test
+    void aKeyIsShownAsItWasAtAnyRevision() {
+        String web = "/registry/deployments/shop/web";
+        assertThat(text(web, 396)).contains("kind: Deployment", "replicas: 2", ":1.0");
+        assertThat(text(web, 680)).contains("replicas: 3", ":2.0");
+        assertThat(text("/registry/configmaps/shop/flags", 1009)).contains("name: flags");
+        assertThat(console.get("/api/key", "key", "/registry/configmaps/shop/flags", "at", 1010)
+                        .status())
+                .isEqualTo(404);
+    }
+
+    private static String text(String key, long revision) {
+        return console.get("/api/key", "key", key, "at", revision)
+                .ok()
+                .at("/value/text")
+                .asText();
+    }
+
+    @Test
+    void theDeletedNamespaceIsABurstAndIsWholeJustBeforeIt() {
+        JsonNode timeline = Await.until(
+                () -> console.get("/api/timeline").ok(),
+                one -> one.get("reading").isNull());
+        assertThat(timeline.get("last").asLong()).isEqualTo(1056);
+        assertThat(timeline.get("bursts"))
+                .filteredOn(burst -> burst.get("group").asText().equals("wholeNamespace"))
+                .singleElement()
+                .satisfies(burst -> assertThat(burst.toString()).contains("staging", "\"first\":954", "\"last\":1000"));
+        assertThat(console.get("/api/usage", "namespace", "staging", "at", 953)
+                        .ok()
+                        .get("keys")
+                        .asLong())
+                .isEqualTo(15 + 1);
+        assertThat(console.get("/api/usage", "namespace", "staging")
+                        .ok()
+                        .get("keys")
+                        .asLong())
+                .isZero();
+        assertThat(console.get("/api/changes", "kind", "deleted", "prefix", "/registry/namespaces/")
+                        .text())
+                .contains("\"revision\":1000", "/registry/namespaces/staging");
+    }
+
+    @Test
+    void theRenewalsOfLeasesGiveRevisionsATime() {
+        String time = console.get("/api/moment", "at", 953).ok().get("time").asText();
+        long revision =
+                console.get("/api/moment", "at", time).ok().get("revision").asLong();
+        assertThat(revision).isBetween(853L, 953L);
+        assertThat(console.get("/api/moment", "at", "2001-01-01T00:00:00Z").status())
+                .isEqualTo(410);
+    }
+
+    @Test
+    void usageNamesTheLargestAndTheMostRewrittenKeys() {
+        JsonNode usage = console.get("/api/usage", "by", "kind").ok();
+        assertThat(usage.at("/largest/0/key").asText()).isEqualTo("/registry/configmaps/shop/price-list");
+        assertThat(usage.at("/largest/0/bytes").asLong())
+                .isEqualTo(293_740 + "/registry/configmaps/shop/price-list".length());
+        assertThat(usage.at("/rewritten/0/key").asText()).endsWith("/kube-controller-manager");
+        assertThat(usage.at("/rewritten/0/writes").asLong()).isEqualTo(136);
+        assertThat(usage.at("/rewritten/1/writes").asLong()).isEqualTo(121);
+        assertThat(usage.get("shares").findValuesAsText("name")).contains("pods", "configmaps");
+    }
+
+    @Test
+    void liveDataAndHistoryAddUpToAllThatWasWritten(@TempDir Path copy) throws IOException {
+        long[] written = {0};
+        long[] changes = {0};
+        try (Database database = Database.open(Golden.snapshot(copy))) {
+            database.changes(1, 1056, (_, pair) -> {
+                written[0] += pair.key().length() + pair.value().length();
+                changes[0]++;
+            });
+        }
+        JsonNode usage = console.get("/api/usage").ok();
+        assertThat(usage.get("liveBytes").asLong() + usage.get("historyBytes").asLong())
+                .isEqualTo(written[0]);
+
+        JsonNode heat = console.get("/api/heat").ok();
+        long counted = 0;
+        for (JsonNode row : heat.get("rows")) {
+            assertThat(row.get("writes")).hasSameSizeAs(heat.get("columns"));
+            for (JsonNode writes : row.get("writes")) counted += writes.asLong();
+        }
+        assertThat(counted).isEqualTo(changes[0]);
+        assertThat(heat.get("rows").findValuesAsText("name")).contains("/registry/leases/");
+    }
+
+    @Test
+    void aSearchLooksIntoDecodedValuesOfTheMoment() {
+        List<JsonNode> then =
+                console.get("/api/search", "q", "reason: oomkilled", "at", 652).lines();
+        assertThat(then)
+                .filteredOn(line -> line.get("type").asText().equals("match"))
+                .extracting(line ->
+                        line.get("key").asText() + " " + line.get("match").asText())
+                .containsExactly("/registry/pods/shop/web-7686c4d56c-9j6xw reason: OOMKilled");
+        assertThat(console.get("/api/search", "q", "reason: oomkilled", "at", 651)
+                        .text())
+                .doesNotContain("\"match\"");
+
+        JsonNode end =
+                console.get("/api/search", "q", "/", "in", "keys").lines().getLast();
+        assertThat(end.get("done").asLong()).isEqualTo(200);
+        List<JsonNode> rest = console.get(
+                        "/api/search",
+                        "q",
+                        "/",
+                        "in",
+                        "keys",
+                        "from",
+                        end.get("next").asText())
+                .lines();
+        assertThat(rest.getLast().get("done").asLong()).isEqualTo(132);
+    }
+
+    @Test
+    void aFileHasLeasesButNoMembers() {
+        assertThat(console.get("/api/leases").text()).contains("\"grantedSeconds\":15", "/registry/masterleases/");
+        assertThat(console.get("/api/access").ok().get("enabled").asBoolean()).isFalse();
+        assertThat(console.get("/api/cluster").ok().at("/snapshot/revision").asLong())
+                .isEqualTo(1056);
+        assertThat(console.get("/api/series").status()).isEqualTo(501);
+        assertThat(console.post("/api/undo/plan", Map.of("namespace", "staging"))
+                        .status())
+                .isEqualTo(501);
+    }
+
+    @Test
+    void whatIsNoDatabaseIsRefusedWithAdvice() {
+        assertThat(RunningConsole.refusal("--snapshot", Golden.file("snapshot.db.gz")))
+                .contains("unpacked");
+        assertThat(RunningConsole.refusal("--snapshot", directory)).contains("no file", "member/snap/db");
+    }
+}

@@ -1,0 +1,138 @@
+package io.binnacle.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.base.LongTest;
+import io.binnacle.base.Ports;
+import io.binnacle.embedded.EtcdCluster;
+import io.binnacle.etcdbrctl.Etcdbrctl;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The console while the cluster is not as it should be. */
+class TroubleTest {
+    @TempDir
+    Path directory;
+
+    private static String endpoint(EtcdCluster cluster) {
+        return cluster.clientEndpoints().getFirst().toString();
+    }
+
+    private static String endpoints(EtcdCluster cluster) {
+        return cluster.clientEndpoints().stream().map(URI::toString).collect(Collectors.joining(","));
+    }
+
+    @Test
+    void itGoesOnAtAnotherMemberAndShowsKeysAndTheCauseWithoutAQuorum() {
+        try (EtcdCluster cluster = EtcdCluster.builder().withNodes(3).start();
+                Writer writer = new Writer(cluster.clientEndpoints().getLast().toString())) {
+            String all = endpoints(cluster);
+            writer.put("a", "1");
+            try (RunningConsole console = RunningConsole.start("--endpoints", all)) {
+                Await.until(() -> console.get("/api/tree").json().path("keys").asInt(), keys -> keys == 1);
+                cluster.members().getLast().makeLeader();
+                cluster.members().getFirst().kill();
+                writer.put("b", "2");
+                Await.until(() -> console.get("/api/tree").json().path("keys").asInt(), keys -> keys == 2);
+            }
+            cluster.members().get(1).kill();
+            try (RunningConsole console = RunningConsole.start("--endpoints", all)) {
+                Await.until(() -> console.get("/api/cluster").text(), text -> text.contains("in trouble: no quorum"));
+                assertThat(console.tree().get("keys").asInt()).isEqualTo(2);
+                assertThat(console.get("/api/key", "key", "b").status()).isEqualTo(200);
+                assertThat(console.get("/api/changes").ok().get("changes")).hasSize(2);
+            }
+        }
+    }
+
+    @Test
+    @LongTest
+    void itLeavesAMemberThatIsCutOff() {
+        try (EtcdCluster cluster = EtcdCluster.builder().withNodes(3).start();
+                Writer writer = new Writer(cluster.clientEndpoints().getLast().toString());
+                RunningConsole console = RunningConsole.start("--endpoints", endpoints(cluster))) {
+            cluster.members().getLast().makeLeader();
+            console.tree();
+            cluster.members().getFirst().cutOff();
+            writer.put("a", "1");
+            Await.until(() -> console.get("/api/tree").json().path("keys").asInt(), keys -> keys == 1);
+        }
+    }
+
+    @Test
+    void itStartsBeforeTheClusterAndBeginsAnewWhenAnotherAnswersThere() throws IOException {
+        String url = "http://127.0.0.1:" + Ports.reserve();
+        try (RunningConsole console = RunningConsole.start("--endpoints", url)) {
+            assertThat(console.get("/api/tree").text()).contains("unavailable", "check that a member is listening");
+            for (String name : List.of("first", "second")) {
+                try (EtcdCluster cluster = EtcdCluster.builder()
+                                .withAdditionalArgs("--listen-client-urls=" + url, "--initial-cluster-token=" + name)
+                                .start();
+                        Writer writer = new Writer(endpoint(cluster))) {
+                    writer.put(name, "1");
+                    Await.until(
+                            () -> console.get("/api/tree").json(),
+                            tree -> tree.path("keys").asInt() == 1
+                                    && tree.toString().contains(name));
+                }
+            }
+        }
+    }
+
+    @Test
+    void theBackupsOfAnotherClusterAndAMistypedFolderAreNamedAndNotShown() {
+        Path backups = directory.resolve("backups");
+        try (EtcdCluster other = EtcdCluster.builder().start();
+                EtcdCluster cluster = EtcdCluster.builder().start();
+                Writer writer = new Writer(endpoint(cluster))) {
+            ByteArrayOutputStream log = new ByteArrayOutputStream();
+            Etcdbrctl.run(
+                    List.of("snapshot", "--once", "--endpoints=" + endpoint(other), "--store-folder=" + backups),
+                    RunningConsole.console(log, log));
+            writer.put("a", "1");
+            writer.compact();
+            Path mistyped = directory.resolve("bakups");
+            Map.of(backups, "the backups are of cluster", mistyped, "bakups").forEach((folder, fault) -> {
+                try (RunningConsole console =
+                        RunningConsole.start("--endpoints", endpoint(cluster), "--store-folder", folder)) {
+                    assertThat(console.get("/api/tree", "at", 1).text()).contains("gone", fault);
+                }
+            });
+            assertThat(mistyped).doesNotExist();
+        }
+    }
+
+    @Test
+    void aSearchThatIsCancelledEndsAndGivesItsPlaceToAnother() throws IOException {
+        try (EtcdCluster cluster = EtcdCluster.builder().start();
+                Writer writer = new Writer(endpoint(cluster))) {
+            writer.fill(4000, at -> "k" + at, "v");
+            try (RunningConsole console = RunningConsole.start("--endpoints", endpoint(cluster))) {
+                URI origin = URI.create(console.origin());
+                for (int search = 0; search < 3; search++) {
+                    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+                        socket.connect(new InetSocketAddress(origin.getHost(), origin.getPort()));
+                        String request = "GET /api/search?q=v HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer ";
+                        socket.getOutputStream().write((request + console.session() + "\r\n\r\n").getBytes(UTF_8));
+                        assertThat(new String(socket.getInputStream().readNBytes(12), UTF_8))
+                                .endsWith("200");
+                    }
+                }
+                Caller.Answer next =
+                        Await.until(() -> console.get("/api/search", "q", "k3999"), one -> one.status() != 429);
+                assertThat(next.text()).contains("\"match\":\"k3999\"", "\"done\":4000");
+            }
+        }
+    }
+}
