@@ -203,7 +203,7 @@ public final class BoltBackend implements Backend {
     @Override
     public boolean replace(Path file, Backend opened, Object fileKey) {
         try {
-            return standOn(file, ((BoltBackend) opened).committer.generation(), fileKey);
+            return standOn(file, (BoltBackend) opened, fileKey);
         } finally {
             opened.close();
         }
@@ -213,7 +213,7 @@ public final class BoltBackend implements Backend {
      * Switches to the given file. Returns whether the already opened generation was reused, which it is not if the path
      * refers to a different file.
      */
-    private boolean standOn(Path file, @Nullable Generation opened, @Nullable Object fileKey) {
+    private boolean standOn(Path file, @Nullable BoltBackend opened, @Nullable Object fileKey) {
         boolean claimed = false;
         try {
             queue.claimWaiting();
@@ -223,7 +223,11 @@ public final class BoltBackend implements Backend {
             disk.syncDirectory(directory(path));
             // Check file identity after the rename: until then, another transfer of the same snapshot could replace the
             // file under the old name.
-            Generation kept = opened != null && disk.fileKey(path).equals(fileKey) ? opened.entered() : null;
+            Generation kept = opened != null && disk.fileKey(path).equals(fileKey)
+                    ? opened.committer.generation().entered()
+                    : null;
+            // Windows has no file keys, so it may be the same file after all, and hold its lock.
+            if (kept == null && opened != null) opened.close();
             Generation next = kept == null ? new Generation(openFile(disk, path, config)) : kept;
             Generation old = committer.generation();
             committer.generation(next);
