@@ -29,7 +29,8 @@ record Stamp(String version, String commit, Instant time, String architecture) {
     }
 
     private static Instant time(Workshop shop) throws IOException {
-        if (!Files.exists(shop.root().resolve(".git"))) { // git archive gives its files the time of the commit
+        // Git refuses a checkout that another user owns. git archive gives its files the time of the commit.
+        if (!Files.exists(shop.root().resolve(".git")) || !shop.succeeds(List.of("git", "rev-parse", "HEAD"))) {
             return Instant.ofEpochSecond(
                     Files.getLastModifiedTime(shop.root().resolve("pom.xml")).to(TimeUnit.SECONDS));
         }

@@ -47,6 +47,16 @@ record Workshop(Path root, Path scratch) {
         return run(new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT));
     }
 
+    /** Whether a command runs in the checkout and ends with 0. It shows nothing. */
+    boolean succeeds(List<String> command) {
+        try {
+            run(new ProcessBuilder(command).redirectErrorStream(true));
+            return true;
+        } catch (IOException failed) {
+            return false;
+        }
+    }
+
     /** Returns both outputs of a command, which none of the user's variables can influence. */
     String ask(List<String> command) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
