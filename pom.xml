@@ -523,20 +523,6 @@
         </plugins>
       </build>
     </profile>
-    <!-- Off when the launchers build a program, which should not have to download Spring Boot's poms. -->
-    <profile>
-      <id>samples</id>
-      <activation>
-        <property>
-          <name>!maven.test.skip</name>
-        </property>
-      </activation>
-      <modules>
-        <module>samples/main</module>
-        <module>samples/jetcd</module>
-        <module>samples/spring-boot</module>
-      </modules>
-    </profile>
     <!-- Adds the source and Javadoc jars. -->
     <profile>
       <id>release</id>

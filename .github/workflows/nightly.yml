@@ -19,10 +19,13 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "25"
+          java-version: |
+            17
+            21
+            25
       - uses: actions/setup-go@v6
         with:
           go-version: stable
           cache: false
       # Root installs packages, and gives tests their own networks and mounts.
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run --clone
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "JAVA_HOME_17_X64=$JAVA_HOME_17_X64" "JAVA_HOME_21_X64=$JAVA_HOME_21_X64" .ci/run --clone

@@ -25,10 +25,46 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "25"
+          java-version: |
+            17
+            21
+            25
           cache: maven
       - run: mvn -B --no-transfer-progress --fail-at-end verify
+      - run: samples/check
+        if: ${{ !cancelled() }}
       - run: bin/lint layout
         if: ${{ !cancelled() }}
       - run: bin/lint bugs
         if: ${{ !cancelled() }}
+
+  # The samples on every system, and the programs wherever they have launchers.
+  systems:
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [macos-15, windows-2025, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 30
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "25"
+          cache: maven
+      - run: mvn -B --no-transfer-progress -Dmaven.test.skip=true -pl server/junit,server/bom -am install
+      - run: mvn -B --no-transfer-progress --fail-at-end -f samples test
+      - if: ${{ runner.os != 'Windows' }}
+        run: |
+          bin/etcd --version
+          /bin/bash bin/cluster &
+          bin/etcdctl --dial-timeout 60s --command-timeout 60s put greeting hello
+          bin/etcdctl snapshot save "$RUNNER_TEMP/saved.db"
+          kill $!
+          bin/etcdutl snapshot restore "$RUNNER_TEMP/saved.db" --data-dir "$RUNNER_TEMP/restored"

@@ -9,10 +9,8 @@
   <name>Sample: plain main</name>
 
   <properties>
-    <maven.compiler.release>25</maven.compiler.release>
+    <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <maven.install.skip>true</maven.install.skip>
-    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencyManagement>
@@ -36,24 +34,6 @@
 
   <build>
     <plugins>
-      <!-- Finds a JDK 25 if Maven itself runs on an older one. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <configuration>
-          <version>[25,)</version>
-          <!-- Without a toolchain, the sample would be run with the java on the PATH. -->
-          <useJdk>Never</useJdk>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
@@ -70,21 +50,16 @@
         <version>3.5.4</version>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <version>3.4.2</version>
-      </plugin>
-      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.6.4</version>
         <configuration>
-          <executable>java</executable>
-          <commandlineArgs>-classpath %classpath sample.Main</commandlineArgs>
+          <executable>${java.home}/bin/java</executable>
+          <commandlineArgs>-classpath %classpath sample.Main "${project.build.directory}/data"</commandlineArgs>
         </configuration>
         <executions>
           <execution>
-            <phase>verify</phase>
+            <phase>test</phase>
             <goals>
               <goal>exec</goal>
             </goals>

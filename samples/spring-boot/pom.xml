@@ -16,11 +16,9 @@
   <name>Sample: Spring Boot with JUnit 6</name>
 
   <properties>
-    <java.version>25</java.version>
+    <java.version>17</java.version>
     <!-- Optional: short tests end before the optimising compiler pays off. -->
     <argLine>-XX:TieredStopAtLevel=1</argLine>
-    <maven.install.skip>true</maven.install.skip>
-    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencyManagement>
@@ -61,25 +59,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <!-- Finds a JDK 25 if Maven itself runs on an older one. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <configuration>
-          <version>[25,)</version>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

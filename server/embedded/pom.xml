@@ -14,6 +14,9 @@
   <description>An etcd-compatible member or cluster inside your JVM.</description>
 
   <properties>
+    <!-- On Java 17 to 20, the classes of this module run the bundled ones in a child JVM. -->
+    <java.release>17</java.release>
+    <maven.compiler.testRelease>21</maven.compiler.testRelease>
     <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
 
@@ -21,8 +24,9 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
+      <optional>true</optional>
     </dependency>
-    <!-- Optional because it is bundled. The exclusions leave no logging backend and no native library. -->
+    <!-- Both are optional because they are bundled. The exclusions leave no logging backend and no native library. -->
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>binnacle-server</artifactId>
@@ -51,6 +55,13 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-io</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -62,6 +73,7 @@
         <includes>
           <include>libraries.tsv</include>
           <include>BSD-3-Clause.txt</include>
+          <include>MIT.txt</include>
         </includes>
       </resource>
       <resource>
@@ -111,7 +123,6 @@
           <createDependencyReducedPom>false</createDependencyReducedPom>
           <artifactSet>
             <excludes>
-              <exclude>org.slf4j:*</exclude>
               <exclude>org.jspecify:*</exclude>
               <exclude>com.google.errorprone:*</exclude>
             </excludes>
@@ -127,22 +138,26 @@
                 <exclude>META-INF/services/**</exclude>
                 <exclude>META-INF/maven/org.jctools/**</exclude>
                 <exclude>META-INF/*.properties</exclude>
-                <exclude>io/binnacle/embedded/log/HostLoggers.class</exclude>
+                <exclude>io/binnacle/embedded/log/HostLog.class</exclude>
+                <exclude>org/slf4j/LoggerFactory*.class</exclude>
               </excludes>
             </filter>
           </filters>
+          <transformers>
+            <!-- Puts back, unchanged, the one class that means the host's SLF4J. -->
+            <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+              <resource>io/binnacle/embedded/log/HostLog.class</resource>
+              <file>${project.build.outputDirectory}/io/binnacle/embedded/log/HostLog.class</file>
+            </transformer>
+          </transformers>
           <relocations>
             <relocation>
               <pattern>org.slf4j.LoggerFactory</pattern>
-              <shadedPattern>io.binnacle.embedded.shaded.log.QuietLoggers</shadedPattern>
+              <shadedPattern>io.binnacle.embedded.log.QuietLoggers</shadedPattern>
             </relocation>
             <relocation>
-              <pattern>io.binnacle.embedded.log.HostLoggers</pattern>
-              <shadedPattern>org.slf4j.LoggerFactory</shadedPattern>
-            </relocation>
-            <relocation>
-              <pattern>io.binnacle.embedded.log.</pattern>
-              <shadedPattern>io.binnacle.embedded.shaded.log.</shadedPattern>
+              <pattern>org.slf4j.</pattern>
+              <shadedPattern>io.binnacle.embedded.shaded.slf4j.</shadedPattern>
             </relocation>
             <relocation>
               <pattern>io.binnacle.</pattern>

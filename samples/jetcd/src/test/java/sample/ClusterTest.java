@@ -34,7 +34,7 @@ class ClusterTest {
 
     @BeforeEach
     void connectToTheLeader(EtcdCluster etcd) throws Exception {
-        etcd.members().getFirst().makeLeader();
+        etcd.members().get(0).makeLeader();
         client = Client.builder().endpoints(etcd.leader().clientEndpoint()).build();
         kv = client.getKVClient();
         assertEquals(0, kv.get(KEY).get().getCount());
@@ -47,11 +47,11 @@ class ClusterTest {
 
     @Test
     void writesGoOnWithoutOneMember(EtcdCluster etcd) throws Exception {
-        etcd.members().getLast().kill();
+        etcd.members().get(2).kill();
 
         kv.put(KEY, VALUE).get();
 
-        assertEquals(VALUE, kv.get(KEY).get().getKvs().getFirst().getValue());
+        assertEquals(VALUE, kv.get(KEY).get().getKvs().get(0).getValue());
     }
 
     @Test

@@ -23,7 +23,7 @@ public final class Main {
         if (args.length > 0) builder.withDataDirectory(Path.of(args[0]));
 
         try (EtcdCluster etcd = builder.start()) {
-            URI endpoint = etcd.clientEndpoints().getFirst();
+            URI endpoint = etcd.clientEndpoints().get(0);
             post(
                     endpoint.resolve("/v3/kv/put"),
                     "{\"key\":%s,\"value\":%s}".formatted(json("greeting"), json("hello")));
@@ -37,14 +37,13 @@ public final class Main {
     }
 
     private static String post(URI uri, String body) throws IOException, InterruptedException {
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            HttpRequest request = HttpRequest.newBuilder(uri)
-                    .POST(HttpRequest.BodyPublishers.ofString(body))
-                    .build();
-            HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
-            if (response.statusCode() != 200) throw new IOException(uri + ": " + response.body());
-            return response.body();
-        }
+        HttpClient http = HttpClient.newHttpClient();
+        HttpRequest request = HttpRequest.newBuilder(uri)
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+        if (response.statusCode() != 200) throw new IOException(uri + ": " + response.body());
+        return response.body();
     }
 
     private static String json(String text) {

@@ -106,8 +106,9 @@ public final class Lint {
         return found;
     }
 
-    /** The Java release that a source folder is written for. What can be embedded must run on 21. */
+    /** The Java release that a source folder is written for. What can be embedded must run on 21, its API on 17. */
     private static int release(Path folder) {
+        if (Stream.of("server/embedded/src/main", "server/junit/src/main").anyMatch(folder::startsWith)) return 17;
         return folder.endsWith("java") && Stream.of("lib", "engine", "server").anyMatch(folder::startsWith) ? 21 : 25;
     }
 }

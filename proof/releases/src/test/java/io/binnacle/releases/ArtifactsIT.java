@@ -28,7 +28,7 @@ class ArtifactsIT {
     @BeforeAll
     static void list() throws IOException {
         POMS.put("binnacle", ROOT.resolve("pom.xml"));
-        for (String module : all(ROOT.resolve("pom.xml"), "<module>(?!samples/)(.+)</module>")) {
+        for (String module : all(ROOT.resolve("pom.xml"), "<module>(.+)</module>")) {
             Path pom = ROOT.resolve(module.endsWith(".xml") ? module : module + "/pom.xml");
             POMS.put(all(pom, "\n  <artifactId>(.+)</artifactId>").getFirst(), pom);
         }

@@ -1,23 +1,21 @@
 package io.binnacle.embedded;
 
-import io.binnacle.embedded.log.QuietLoggers;
-import io.binnacle.etcd.flags.ConfigError;
-import io.binnacle.etcd.flags.FlagError;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.binnacle.embedded.Control.Operation;
 import java.net.URI;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One or more etcd-compatible members in this JVM. Any etcd client can connect to them. Thread-safe.
+ * One or more etcd-compatible members in this JVM, or on Java 17 to 20 in a child JVM of a newer JDK. Any etcd client
+ * can connect to them. Thread-safe.
  *
  * <pre>{@code
  * try (EtcdCluster etcd = EtcdCluster.builder().start()) {
@@ -30,36 +28,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EtcdCluster implements AutoCloseable {
 
-    private final Members members = new Members();
-    private final Ports ports = new Ports();
-    private final Footprint footprint = new Footprint();
     private final String name;
-    private final boolean debug;
-    private volatile @Nullable Path certificate;
+    private final Control control;
+    private final List<EtcdMember> members;
 
-    private EtcdCluster(String name, boolean debug) {
+    private EtcdCluster(String name, int nodes, Control control) {
         this.name = name;
-        this.debug = debug;
-        if (debug) QuietLoggers.ask();
+        this.control = control;
+        this.members = IntStream.range(0, nodes)
+                .mapToObj(index -> new EtcdMember(control, index))
+                .toList();
     }
 
     /** {@return a builder for one silent member that keeps its data in memory and listens on a free loopback port} */
     public static Builder builder() {
         return new Builder();
-    }
-
-    private void open(Builder settings) {
-        Planner planner = new Planner(settings.directory, ports, footprint);
-        try {
-            if (settings.ssl) certificate = planner.secure();
-            planner.plan(name, settings.flagsByMember()).forEach(members::add);
-        } catch (FlagError | ConfigError wrong) {
-            throw new IllegalArgumentException(wrong.getMessage(), wrong);
-        } catch (IOException | GeneralSecurityException failed) {
-            throw new IllegalStateException("cannot prepare the cluster: " + failed, failed);
-        }
-        start();
-        footprint.keep();
     }
 
     /** {@return the cluster's name} */
@@ -84,14 +67,14 @@ public final class EtcdCluster implements AutoCloseable {
      * @throws IllegalStateException without {@link Builder#withSsl}
      */
     public Path certificate() {
-        Path file = certificate;
+        Path file = control.certificate();
         if (file == null) throw new IllegalStateException("there is no certificate without withSsl(true)");
         return file;
     }
 
     /** {@return all members, running or not, always in the same order} */
     public List<EtcdMember> members() {
-        return members.all();
+        return members;
     }
 
     /**
@@ -101,17 +84,17 @@ public final class EtcdCluster implements AutoCloseable {
      * @throws IllegalStateException if they are no majority
      */
     public EtcdMember leader() {
-        return members.leader();
+        return members.get(Integer.parseInt(perform(Operation.LEADER)));
     }
 
     /** Starts the members that are not running, and waits until those that can reach a majority serve clients. */
     public void start() {
-        members.start(members());
+        perform(Operation.START_ALL);
     }
 
     /** Shuts all members down cleanly. They keep their addresses and data for the next {@link #start()}. */
     public void stop() {
-        members.stop();
+        perform(Operation.STOP_ALL);
     }
 
     /** Stops all members, then starts them. */
@@ -135,7 +118,7 @@ public final class EtcdCluster implements AutoCloseable {
 
     /** Ends all faults, starts the members that are not running, and waits for a leader. */
     public void heal() {
-        members.heal();
+        perform(Operation.HEAL);
     }
 
     /**
@@ -146,23 +129,17 @@ public final class EtcdCluster implements AutoCloseable {
      * @throws IllegalStateException if members were added to or removed from a cluster on disk
      */
     public void reset() {
-        members.reset();
+        perform(Operation.RESET);
     }
 
     /** Stops all members for good and frees their ports and temporary files. A data directory is kept. */
     @Override
     public void close() {
-        synchronized (members) {
-            if (!members.retire()) return;
-            try (footprint;
-                    ports) {
-                members.stop();
-            } catch (IOException failed) {
-                throw new UncheckedIOException(failed);
-            } finally {
-                if (debug) QuietLoggers.release();
-            }
-        }
+        perform(Operation.CLOSE);
+    }
+
+    private String perform(Operation operation) {
+        return control.perform(operation, 0, Duration.ZERO);
     }
 
     /** The settings of a cluster. Can start any number of them. Not thread-safe. */
@@ -228,8 +205,8 @@ public final class EtcdCluster implements AutoCloseable {
         }
 
         /**
-         * Sends etcd's log to SLF4J, under {@code io.binnacle.embedded}. Loggers are shared, so other clusters in this
-         * JVM log too until this one is closed.
+         * Sends etcd's log to SLF4J, or without it to {@link System.Logger}, under {@code io.binnacle.embedded}.
+         * Loggers are shared, so other clusters in this JVM log too until this one is closed.
          *
          * @param debug whether to log; the levels are up to your logging configuration
          * @return this builder
@@ -269,18 +246,12 @@ public final class EtcdCluster implements AutoCloseable {
          *
          * @return the cluster, which the caller must close
          * @throws IllegalArgumentException if a flag is invalid
-         * @throws IllegalStateException if a port, directory or TLS file is unusable
+         * @throws IllegalStateException if a port, directory or TLS file is unusable, or there is no JDK 21 or newer
          */
         public EtcdCluster start() {
-            EtcdCluster cluster = new EtcdCluster(name, debug);
-            try {
-                cluster.open(this);
-                return cluster;
-            } catch (RuntimeException | Error failed) {
-                try (cluster) {
-                    throw failed;
-                }
-            }
+            Blueprint blueprint = new Blueprint(name, debug, ssl, directory, flagsByMember());
+            Control control = Jdks.isChildNeeded() ? ChildCluster.start(blueprint) : LocalCluster.start(blueprint);
+            return new EtcdCluster(name, nodes, control);
         }
 
         private List<List<String>> flagsByMember() {

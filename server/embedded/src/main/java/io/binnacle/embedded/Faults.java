@@ -30,7 +30,7 @@ final class Faults implements Clock {
             throw new IllegalArgumentException("a clock can jump by 50 years in all, not by another " + by);
         }
         wallOffsetMillis.addAndGet(by.toMillis());
-        if (by.isPositive()) aheadNanos.addAndGet(by.toNanos());
+        if (!by.isNegative()) aheadNanos.addAndGet(by.toNanos());
     }
 
     void delaySyncs(Duration delay) {

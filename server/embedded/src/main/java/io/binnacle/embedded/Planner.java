@@ -74,9 +74,9 @@ final class Planner {
         boolean disposable = true;
         for (List<String> line : lines) {
             Flags own = parse(given.get(plans.size()));
-            line.addFirst("--initial-cluster-token=" + token);
+            line.add(0, "--initial-cluster-token=" + token);
             if (!own.isSet("discovery-srv") && !own.isSet("discovery-endpoints")) {
-                line.addFirst("--initial-cluster=" + String.join(",", founders));
+                line.add(0, "--initial-cluster=" + String.join(",", founders));
             }
             ServerConfig config = InProcessMember.configure(line);
             boolean onDisk = directory != null || own.isSet("data-dir") || own.isSet("config-file");

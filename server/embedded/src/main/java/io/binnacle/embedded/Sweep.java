@@ -101,10 +101,10 @@ final class Sweep {
         inFlight.incrementAndGet();
         Identity root = new Identity(AuthView.ROOT, member.published().auth().revision());
         member.proposals().propose(kind, Bytes.of(request.build().toByteArray()), root, outcome -> {
-            if (outcome instanceof Outcome.Refused(Refusal why)
-                    && why != Refusal.LEASE_NOT_FOUND
-                    && why != Refusal.COMPACTED) {
-                refusal = why;
+            if (outcome instanceof Outcome.Refused refused
+                    && refused.why() != Refusal.LEASE_NOT_FOUND
+                    && refused.why() != Refusal.COMPACTED) {
+                refusal = refused.why();
             }
             inFlight.decrementAndGet();
         });

@@ -36,7 +36,7 @@ final class Wait {
                 nudge.run();
                 nudged = now;
             }
-            LockSupport.parkNanos(Math.clamp((now - began) / 16, POLL_NANOS, NUDGE_NANOS));
+            LockSupport.parkNanos(Math.max(POLL_NANOS, Math.min((now - began) / 16, NUDGE_NANOS)));
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.binnacle.member.consensus.LocalMember;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -19,6 +20,16 @@ final class Api {
     private static final JsonMapper JSON = new JsonMapper();
 
     private Api() {}
+
+    /** The inside of a member that runs in this JVM. */
+    static LocalMember local(EtcdMember member) {
+        LocalCluster cluster = (LocalCluster) member.control();
+        return cluster.node(cluster.addresses().stream()
+                        .map(Control.Address::name)
+                        .toList()
+                        .indexOf(member.name()))
+                .local();
+    }
 
     /** Sends a request on a connection of its own, so that none is stale after a restart. */
     static Socket send(EtcdMember member, String path, String body) throws IOException {

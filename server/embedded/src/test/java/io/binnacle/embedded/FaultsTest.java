@@ -59,9 +59,9 @@ class FaultsTest {
             first.restart();
             assertThat(etcd.leader()).isNotEqualTo(first);
             first.makeLeader();
-            long term = second.local().consensus().leadership().term();
+            long term = Api.local(second).consensus().leadership().term();
             first.kill();
-            assertThat(second.local().consensus().leadership().term()).isEqualTo(term);
+            assertThat(Api.local(second).consensus().leadership().term()).isEqualTo(term);
             second.kill();
             assertThatIllegalStateException().isThrownBy(etcd::leader).withMessageContaining("etcd1 (stopped)");
         }
@@ -73,11 +73,12 @@ class FaultsTest {
             EtcdMember member = etcd.leader();
             Wait.until(
                     "the member's own first writes",
-                    () -> member.local().database().storageVersion().isSameMinor(SemVer.SERVER));
+                    () -> Api.local(member).database().storageVersion().isSameMinor(SemVer.SERVER));
             ask(member, "kv/put", "{'key':'kept','value':'bWFya2Vy'}");
             member.slowDisk(Duration.ofHours(1));
             Socket syncing = unansweredPut(member, "sync");
-            Wait.until("the write to arrive", () -> member.local().consensus().pendingProposals() > 0);
+            Wait.until(
+                    "the write to arrive", () -> Api.local(member).consensus().pendingProposals() > 0);
             member.pause();
             Socket waiting = unansweredPut(member, "lost");
             try (waiting) {
@@ -155,7 +156,7 @@ class FaultsTest {
             ask(member, "kv/put", "{'key':'long','lease':2}");
             member.jumpClock(Duration.ofDays(-7));
             member.jumpClock(Duration.ofHours(2));
-            Wait.until("the lease to expire", () -> keys(member).equals(List.of("long")));
+            assertThat(keys(member)).containsExactly("long");
             assertThatIllegalArgumentException().isThrownBy(() -> member.jumpClock(Duration.ofDays(400 * 365)));
         }
     }

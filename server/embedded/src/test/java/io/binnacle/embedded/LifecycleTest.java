@@ -10,6 +10,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.Check;
+import io.binnacle.io.Disk;
+import io.binnacle.io.DiskFile;
+import io.binnacle.io.SystemDisk;
 import java.io.File;
 import java.io.IOException;
 import java.net.BindException;
@@ -69,6 +72,17 @@ class LifecycleTest {
         }
         try (EtcdCluster etcd = builder.start()) {
             for (EtcdMember member : etcd.members()) assertThat(keys(member)).containsExactly("kept");
+        }
+    }
+
+    @Test
+    void aLockedLogKeepsAClusterOutEvenIfTheDatabaseSeemsFree(@TempDir Path directory) throws IOException {
+        EtcdCluster.Builder builder = EtcdCluster.builder().withDataDirectory(directory);
+        builder.start().close();
+        Path segment = directory.resolve("etcd0/member/wal/0000000000000000-0000000000000000.wal");
+        try (DiskFile log = new SystemDisk().open(segment, Disk.Open.WRITE)) {
+            assertThat(log.tryLock(DiskFile.Lock.OFD_EXCLUSIVE)).isTrue();
+            assertThatThrownBy(builder::start).hasMessageContaining("etcd0 is in use");
         }
     }
 

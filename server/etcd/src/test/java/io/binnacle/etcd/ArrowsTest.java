@@ -104,7 +104,7 @@ class ArrowsTest {
                 "proof", Set.of("lib", "engine", "server", "tools", "proof"));
         Map<String, String> groupOfArtifact = new HashMap<>();
         Map<String, List<String>> uses = new HashMap<>();
-        for (String module : inPom(".", "<module>(?!samples/|packages/relocations/)(.+)</module>")) {
+        for (String module : inPom(".", "<module>(?!packages/relocations/)(.+)</module>")) {
             List<String> artifacts = inPom(module, "<artifactId>(binnacle-.+)</artifactId>"); // its own comes first
             groupOfArtifact.put(artifacts.getFirst(), module.substring(0, module.indexOf('/')));
             uses.put(artifacts.getFirst(), artifacts.subList(1, artifacts.size()));

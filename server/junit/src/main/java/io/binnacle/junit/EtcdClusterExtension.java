@@ -1,6 +1,7 @@
 package io.binnacle.junit;
 
 import io.binnacle.embedded.EtcdCluster;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.net.URI;
@@ -9,29 +10,35 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * Runs a cluster for tests, under the names of jetcd's extension. In a static field it runs one cluster for the class,
- * and in an instance field one for each test. Parameters of type {@link EtcdCluster} and fields marked
- * {@link InjectEtcd} receive it. Thread-safe.
+ * or with {@link Builder#withShared} for the whole run, and in an instance field one for each test. Parameters of type
+ * {@link EtcdCluster} and fields marked {@link InjectEtcd} receive it. Thread-safe.
  *
  * <pre>
  * &#64;RegisterExtension
  * static final EtcdClusterExtension etcd = EtcdClusterExtension.builder().withNodes(3).build();
  * </pre>
  */
-public final class EtcdClusterExtension implements BeforeAllCallback, BeforeEachCallback, ParameterResolver {
+public final class EtcdClusterExtension
+        implements BeforeAllCallback, BeforeEachCallback, InvocationInterceptor, ParameterResolver {
 
     /** Closed with the class or test that stores it. JUnit looks for the second interface before 5.13. */
     @SuppressWarnings("deprecation")
@@ -42,15 +49,21 @@ public final class EtcdClusterExtension implements BeforeAllCallback, BeforeEach
         }
     }
 
+    private static final long TURN_MINUTES_MAX = 10;
+
     private final EtcdCluster.Builder settings;
     private final boolean resets;
-    private final AtomicBoolean testRuns = new AtomicBoolean();
+    private final boolean shared;
+    /** Held by the test for which the cluster was reset. */
+    private final Semaphore turn = new Semaphore(1, true);
+
     private @Nullable EtcdCluster cluster; // guarded by this
     private int holders; // classes that inherit the field may run at the same time
 
-    private EtcdClusterExtension(EtcdCluster.Builder settings, boolean resets) {
+    private EtcdClusterExtension(EtcdCluster.Builder settings, boolean resets, boolean shared) {
         this.settings = settings;
         this.resets = resets;
+        this.shared = shared;
     }
 
     /** {@return a builder for one member that keeps its data in memory} */
@@ -101,6 +114,18 @@ public final class EtcdClusterExtension implements BeforeAllCallback, BeforeEach
         }
     }
 
+    /** An instance for the whole class is made before {@link #beforeAll}, and Spring starts its context with it. */
+    @Override
+    public <T> T interceptTestClassConstructor(
+            Invocation<T> invocation, ReflectiveInvocationContext<Constructor<T>> constructor, ExtensionContext context)
+            throws Throwable {
+        if (context.getTestInstanceLifecycle().equals(Optional.of(TestInstance.Lifecycle.PER_CLASS))) {
+            hold(context);
+            inject(context.getRequiredTestClass(), null);
+        }
+        return invocation.proceed();
+    }
+
     @Override
     public void beforeAll(ExtensionContext context) {
         hold(context);
@@ -128,13 +153,23 @@ public final class EtcdClusterExtension implements BeforeAllCallback, BeforeEach
     }
 
     void prepare(ExtensionContext test) {
+        try {
+            takeTurn(test);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while another test used the cluster", interrupted);
+        }
+    }
+
+    private void takeTurn(ExtensionContext test) throws InterruptedException {
         hold(test);
         if (!resets) return;
-        if (!testRuns.compareAndSet(false, true)) {
-            throw new ExtensionConfigurationException("cannot reset a cluster that another test is using;"
-                    + " run the tests one at a time, or register the extension in an instance field");
+        if (!turn.tryAcquire(TURN_MINUTES_MAX, TimeUnit.MINUTES)) {
+            throw new ExtensionConfigurationException(
+                    "cannot reset a cluster that other tests have used for " + TURN_MINUTES_MAX
+                            + " minutes; run the tests one at a time, or register the extension in an instance field");
         }
-        atEnd(test, () -> testRuns.set(false));
+        test.getStore(Namespace.create(this)).put(turn, new AtEnd(turn::release));
         cluster().reset();
     }
 
@@ -154,11 +189,13 @@ public final class EtcdClusterExtension implements BeforeAllCallback, BeforeEach
         }
     }
 
-    /** Keeps the cluster running until this class or test ends. */
+    /** Keeps the cluster running until this class or test ends, or if it is shared, the run. */
     private synchronized void hold(ExtensionContext context) {
+        ExtensionContext.Store store = store(context, Namespace.create(this), shared);
+        if (store.get(this) != null) return;
         if (cluster == null) cluster = settings.start();
         holders++;
-        atEnd(context, this::release);
+        store.put(this, new AtEnd(this::release));
     }
 
     private synchronized void release() {
@@ -168,8 +205,14 @@ public final class EtcdClusterExtension implements BeforeAllCallback, BeforeEach
         unused.close();
     }
 
-    private void atEnd(ExtensionContext context, Runnable action) {
-        context.getStore(ExtensionContext.Namespace.create(this)).put(new Object(), new AtEnd(action));
+    /** A build tool with several forks hands JUnit one class at a time. Only the session's store outlasts those. */
+    static ExtensionContext.Store store(ExtensionContext context, Namespace namespace, boolean wholeRun) {
+        if (!wholeRun) return context.getStore(namespace);
+        try {
+            return context.getStore(ExtensionContext.StoreScope.LAUNCHER_SESSION, namespace);
+        } catch (NoClassDefFoundError olderThanJunit513) {
+            return context.getRoot().getStore(namespace);
+        }
     }
 
     /** The settings of an extension. Not thread-safe. */
@@ -178,6 +221,7 @@ public final class EtcdClusterExtension implements BeforeAllCallback, BeforeEach
         private int nodes = 1;
         private boolean ssl;
         private boolean resets;
+        private boolean shared;
 
         private Builder() {}
 
@@ -247,13 +291,25 @@ public final class EtcdClusterExtension implements BeforeAllCallback, BeforeEach
 
         /**
          * Calls {@link EtcdCluster#reset()} before each test and its {@code @BeforeEach} methods. Off by default,
-         * because tests written for jetcd's extension may share data.
+         * because tests written for jetcd's extension may share data. Tests that run in parallel then take turns.
          *
          * @param reset whether to reset
          * @return this builder
          */
         public Builder withResetBeforeEach(boolean reset) {
             this.resets = reset;
+            return this;
+        }
+
+        /**
+         * Keeps the cluster until all tests have run. Use it in a static field of a base class, and whenever a client
+         * outlives a test class, as those in Spring's cached contexts do.
+         *
+         * @param shared whether all classes that use this extension get the same cluster
+         * @return this builder
+         */
+        public Builder withShared(boolean shared) {
+            this.shared = shared;
             return this;
         }
 
@@ -320,7 +376,7 @@ public final class EtcdClusterExtension implements BeforeAllCallback, BeforeEach
                 }
             }
             for (Consumer<EtcdCluster.Builder> step : steps) step.accept(cluster);
-            return new EtcdClusterExtension(cluster, resets);
+            return new EtcdClusterExtension(cluster, resets, shared);
         }
 
         private static @Nullable Path resource(String name) {

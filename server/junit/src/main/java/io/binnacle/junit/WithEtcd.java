@@ -36,4 +36,10 @@ public @interface WithEtcd {
 
     /** {@return whether the cluster is emptied and healed before each test and its {@code @BeforeEach} methods} */
     boolean resetBeforeEach() default true;
+
+    /**
+     * {@return whether the cluster lasts for the whole run, and serves every class with an equal annotation} Needed
+     * whenever a client outlives a test class, as those in Spring's cached contexts do.
+     */
+    boolean shared() default false;
 }

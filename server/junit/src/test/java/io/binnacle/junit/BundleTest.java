@@ -11,7 +11,6 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.Logger;
 
 /** Checks the jar of binnacle-embedded, which this module gets just as a user does. */
 @Timeout(300)
@@ -33,6 +32,7 @@ class BundleTest {
         }
         assertThat(getClass().getResource("/ch/qos/logback/classic/Logger.class"))
                 .isNull();
+        assertThat(getClass().getResource("/org/slf4j/Logger.class")).isNull();
         assertThat(getClass().getResource("/io/netty/buffer/ByteBuf.class")).isNull();
     }
 
@@ -54,7 +54,7 @@ class BundleTest {
 
     @Test
     void aJvmWithoutFlagsPrintsNothingGainsNoPropertyAndWritesNoFile(@TempDir Path directory) throws Exception {
-        String classPath = home(Program.class) + ":" + home(EtcdCluster.class) + ":" + home(Logger.class);
+        String classPath = home(Program.class) + ":" + home(EtcdCluster.class);
         Path output = directory.resolve("output");
         ProcessBuilder java = new ProcessBuilder(
                 System.getProperty("java.home") + "/bin/java", "-cp", classPath, Program.class.getName());

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.embedded.EtcdCluster;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -15,6 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.testkit.engine.EngineTestKit;
@@ -25,10 +30,12 @@ class ExtensionTest {
 
     private static final List<EtcdCluster> SEEN = new CopyOnWriteArrayList<>();
 
-    private static List<Throwable> failuresOf(Class<?> tests) {
+    private static List<Throwable> failuresOf(Class<?>... tests) {
         SEEN.clear();
         List<Throwable> failures = EngineTestKit.engine("junit-jupiter")
-                .selectors(DiscoverySelectors.selectClass(tests))
+                .selectors(DiscoverySelectors.selectClasses(tests).toArray(DiscoverySelector[]::new))
+                .configurationParameter("junit.jupiter.execution.parallel.enabled", "true")
+                .configurationParameter("junit.jupiter.execution.parallel.config.executor-service", "fork_join_pool")
                 .execute()
                 .allEvents()
                 .failed()
@@ -155,6 +162,76 @@ class ExtensionTest {
         assertThat(failuresOf(AsInJetcd.class)).singleElement().asString().contains("kept (stopped)");
         assertThat(SEEN).hasSize(2).containsOnly(SEEN.getFirst());
         assertThatThrownBy(AsInJetcd.ETCD::clientEndpoints).hasMessageContaining("@RegisterExtension");
+    }
+
+    @WithEtcd(shared = true)
+    static class OneOfTheRun {
+        @Test
+        void records(EtcdCluster etcd) {
+            SEEN.add(etcd);
+        }
+    }
+
+    static class AnotherOfTheRun extends OneOfTheRun {}
+
+    @WithEtcd(shared = true, additionalArgs = "--name=other")
+    static class WithOtherSettings extends OneOfTheRun {}
+
+    @Test
+    void classesWithEqualSharedAnnotationsGetOneCluster() {
+        assertThat(failuresOf(OneOfTheRun.class, AnotherOfTheRun.class, WithOtherSettings.class))
+                .isEmpty();
+        assertThat(SEEN).hasSize(3);
+        assertThat(SEEN.stream().distinct())
+                .extracting(etcd -> etcd.members().getFirst().name())
+                .containsExactlyInAnyOrder("etcd0", "other");
+    }
+
+    static class Base {
+        private static final AtomicInteger RUNNING = new AtomicInteger();
+
+        @RegisterExtension
+        static final EtcdClusterExtension ETCD = EtcdClusterExtension.builder()
+                .withShared(true)
+                .withResetBeforeEach(true)
+                .build();
+
+        @RepeatedTest(4)
+        @Execution(ExecutionMode.CONCURRENT)
+        void hasTheClusterToItself() {
+            assertThat(RUNNING.incrementAndGet()).isOne();
+            SEEN.add(ETCD.cluster());
+            ETCD.cluster().leader().kill();
+            RUNNING.decrementAndGet();
+        }
+    }
+
+    static class Derived extends Base {}
+
+    @Test
+    void aSharedExtensionOutlastsAClassAndParallelTestsTakeTurns() {
+        assertThat(failuresOf(Base.class, Derived.class)).isEmpty();
+        assertThat(SEEN).hasSize(8).containsOnly(SEEN.getFirst());
+    }
+
+    @WithEtcd
+    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+    static class OneInstance {
+        @InjectEtcd
+        static @Nullable EtcdCluster etcd;
+
+        OneInstance() {
+            SEEN.add(Objects.requireNonNull(etcd));
+        }
+
+        @Test
+        void runs() {}
+    }
+
+    @Test
+    void staticFieldsAreSetBeforeAnInstanceForTheWholeClassIsMade() {
+        assertThat(failuresOf(OneInstance.class)).isEmpty();
+        assertThat(SEEN).hasSize(1);
     }
 
     @WithEtcd

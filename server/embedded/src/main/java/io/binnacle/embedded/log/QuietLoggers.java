@@ -1,19 +1,21 @@
 package io.binnacle.embedded.log;
 
-import java.util.HashMap;
+import java.lang.System.Logger.Level;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.Logger;
-import org.slf4j.helpers.SubstituteLogger;
 
 /**
  * Takes the place of SLF4J's {@code LoggerFactory} in the bundled code. Its loggers discard everything, and do not even
- * start SLF4J, while no cluster has asked for the log.
+ * start the host's log, while no cluster has asked for it.
  */
 public final class QuietLoggers {
 
-    private static final Map<String, SubstituteLogger> LOGGERS = new HashMap<>();
-    private static int askers;
+    private static final String PREFIX = "io.binnacle.embedded.";
+    private static final AtomicInteger ASKERS = new AtomicInteger();
+    private static volatile LogSink sink = HostLog.SINK;
 
     private QuietLoggers() {}
 
@@ -23,8 +25,8 @@ public final class QuietLoggers {
     }
 
     /** The logger with this name. */
-    public static synchronized Logger getLogger(String name) {
-        return LOGGERS.computeIfAbsent(name, unused -> connect(new SubstituteLogger(name, null, true)));
+    public static Logger getLogger(String name) {
+        return new QuietLogger(PREFIX + name.substring(name.lastIndexOf('.') + 1));
     }
 
     /** Netty asks for this to see whether it should use SLF4J. */
@@ -33,21 +35,30 @@ public final class QuietLoggers {
     }
 
     /** Opens the log until the matching {@link #release}. */
-    public static synchronized void ask() {
-        askers++;
-        LOGGERS.values().forEach(QuietLoggers::connect);
+    public static void ask() {
+        ASKERS.incrementAndGet();
     }
 
     /** Withdraws one {@link #ask}. */
-    public static synchronized void release() {
-        askers--;
-        LOGGERS.values().forEach(QuietLoggers::connect);
+    public static void release() {
+        ASKERS.decrementAndGet();
     }
 
-    private static SubstituteLogger connect(SubstituteLogger logger) {
-        String name = logger.getName();
-        String shown = "io.binnacle.embedded." + name.substring(name.lastIndexOf('.') + 1);
-        logger.setDelegate(askers > 0 ? HostLoggers.getLogger(shown) : null);
-        return logger;
+    /** Replaces the host's log. */
+    public static void sendTo(LogSink other) {
+        sink = other;
+    }
+
+    /** Logs even if nobody asked. */
+    public static void warn(String message, @Nullable Throwable cause) {
+        write(new LogLine(PREFIX + "EtcdMember", Level.WARNING, message, Map.of(), cause));
+    }
+
+    static boolean takes(String logger, Level level) {
+        return ASKERS.get() > 0 && sink.takes(logger, level);
+    }
+
+    static void write(LogLine line) {
+        sink.write(line);
     }
 }

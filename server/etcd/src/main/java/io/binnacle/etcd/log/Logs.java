@@ -47,7 +47,9 @@ public final class Logs {
                 for (String name : names) outputs.add(output(name, settings.rotation()));
             }
         }
-        LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+        if (!(LoggerFactory.getILoggerFactory() instanceof LoggerContext context)) {
+            throw new IllegalStateException("SLF4J's provider is not Logback, so configure the log in that provider");
+        }
         context.reset();
         ch.qos.logback.classic.Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.setLevel(least.level());

@@ -23,6 +23,7 @@ public final class EmbeddedMember implements AutoCloseable {
      * Logs to standard error as JSON lines, at this level and above. Affects the whole program.
      *
      * @throws IllegalArgumentException if the level is unknown
+     * @throws IllegalStateException if SLF4J's provider is not Logback
      */
     public static void log(String level) {
         InProcessMember.log(level);
