@@ -114,17 +114,23 @@ final class Node {
         faults.jump(by);
         long now = faults.nanoTime();
         local().agents().wakeCore();
-        Wait.until("the leases to expire", () -> !isRevoking(now));
+        Wait.until("the leases to expire", () -> isHindered() || !hasLeaseDue(now));
+        long committed = local().consensus().committed();
+        Wait.until("their keys to go", () -> isHindered() || local().published().appliedIndex() >= committed);
     }
 
-    /** Whether leases that were due at this time are left, and no fault keeps this member from revoking them. */
-    private boolean isRevoking(long nanos) {
+    /** Only a leader's leases are ever due. */
+    private boolean hasLeaseDue(long nanos) {
+        return local().leases().all().stream().anyMatch(lease -> lease.remainingNanos(nanos) < 0);
+    }
+
+    /** Whether a fault or an alarm may keep this member's writes from being applied. */
+    private boolean isHindered() {
         List<Node> connected = members.connected();
-        return connected.contains(this)
-                && members.hasMajority()
-                && connected.stream().allMatch(member -> member.faults.syncDelayNanos() == 0)
-                && local().alarms().active().raised().isEmpty()
-                && local().leases().all().stream().anyMatch(lease -> lease.remainingNanos(nanos) < 0);
+        return !connected.contains(this)
+                || !members.hasMajority()
+                || connected.stream().anyMatch(member -> member.faults.syncDelayNanos() > 0)
+                || !local().alarms().active().raised().isEmpty();
     }
 
     void makeLeader() {
