@@ -20,6 +20,27 @@ public final class StoreDamage {
         return null;
     }
 
+    /** A scan of the records has failed on what it read. */
+    public static final class BadRecord extends IllegalStateException {
+
+        private static final long serialVersionUID = 1L;
+
+        /** Takes the scan's exception. */
+        public BadRecord(RuntimeException cause) {
+            super("a record of the database cannot be read: " + cause.getMessage(), cause);
+        }
+    }
+
+    /** Whether the exception shows that the file's bytes are wrong. A disk that fails does not show that. */
+    public static boolean isInContents(Throwable thrown) {
+        BoltException damage = in(thrown);
+        if (damage == null) return thrown instanceof BadRecord;
+        return switch (damage.kind()) {
+            case INVALID_DATABASE, CHECKSUM_ERROR, CORRUPT_PAGE, TRUNCATED -> true;
+            case VERSION_MISMATCH, LOCKED, DISK_FAILED, CLOSED -> false;
+        };
+    }
+
     /** Whether the store itself threw this exception, in which case any other reader would fail too. */
     public static boolean isFromStore(RuntimeException thrown) {
         return thrown instanceof BoltException;

@@ -200,6 +200,11 @@ public final class MvccStore {
     public @Nullable HashAnswer hash(MvccView view, long at, BooleanSupplier wanted) {
         CompactionHashes.Stored stored = hashes.find(at);
         if (stored != null) return new HashAnswer.Hash(stored.hash(), at, stored.compactRevision(), view.revision());
+        return rehash(view, at, wanted);
+    }
+
+    /** Like the cancellable {@code hash}, but reads the records even if a compaction has hashed them. */
+    public static @Nullable HashAnswer rehash(MvccView view, long at, BooleanSupplier wanted) {
         if (at > 0 && at < view.compactRevision()) return new HashAnswer.Refused(KvRefusal.COMPACTED);
         if (at > view.revision()) return new HashAnswer.Refused(KvRefusal.FUTURE_REVISION);
         long resolved = at == 0 ? view.revision() : at;

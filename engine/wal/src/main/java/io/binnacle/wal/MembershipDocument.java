@@ -1,7 +1,10 @@
 package io.binnacle.wal;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.json.Json;
 import io.binnacle.base.json.JsonObject;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster membership as a v2 store JSON tree. It is included in {@code .snap} files and snapshot messages because
- * 3.6 reads it; 3.7 and Binnacle only write it. Layout: docs/formats/wal.md, "snap".
+ * 3.6 reads it; 3.7 only writes it, and Binnacle reads it only for want of a database.
+ * Layout: docs/formats/wal.md, "snap".
  */
 public final class MembershipDocument {
 
@@ -84,6 +88,38 @@ public final class MembershipDocument {
         }
         if (clusterVersion != null) zero.children.put("version", new Node(++document.index, clusterVersion));
         return document.write();
+    }
+
+    /**
+     * Reads the members of a document.
+     *
+     * @throws IOException if it is malformed
+     */
+    public static List<Member> members(Bytes document) throws IOException {
+        Json all =
+                child(child(Json.parse(document).get("Root"), "0"), "members").get("Children");
+        List<Member> members = new ArrayList<>();
+        for (Map.Entry<String, Json> each : all.fields().entrySet()) {
+            if (!each.getKey().matches("[0-9a-f]{1,16}")) throw new IOException("invalid member id " + each.getKey());
+            Json raft = valueOf(child(each.getValue(), "raftAttributes"));
+            Json attributes = valueOf(child(each.getValue(), "attributes"));
+            members.add(new Member(
+                    Long.parseUnsignedLong(each.getKey(), 16),
+                    attributes.get("name").text(),
+                    raft.get("peerURLs").texts(),
+                    attributes.get("clientURLs").texts(),
+                    raft.get("isLearner").isTrue()));
+        }
+        return members;
+    }
+
+    private static Json child(Json node, String name) {
+        return node.get("Children").get(name);
+    }
+
+    private static Json valueOf(Json node) throws IOException {
+        String text = node.get("Value").text();
+        return Json.parse(Bytes.utf8(text.isEmpty() ? "{}" : text));
     }
 
     private void member(Node zero, Member member) {

@@ -15,6 +15,15 @@ public final class DataLayout {
     /** The database file. */
     public static final String DATABASE = SNAP + "/db";
 
+    /** A peer's database, until it replaces a damaged one. etcd does not read this file or the next two. */
+    public static final String FETCHED = DATABASE + ".fetched";
+
+    /** The damaged database that was last replaced. */
+    public static final String DAMAGED = DATABASE + ".damaged";
+
+    /** The empty database of a member whose own is unreadable. */
+    public static final String STAND_IN = DATABASE + ".standin";
+
     /** Holds the write-ahead log, unless {@code --wal-dir} names another place. */
     public static final String WAL = MEMBER + "/wal";
 

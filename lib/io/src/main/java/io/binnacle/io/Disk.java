@@ -65,6 +65,11 @@ public interface Disk {
     /** Renames within one file system, replacing a target file atomically. */
     void rename(Path from, Path to) throws IOException;
 
+    /** Gives a file a second name, which must not exist. Fails where the file system has no hard links. */
+    default void link(Path file, Path name) throws IOException {
+        throw new IOException("link " + file + ": Operation not supported");
+    }
+
     /** Removes a file or an empty directory. */
     void delete(Path path) throws IOException;
 

@@ -65,6 +65,11 @@ public abstract class ForwardingDisk implements Disk {
     }
 
     @Override
+    public void link(Path file, Path name) throws IOException {
+        disk.link(file, name);
+    }
+
+    @Override
     public void delete(Path path) throws IOException {
         disk.delete(path);
     }

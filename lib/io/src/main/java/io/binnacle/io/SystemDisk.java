@@ -188,6 +188,17 @@ public final class SystemDisk implements Disk {
     }
 
     @Override
+    public void link(Path file, Path name) throws IOException {
+        try {
+            Files.createLink(name, file);
+        } catch (IOException failed) {
+            throw named("link as " + name, file, failed);
+        } catch (UnsupportedOperationException none) {
+            Disk.super.link(file, name);
+        }
+    }
+
+    @Override
     public void delete(Path path) throws IOException {
         try {
             Files.delete(path);

@@ -14,6 +14,7 @@ import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.apply.Lease;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.MemberLimits;
+import io.binnacle.member.consensus.MemberSetup;
 import io.binnacle.member.consensus.MemberWorld;
 import io.binnacle.member.consensus.Published;
 import io.binnacle.member.start.MemberStart;
@@ -118,22 +119,7 @@ final class WholeState {
         LocalMember running = member(host);
         try {
             judgeFile(host, disk, running.setup().storage().dataDir().resolve(DATABASE));
-            BackendConfig database =
-                    BackendConfig.defaults(() -> {}, () -> {}, _ -> {}).withFile(0, false);
-            MemberWorld alone = new MemberWorld(
-                    disk,
-                    host.clock(),
-                    new SplittableRandom(1),
-                    RaftLogger.SILENT,
-                    _ -> () -> {},
-                    database,
-                    WalConfig.DEFAULT,
-                    Runnable::run,
-                    ReadAhead.BY_TURNS,
-                    TransportFactory.NONE,
-                    RemoteCluster.NONE,
-                    MemberLimits.DEFAULT);
-            LocalMember fresh = new MemberStart(running.setup(), alone).start();
+            LocalMember fresh = open(host, disk, running.setup());
             String difference = difference(known(running), known(fresh));
             fresh.close();
             if (difference != null) {
@@ -146,6 +132,26 @@ final class WholeState {
                     "no process could start on the disk of host " + host.number() + ": " + failed.getMessage(),
                     failed);
         }
+    }
+
+    /** Opens a member on a copy of a host's disk, as a program without peers or an autopilot would. */
+    static LocalMember open(Host host, SimDisk disk, MemberSetup setup) throws StartError, IOException {
+        BackendConfig database =
+                BackendConfig.defaults(() -> {}, () -> {}, _ -> {}).withFile(0, false);
+        MemberWorld alone = new MemberWorld(
+                disk,
+                host.clock(),
+                new SplittableRandom(1),
+                RaftLogger.SILENT,
+                _ -> () -> {},
+                database,
+                WalConfig.DEFAULT,
+                Runnable::run,
+                ReadAhead.BY_TURNS,
+                TransportFactory.NONE,
+                RemoteCluster.NONE,
+                MemberLimits.DEFAULT);
+        return new MemberStart(setup, alone).start();
     }
 
     private static void judgeFile(Host host, SimDisk disk, Path path) {

@@ -9,14 +9,12 @@ import io.binnacle.api.etcdserverpb.MemberPromoteResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.base.Seed;
-import io.binnacle.io.Disk;
-import io.binnacle.io.DiskFile;
 import io.binnacle.io.sim.DiskFault;
+import io.binnacle.member.autopilot.AutopilotSettings;
+import io.binnacle.member.autopilot.Mode;
+import io.binnacle.sim.fault.Rot;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,7 +26,6 @@ import org.junit.jupiter.api.Test;
  */
 class RandomMishapTest {
 
-    private static final Path DATABASE = Path.of("/d/data/member/snap/db");
     private static final String VALUE = "x".repeat(200);
     private static final int SEEDS = 24;
 
@@ -49,7 +46,8 @@ class RandomMishapTest {
             for (Host host : script.hosts) draw.assertKeys(host, draw.keys);
             script.damaged.add(victim);
             for (Host host : script.hosts) host.stop(); // so that no check is due before the leader is chosen
-            flipEveryValue(victim);
+            for (Host host : script.hosts) host.autopilot(new AutopilotSettings(Mode.OFF, Script.SECOND));
+            Rot.value(victim, Rot.DATABASE, VALUE, 0);
             script.hosts.forEach(script::start);
             script.awaitReady();
             script.lead(leader);
@@ -117,17 +115,6 @@ class RandomMishapTest {
         draw.script.run(Script.SECOND);
         survivor.disk().faults(_ -> null);
         survivor.kill(true);
-    }
-
-    private static void flipEveryValue(Host host) throws IOException {
-        ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(host.disk().size(DATABASE)));
-        try (DiskFile file = host.disk().open(DATABASE, Disk.Open.READ)) {
-            file.read(0, content);
-        }
-        String text = new String(content.array(), StandardCharsets.ISO_8859_1);
-        for (int at = text.indexOf(VALUE); at >= 0; at = text.indexOf(VALUE, at + VALUE.length())) {
-            host.disk().flipBit(DATABASE, at + VALUE.length() / 2, 0);
-        }
     }
 
     private static List<Long> named(Script script, Host host) {

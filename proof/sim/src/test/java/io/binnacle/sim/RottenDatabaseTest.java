@@ -10,8 +10,11 @@ import io.binnacle.base.Seed;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
+import io.binnacle.member.autopilot.AutopilotSettings;
+import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.start.StartError;
 import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,9 +28,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A bit flips in a member's database while it is down, or in one that it has just received. Either the member stops and
- * reports why, or the others detect it by hash and raise an alarm naming it, or the bit is irrelevant. In every case
- * the others retain the written data.
+ * With the autopilot off, a bit flips in a member's database while it is down, or in one that it has just received.
+ * Either the member stops and reports why, or the others detect it by hash and raise an alarm naming it, or the bit is
+ * irrelevant. In every case the others retain the written data.
  */
 class RottenDatabaseTest {
 
@@ -54,7 +57,12 @@ class RottenDatabaseTest {
         int count = Seed.count(12);
         // goes on until both outcomes have occurred, wherever the seeds begin
         for (long seed = first; seed - first < (ended == 0 || named == 0 ? SEEDS_MAX : count); seed++) {
-            Script script = new Script(seed, 3, received ? KEYS / 4 : 10_000);
+            Script script = new Script(
+                    seed,
+                    3,
+                    received ? KEYS / 4 : 10_000,
+                    Bounds.WIDE,
+                    host -> host.autopilot(new AutopilotSettings(Mode.OFF, Script.SECOND)));
             Host victim = script.follower();
             long id = script.member(victim).id();
             String context =

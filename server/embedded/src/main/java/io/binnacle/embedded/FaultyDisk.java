@@ -45,6 +45,12 @@ final class FaultyDisk extends ForwardingDisk {
     }
 
     @Override
+    public void link(Path file, Path name) throws IOException {
+        change.run();
+        super.link(file, name);
+    }
+
+    @Override
     public void delete(Path path) throws IOException {
         change.run();
         super.delete(path);

@@ -295,7 +295,7 @@ public final class Etcd {
             Signal.ignoreStray();
             Signal.heedIgnored();
             if (!config.ops().keepCompilerPriority()) CompilerPriority.lower();
-            Server server = Server.start(
+            Supervisor server = new Supervisor(
                     config,
                     Machine.SERVER,
                     commandLine,
@@ -308,7 +308,7 @@ public final class Etcd {
                 signal.ifPresent(which -> LOG.atInfo()
                         .addKeyValue("signal", which.name().toLowerCase(Locale.ROOT))
                         .log("received signal; shutting down"));
-                server.close();
+                server.end(Server::close);
             });
             return serveWhenReady(server, ready);
         } catch (StartError refused) {
@@ -326,9 +326,9 @@ public final class Etcd {
     }
 
     /** Errors in the client listener setup surface only here, when the member is already running. */
-    private static int serveWhenReady(Server server, Runnable ready) throws InterruptedException {
+    private static int serveWhenReady(Supervisor server, Runnable ready) throws InterruptedException {
         try {
-            server.serveWhenReady();
+            server.awaitServing();
             ready.run();
             return -1;
         } catch (StartError unusable) {

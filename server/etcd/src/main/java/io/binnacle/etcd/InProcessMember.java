@@ -29,12 +29,12 @@ public final class InProcessMember implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(InProcessMember.class);
 
-    private final Server server;
+    private final Supervisor server;
     private final CompletableFuture<Void> ready;
     private final Thread waiter;
     private boolean closed; // guarded by this
 
-    private InProcessMember(Server server, CompletableFuture<Void> ready) {
+    private InProcessMember(Supervisor server, CompletableFuture<Void> ready) {
         this.server = server;
         this.ready = ready;
         this.waiter = Threads.platform("embedded", this::failed).daemon().unstarted(this::await);
@@ -83,7 +83,7 @@ public final class InProcessMember implements AutoCloseable {
             ended.accept(why);
         };
         try {
-            Server server = Server.start(
+            Supervisor server = new Supervisor(
                     config, machine, ShownLine.of(flags), fatal, () -> fatal.accept("removed from the cluster"));
             InProcessMember member = new InProcessMember(server, ready);
             member.waiter.start();
@@ -105,7 +105,7 @@ public final class InProcessMember implements AutoCloseable {
 
     private void await() {
         try {
-            server.serveWhenReady();
+            server.awaitServing();
             ready.complete(null);
         } catch (StartError refused) {
             ready.completeExceptionally(new IOException(refused.getMessage(), refused));
@@ -127,24 +127,24 @@ public final class InProcessMember implements AutoCloseable {
 
     /** Shuts down after open calls have had this long to finish. A leader may hand over to another member first. */
     public void stop(long graceNanos, boolean handOver) {
-        end(() -> server.close(graceNanos, handOver));
+        end(last -> last.close(graceNanos, handOver));
     }
 
     /** Drops all connections without notice, runs {@code unplug}, then frees the threads and files. */
     public void kill(Runnable unplug) {
-        end(() -> server.kill(unplug));
+        end(last -> last.kill(unplug));
     }
 
     /** Shuts the member down gracefully. */
     @Override
     public void close() {
-        end(server::close);
+        end(Server::close);
     }
 
-    private synchronized void end(Runnable ending) {
+    private synchronized void end(Consumer<Server> ending) {
         if (closed) return;
         closed = true;
         if (ready.completeExceptionally(new IOException("stopped before it was ready"))) waiter.interrupt();
-        ending.run();
+        server.end(ending);
     }
 }

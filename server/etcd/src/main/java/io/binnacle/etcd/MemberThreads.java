@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,13 +34,18 @@ final class MemberThreads {
 
     private final Machine machine;
     private final Consumer<String> fatal;
+    private final Runnable reopen;
     private final AtomicBoolean failed = new AtomicBoolean();
     private final List<AgentThread> threads = new ArrayList<>();
     private final Map<MemberThread, LateWaker> wakers = new EnumMap<>(MemberThread.class);
     private final Offload offload = new VirtualThreadOffload("offload", thrown -> failed(thrown, "off-loaded work"));
     private boolean running;
 
-    MemberThreads(Machine machine, Consumer<String> fatal) {
+    private volatile Predicate<Throwable> reopensAfter = unused -> false;
+    private volatile boolean coreFailed;
+
+    MemberThreads(Machine machine, Consumer<String> fatal, Runnable reopen) {
+        this.reopen = reopen;
         this.machine = machine;
         this.fatal = fatal;
         for (MemberThread thread : MemberThread.values()) wakers.put(thread, new LateWaker());
@@ -55,13 +61,20 @@ final class MemberThreads {
 
     /** Starts all threads. */
     void start(WiredMember wired) {
+        reopensAfter = wired.repair()::reopensAfter;
         wakers.forEach((kind, waker) -> {
             List<Agent> agents = wired.agents(kind);
             Agent agent = agents.size() == 1
                     ? agents.getFirst()
                     : new AgentGroup(kind.name().toLowerCase(Locale.ROOT), agents);
             AgentThread thread = new AgentThread(
-                    machine.agent(agent), machine.clock(), (failedAgent, why) -> failed(why, failedAgent.name()), 0);
+                    machine.agent(agent),
+                    machine.clock(),
+                    (failedAgent, why) -> {
+                        if (kind == MemberThread.CORE) coreFailed = true;
+                        failed(why, failedAgent.name());
+                    },
+                    0);
             waker.target(thread);
             threads.add(kind == MemberThread.WATCH ? 0 : threads.size(), thread); // the reader is the first to stop
         });
@@ -73,12 +86,25 @@ final class MemberThreads {
     void failed(Throwable why, String where) {
         if (why instanceof MemberClosed) return; // a read racing with shutdown
         if (!failed.compareAndSet(false, true)) return;
+        if (reopensAfter.test(why)) {
+            LOG.atWarn()
+                    .addKeyValue("agent", where)
+                    .addKeyValue("reason", why.getMessage())
+                    .log("closing the member to open it again");
+            reopen.run();
+            return;
+        }
         LOG.atError()
                 .addMarker(Markers.FATAL)
                 .addKeyValue("agent", where)
                 .setCause(why)
                 .log("the member cannot continue: " + why.getMessage());
         fatal.accept(where + ": " + why);
+    }
+
+    /** Whether consensus has stopped. */
+    boolean coreFailed() {
+        return coreFailed;
     }
 
     /** Ignores failures from now on. */

@@ -74,12 +74,13 @@ public final class Server implements AutoCloseable {
             Machine machine,
             List<String> commandLine,
             Consumer<String> fatal,
-            Runnable afterRemoval)
+            Runnable afterRemoval,
+            Runnable reopen)
             throws StartError, IOException, InterruptedException {
         this.config = config;
         Clock clock = machine.clock();
         this.unexpected = new UnexpectedErrors(clock);
-        this.threads = new MemberThreads(machine, fatal);
+        this.threads = new MemberThreads(machine, fatal, reopen);
         DirectoryFlags directories = config.directories();
         Disk system = config.storage().unsafeNoFsync() ? SystemDisk.unsynced() : new SystemDisk();
         this.disk = new MeteredDisk(machine.disk(system), clock, directories.walDir());
@@ -133,6 +134,7 @@ public final class Server implements AutoCloseable {
      * @param fatal called once, on any thread, with the reason for a fatal error after startup
      * @param afterRemoval called once, on an agent thread, when this member has been removed from its cluster and
      *     should be closed
+     * @param reopen called instead of {@code fatal} if the member should be closed and started again
      * @throws StartError if the configuration, the directory or a port is unusable
      * @throws IOException on a disk error
      */
@@ -141,9 +143,10 @@ public final class Server implements AutoCloseable {
             Machine machine,
             List<String> commandLine,
             Consumer<String> fatal,
-            Runnable afterRemoval)
+            Runnable afterRemoval,
+            Runnable reopen)
             throws StartError, IOException, InterruptedException {
-        return new Server(config, machine, commandLine, fatal, afterRemoval);
+        return new Server(config, machine, commandLine, fatal, afterRemoval, reopen);
     }
 
     /**
@@ -259,6 +262,11 @@ public final class Server implements AutoCloseable {
                 .addKeyValue("advertise-peer-urls", config.network().advertisePeerUrls())
                 .addKeyValue("advertise-client-urls", config.network().advertiseClientUrls())
                 .log("closed etcd server");
+    }
+
+    /** Shuts down at once. A leader that still can hands over first. */
+    void closeAfterFailure() {
+        close(0, !threads.coreFailed());
     }
 
     /** Drops all clients and peers without notice, runs {@code unplug}, then frees the threads and files. */

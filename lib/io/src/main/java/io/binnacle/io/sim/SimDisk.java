@@ -233,6 +233,19 @@ public final class SimDisk implements Disk {
     }
 
     @Override
+    public synchronized void link(Path file, Path name) throws IOException {
+        running("link " + file);
+        SimNode node = existing(file, "link");
+        SimNode parent = parent(name, "link");
+        if (parent.entries.containsKey(name(name))) {
+            throw new FileAlreadyExistsException(name.toString(), null, "link: File exists");
+        }
+        meet(DiskOperation.Kind.CREATE, name, 0, 0);
+        parent.entries.put(name(name), node);
+        journal.add(new SimJournal.Edit(parent, name(name), node));
+    }
+
+    @Override
     public synchronized void delete(Path path) throws IOException {
         running("delete " + path);
         SimNode node = existing(path, "delete");

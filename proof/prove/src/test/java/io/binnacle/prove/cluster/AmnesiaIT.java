@@ -10,6 +10,7 @@ import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
@@ -36,6 +37,7 @@ class AmnesiaIT {
 
     private static final Duration WAIT_MAX = Duration.ofSeconds(60);
     private static final String GROWS_AT_ONCE = "--strict-reconfig-check=false";
+    private static final String NO_REPAIR = "--autopilot=off";
     private static final String VALUE = "a value that is written once";
 
     @TempDir
@@ -135,7 +137,7 @@ class AmnesiaIT {
     void aDamagedLeaderIsTheOneThatTheAlarmNamesAndServesNoValue(boolean mixed) throws Exception {
         try (Cluster cluster = found(ours, peer(mixed), peer(mixed), List.of())) {
             damage(cluster);
-            cluster.startWith(0, ours, List.of("--corrupt-check-time=1s"));
+            cluster.startWith(0, ours, List.of("--corrupt-check-time=1s", NO_REPAIR));
             Membership membership = new Membership(cluster, Needs.etcd37());
             long id = EtcdClient.await("a status", cluster.client(0)::status)
                     .getHeader()
@@ -174,7 +176,12 @@ class AmnesiaIT {
             EtcdClient.await("a compaction", () -> cluster.client(1).compact(revision, true));
             cluster.client(2).awaitReads();
 
-            assertThat(refusal(cluster)).contains("found data inconsistency with peers", "etcdctl member remove");
+            assertThat(refusal(cluster.setup(0).withFlags(List.of(NO_REPAIR))))
+                    .contains("found data inconsistency with peers", "etcdctl member remove");
+            if (mixed) return;
+            cluster.start(0, ours);
+            Waiting.until("the repair", WAIT_MAX, () -> cluster.process(0).log().contains("unfence"));
+            assertThat(read(cluster.client(0), "k")).isEqualTo(VALUE);
         }
     }
 
@@ -260,7 +267,11 @@ class AmnesiaIT {
 
     /** Starts member 0, which must exit with an error, and returns its log. */
     private String refusal(Cluster cluster) {
-        try (ServerProcess process = ServerProcess.launch(ours, cluster.setup(0))) {
+        return refusal(cluster.setup(0));
+    }
+
+    private String refusal(ServerSetup setup) {
+        try (ServerProcess process = ServerProcess.launch(ours, setup)) {
             assertThat(process.awaitExit(WAIT_MAX)).as(process.log().tail(20)).isEqualTo(1);
             return String.join("\n", process.log().lines());
         }

@@ -36,7 +36,7 @@ public final class Invariants {
      */
     public boolean look(Life life, boolean judges) {
         Leadership leadership = life.member().consensus().leadership();
-        if (judges) judge(life, leadership);
+        if (judges && !life.member().soundness().standsIn()) judge(life, leadership);
         return leadership.local() && leads(leadership.term(), life.member().id(), judges);
     }
 

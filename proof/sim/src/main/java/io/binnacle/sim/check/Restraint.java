@@ -30,6 +30,7 @@ public final class Restraint {
         for (Action action : ACTIONS) {
             if (autopilot.count(action) == 0) continue;
             boolean allowed = autopilot.settings().mode().compareTo(action.mode()) >= 0;
+            if (action == Action.FENCE && !life.member().soundness().standsIn()) allowed = false; // no value rots
             if (allowed && !Collections.disjoint(causes(action), struck)) continue;
             throw new Violation(
                     "autopilot",
@@ -41,6 +42,7 @@ public final class Restraint {
 
     private static Set<FaultKind> causes(Action action) {
         return switch (action) {
+            case FENCE, FETCH_DATABASE, REPLACE_DATABASE, DISARM_CORRUPT, UNFENCE -> EnumSet.of(FaultKind.ROT);
             case HAND_OVER, SHED_CLIENTS ->
                 EnumSet.of(
                         FaultKind.SLOW_DISK,

@@ -178,6 +178,7 @@ public final class Faults {
             case REPLACEMENT -> replace(host);
             case RESHAPING -> reshape(host);
             case BIT_FLIP -> flip(host);
+            case ROT -> rot(host);
             case WIPE, STALE_COPY, ROLLBACK -> loseMemory(host, kind);
             case OLDER_DATA, BROKEN_MINORITY -> false; // one-off faults, at the start and the end
         };
@@ -214,6 +215,14 @@ public final class Faults {
         kill(host, false);
         trouble(host).flipped(BitFlip.inLog(host.disk(), member, random));
         return trouble(host).flipped() != null;
+    }
+
+    /** A repair needs a majority of the others, so the members stay the same until it is done. */
+    private boolean rot(Host host) {
+        if (!host.repairs() || !Rot.serves(host) || operating() || !mayReplace() || !kill(host, false)) return false;
+        replacing = Rot.page(host, random);
+        if (replacing) Rot.afterRepair(world, host, () -> replacing = false);
+        return replacing;
     }
 
     private boolean blackout() {

@@ -35,6 +35,7 @@ record Weather(List<FaultKind> ofMany, List<FaultKind> ofOne, long gapNanosMax, 
             FaultKind.REPLACEMENT,
             FaultKind.RESHAPING,
             FaultKind.RESHAPING,
+            FaultKind.ROT,
             FaultKind.WIPE,
             FaultKind.STALE_COPY,
             FaultKind.ROLLBACK);

@@ -6,6 +6,7 @@ import io.binnacle.io.sim.PowerLost;
 import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.autopilot.AutopilotSettings;
+import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.cluster.CompactionPolicy;
 import io.binnacle.member.consensus.MemberSetup;
 import io.binnacle.member.start.StartError;
@@ -37,6 +38,7 @@ public final class Host {
     private AutopilotSettings autopilot = AutopilotSettings.DEFAULT;
     private long pausedUntilNanos;
     private int lives;
+    private boolean raisesAlarms = true;
     private boolean joined;
     private int received; // number of databases received
 
@@ -115,6 +117,20 @@ public final class Host {
         autopilot = ofAll;
     }
 
+    /** Whether its member would repair a damaged database. */
+    public boolean repairs() {
+        return autopilot.mode() != Mode.OFF;
+    }
+
+    /** Sets whether processes subsequently started on this host run etcd's hash checks, as they do at first. */
+    public void raisesAlarms(boolean ofAll) {
+        raisesAlarms = ofAll;
+    }
+
+    boolean raisesAlarms() {
+        return raisesAlarms;
+    }
+
     /** Whether its member joined an existing cluster, and so may have been a learner. */
     public boolean joined() {
         return joined;
@@ -139,6 +155,16 @@ public final class Host {
     /** Starts the process and notifies observers of the outcome. */
     public void start(MemberSetup setup) {
         lives++;
+        open(setup);
+    }
+
+    /** Closes the member and opens it again inside its process. Unlike a real one, it writes nothing as it closes. */
+    void reopen(MemberSetup setup) {
+        kill(false);
+        open(setup);
+    }
+
+    private void open(MemberSetup setup) {
         joined |= setup.cluster().joinsExisting();
         try {
             Life made = new Life(world, this, net, setup.with(autopilot), watcher, random.split());

@@ -137,6 +137,7 @@ public final class Life {
 
     private MemberSettings settings(MemberSetup setup, TokenScheme tokens) {
         WatchLimits watchLimits = random.nextInt(3) == 0 ? WatchLimits.defaults(REQUEST_BYTES_MAX) : TIGHT;
+        long hashNanos = host.raisesAlarms() ? CHECK_NANOS : 0;
         return new MemberSettings(
                 setup,
                 new MemberSettings.Calls(
@@ -148,7 +149,7 @@ public final class Life {
                         bounds.loopKeys(),
                         false),
                 new MemberSettings.Auth(tokens, PASSWORD_COST, true, 1),
-                new MemberSettings.Duties(CHECK_NANOS, true, CHECK_NANOS, host.compaction(), CHECK_NANOS));
+                new MemberSettings.Duties(CHECK_NANOS, true, hashNanos, host.compaction(), hashNanos));
     }
 
     private final class Listener implements MemberListener {
@@ -219,7 +220,7 @@ public final class Life {
     void peerRequest(String method, String path, Metadata headers, Bytes body, SimExchange.Answer answer) {
         if (ended) return;
         SimLoop loop = loops.getFirst();
-        loop.execute(() -> peerRoutes.handle(new SimExchange(loop, method, path, headers, body, answer)));
+        loop.execute(() -> peerRoutes.handle(new SimExchange(loop, User.GUEST, method, path, headers, body, answer)));
     }
 
     private Seat seat(List<? extends Agent> withAgents) {
@@ -363,6 +364,11 @@ public final class Life {
     }
 
     private void die(Throwable why) {
+        if (!host.disk().isOff() && wired.repair().reopensAfter(why)) {
+            world.note("host " + host.number() + " reopens: " + why.getMessage());
+            host.reopen(member.setup());
+            return;
+        }
         watcher.died(this, why);
         Check.that(ended, "a failed process is still running");
     }

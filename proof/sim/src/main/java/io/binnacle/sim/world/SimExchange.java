@@ -21,6 +21,7 @@ final class SimExchange implements HttpExchange {
     }
 
     private final Loop loop;
+    private final User from;
     private final String method;
     private final String target;
     private final Metadata headers;
@@ -29,8 +30,9 @@ final class SimExchange implements HttpExchange {
     private Metadata always = Metadata.EMPTY;
     private boolean ended;
 
-    SimExchange(Loop loop, String method, String target, Metadata headers, Bytes body, Answer answer) {
+    SimExchange(Loop loop, User from, String method, String target, Metadata headers, Bytes body, Answer answer) {
         this.loop = loop;
+        this.from = from;
         this.method = method;
         this.target = target;
         this.headers = headers;
@@ -75,7 +77,7 @@ final class SimExchange implements HttpExchange {
 
     @Override
     public List<X509Certificate> peerCertificates() {
-        return List.of();
+        return from.chain();
     }
 
     @Override

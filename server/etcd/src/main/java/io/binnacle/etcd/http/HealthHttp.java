@@ -49,6 +49,7 @@ final class HealthHttp {
         Map<String, List<String>> query = query(exchange);
         boolean serializable = query.getOrDefault("serializable", List.of()).contains("true");
         String reason = alarmReason(query.getOrDefault("exclude", List.of()));
+        if (reason.isEmpty() && !serializable && member.soundness().isDamaged()) reason = "DATABASE DAMAGED";
         if (reason.isEmpty() && diskFails(serializable)) reason = "DISK STALLED";
         if (reason.isEmpty() && !serializable && member.consensus().leadership().leader() == 0) {
             reason = "RAFT NO LEADER";
@@ -128,12 +129,17 @@ final class HealthHttp {
 
     private String run(String check) {
         return switch (check) {
-            case "data_corruption" -> member.alarms().active().corrupt() ? "alarm activated: CORRUPT" : OK;
+            case "data_corruption" -> corruption();
             case "linearizable_read" -> OK; // until its result arrives
             case "serializable_read" -> readLocally("");
             case "non_learner" -> isLearner() ? "not supported for learner" : OK;
             default -> throw new IllegalArgumentException(check);
         };
+    }
+
+    private String corruption() {
+        if (member.alarms().active().corrupt()) return "alarm activated: CORRUPT";
+        return member.soundness().isDamaged() ? "the database is damaged" : OK;
     }
 
     private boolean isLearner() {

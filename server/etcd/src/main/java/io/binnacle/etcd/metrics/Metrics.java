@@ -70,6 +70,7 @@ public final class Metrics {
                 member.agents()::logSyncs);
         disk(member);
         AutopilotSeries.add(series, member.autopilot());
+        AutopilotSeries.damage(series, wired);
         series.read(
                 "binnacle_leases",
                 "gauge",

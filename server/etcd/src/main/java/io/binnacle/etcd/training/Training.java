@@ -76,8 +76,8 @@ final class Training {
                 line.addAll(line(directory, number, scheme, peers));
                 ServerConfig config = Etcd.configure(
                         Flags.parse(EtcdFlags.all(), line), Map.of(), log -> Logs.setUp(log, JournalSocket.SYSTEM));
-                members.add(Server.start(
-                        config, Machine.REAL, line, why -> Runtime.getRuntime().halt(1), () -> {}));
+                Runnable halt = () -> Runtime.getRuntime().halt(1);
+                members.add(Server.start(config, Machine.REAL, line, why -> halt.run(), () -> {}, halt));
             }
             for (Server member : members) member.serveWhenReady();
             if (sockets == null) return;

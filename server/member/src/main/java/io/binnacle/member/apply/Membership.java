@@ -138,7 +138,8 @@ public final class Membership {
         return false;
     }
 
-    void put(Member member) {
+    /** Adds or replaces a member. Call on the apply agent or before it starts. */
+    public void put(Member member) {
         members.put(member.id(), member);
         backend.put(Bucket.MEMBERS, idKey(member.id()), member.toJson());
         publish(state.clusterVersion(), state.downgrade());

@@ -7,6 +7,16 @@ import java.util.concurrent.TimeUnit;
 public enum Action {
     /** A leader whose disk is slow or has stalled transfers leadership. */
     HAND_OVER(Mode.SELF, 1),
+    /** A member whose database is damaged refuses its clients. */
+    FENCE(Mode.SELF, 1),
+    /** It asks a peer for another database. */
+    FETCH_DATABASE(Mode.SELF, 1),
+    /** It opens again on a database that the majority confirms. */
+    REPLACE_DATABASE(Mode.SELF, 1),
+    /** A member whose keys the majority confirms clears the CORRUPT alarm that names it. */
+    DISARM_CORRUPT(Mode.SELF, 1),
+    /** It serves its clients again. */
+    UNFENCE(Mode.SELF, 1),
     /** A member whose disk has stalled sends its clients away. */
     SHED_CLIENTS(Mode.SELF, 1);
 

@@ -28,6 +28,8 @@ public final class DiskWatchdog implements Agent {
     private final MemberListener listener;
 
     private long dueNanos;
+    /** What the listener was last told. A damaged database sends the clients away too. */
+    private boolean shedding;
     /** Once in a stall, or members whose disks all stall would pass leadership around for ever. */
     private boolean transferred;
 
@@ -59,7 +61,10 @@ public final class DiskWatchdog implements Agent {
         if (health.sheds() != shed) {
             if (!shed) member.autopilot().take(Action.SHED_CLIENTS, reason());
             transferred = false;
-            listener.sheds(!shed);
+        }
+        if (shedding != (health.sheds() || member.soundness().isDamaged())) {
+            shedding = !shedding;
+            listener.sheds(shedding);
         }
         if (health.sheds() && !transferred) transfer();
         return 0;

@@ -3,20 +3,20 @@ package io.binnacle.member.cluster;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Runs a callback after a given number of responses, on the thread that delivers the last one. Thread-safe. */
-final class Gathering {
+public final class Gathering {
 
     private final AtomicInteger missing;
     private final Runnable then;
 
     /** Expects {@code answers} responses. If that is zero, the callback runs immediately. */
-    Gathering(int answers, Runnable then) {
+    public Gathering(int answers, Runnable then) {
         this.missing = new AtomicInteger(answers);
         this.then = then;
         if (answers == 0) then.run();
     }
 
     /** Records one response. */
-    void arrived() {
+    public void arrived() {
         if (missing.decrementAndGet() == 0) then.run();
     }
 }

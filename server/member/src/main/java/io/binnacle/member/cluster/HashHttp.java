@@ -7,18 +7,38 @@ import io.binnacle.base.json.JsonObject;
 import io.binnacle.io.Offload;
 import io.binnacle.io.Turns;
 import io.binnacle.member.apply.Member;
-import io.binnacle.member.consensus.MemberDatabase;
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.consensus.LinearizableRead;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.Soundness;
 import io.binnacle.mvcc.HashAnswer;
 import io.binnacle.mvcc.KvRefusal;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.Metadata;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** {@code /members/hashkv}: the hash of this member's keys at a revision. */
-final class HashHttp {
+public final class HashHttp {
+
+    /** Where etcd and Binnacle answer. */
+    public static final String PATH = "/members/hashkv";
+
+    /**
+     * In a request, asks the member to catch up with the cluster and then read its keys; etcd ignores it. In the
+     * response, it is {@link #OWN} unless the member's database is second-hand.
+     */
+    public static final String AUDIT = "X-Binnacle-Audit";
+
+    /** See {@link #AUDIT}. */
+    public static final String OWN = "own";
+
+    /** Names the member that sends a request or a response. */
+    public static final String MEMBER = "X-Binnacle-Member";
 
     private static final Logger LOG = LoggerFactory.getLogger(HashHttp.class);
     private static final int BODY_BYTES_MAX = 64 * 1024;
@@ -27,14 +47,14 @@ final class HashHttp {
 
     private static final int WAITING_MAX = 64;
 
-    private final MemberDatabase database;
+    private final LocalMember member;
     private final long clusterId;
     private final Offload offload;
     private final Turns turns = new Turns(AT_ONCE_MAX, WAITING_MAX);
 
-    HashHttp(MemberDatabase database, long clusterId, Offload offload) {
-        this.database = database;
-        this.clusterId = clusterId;
+    HashHttp(LocalMember member, Offload offload) {
+        this.member = member;
+        this.clusterId = member.clusterId();
         this.offload = offload;
     }
 
@@ -56,11 +76,47 @@ final class HashHttp {
             PeerHttp.error(exchange, 400, "error unmarshalling request");
             return;
         }
-        AtomicBoolean left = new AtomicBoolean();
+        Soundness soundness = member.soundness();
+        boolean audit = soundness.isWatched() && exchange.headers().get(AUDIT) != null;
+        // To etcd's checks, a difference is a reason to stop the whole cluster. This one is being repaired already.
+        if (audit ? !soundness.unreadable().isEmpty() : soundness.isDamaged()) {
+            PeerHttp.error(exchange, 503, Refusal.DAMAGED.text());
+        } else if (audit) {
+            audit(exchange, revision);
+        } else {
+            scan(exchange, revision, wanted -> member.database().hash(revision, wanted));
+        }
+    }
+
+    private void audit(HttpExchange exchange, long revision) {
+        member.readBarrier(new LinearizableRead() {
+            @Override
+            public void ready() {
+                exchange.loop()
+                        .execute(() -> scan(exchange, revision, wanted -> {
+                            boolean before = member.soundness().isSecondHand();
+                            HashAnswer answer = member.database().rehash(revision, wanted);
+                            String origin = before || member.soundness().isSecondHand() ? "second-hand" : OWN;
+                            exchange.loop()
+                                    .execute(() -> exchange.addToAnswer(
+                                            Metadata.of(AUDIT, origin, MEMBER, Member.hex(member.id()))));
+                            return answer;
+                        }));
+            }
+
+            @Override
+            public void refused(Refusal why) {
+                exchange.loop().execute(() -> PeerHttp.error(exchange, 503, why.text()));
+            }
+        });
+    }
+
+    private void scan(HttpExchange exchange, long revision, Function<BooleanSupplier, @Nullable HashAnswer> hashing) {
+        AtomicBoolean left = new AtomicBoolean(exchange.ended());
         exchange.onClosed(() -> left.set(true));
         boolean taken = turns.take(end -> offload.run(exchange.loop().elsewhere(() -> {
             try {
-                HashAnswer answer = left.get() ? null : database.hash(revision, () -> !left.get());
+                HashAnswer answer = left.get() ? null : hashing.apply(() -> !left.get());
                 if (answer != null) exchange.loop().execute(() -> answer(exchange, revision, answer));
             } finally {
                 end.run();

@@ -81,7 +81,10 @@ public final class HashMonitor implements Agent {
     @Override
     public int doWork() {
         Leadership now = member.consensus().leadership();
-        if (now.local() && member.alarms().active().blames(member.id())) handOver(now.term());
+        if (now.local()
+                && (member.soundness().isDamaged() || member.alarms().active().blames(member.id()))) {
+            handOver(now.term());
+        }
         return keys.doWork() + compactions.doWork();
     }
 

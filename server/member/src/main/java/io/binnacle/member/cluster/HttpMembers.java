@@ -99,10 +99,15 @@ public final class HttpMembers implements OtherMembers {
     public void hashKv(Member of, long revision, long timeoutNanos, Consumer<Reply<KeysHash>> then) {
         Metadata headers = Metadata.of("Content-Type", "application/json", "X-Etcd-Cluster-ID", Member.hex(clusterId));
         Bytes body = (revision == 0 ? new JsonObject() : new JsonObject().put("revision", revision)).toBytes();
-        ask(of, "GET", "/members/hashkv", headers, body, timeoutNanos, HttpMembers::hashOf, then);
+        ask(of, "GET", HashHttp.PATH, headers, body, timeoutNanos, HttpMembers::hashOf, then);
     }
 
-    private static Reply<KeysHash> hashOf(Answered answer) throws IOException {
+    /**
+     * Reads a response to {@link HashHttp#PATH}.
+     *
+     * @throws IOException if it is malformed
+     */
+    public static Reply<KeysHash> hashOf(Answered answer) throws IOException {
         String text = answer.body().toUtf8();
         if (answer.status() == 400 && text.contains("mvcc: required revision has been compacted")) {
             return new Reply.Refused<>(Refusal.COMPACTED);

@@ -7,6 +7,7 @@ import io.binnacle.member.cluster.OtherMembers.KeysHash;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.guard.GuardFile;
 import io.binnacle.member.start.Remedy;
+import io.binnacle.member.start.RepairingStart;
 import io.binnacle.member.start.StartError;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -53,7 +54,10 @@ public final class InitialHashCheck {
             case Verdict.Damaged unused -> file.damage("");
         }
         if (!file.damage().isEmpty()) {
-            String why = file.damage() + ". " + Remedy.replace(member.id(), member.setup())
+            String repair = RepairingStart.repairs(member.setup())
+                    ? "Started again, it fetches a database that the majority confirms, if there is one. "
+                    : "";
+            String why = file.damage() + ". " + repair + Remedy.replace(member.id(), member.setup())
                     + ". If its keys are known to be right, delete " + file.path();
             LOG.atError().addKeyValue("error", why).log("checkInitialHashKV failed");
             throw new StartError(why);

@@ -48,7 +48,7 @@ public final class PeerHttp {
         this.changes = changes;
 
         this.permission = permission;
-        this.hashes = new HashHttp(member.database(), member.clusterId(), offload);
+        this.hashes = new HashHttp(member, offload);
         this.leases = new LeaseHttp(member);
     }
 
@@ -63,7 +63,7 @@ public final class PeerHttp {
                                         200, Metadata.of("Content-Type", "application/json"), versions(member))))
                 .exact("/members", allow("GET", this::members))
                 .prefix(PROMOTE, allow("POST", this::promote))
-                .exact("/members/hashkv", allow("GET", hashes::hash))
+                .exact(HashHttp.PATH, allow("GET", hashes::hash))
                 .exact("/downgrade/enabled", allow("GET", this::downgradeEnabled))
                 .exact("/leases", leases::renew)
                 .exact("/leases/internal", leases::times)
@@ -80,7 +80,7 @@ public final class PeerHttp {
                 .toBytes();
     }
 
-    private static HttpHandler allow(String method, HttpHandler handler) {
+    static HttpHandler allow(String method, HttpHandler handler) {
         return exchange -> {
             if (exchange.method().equals(method)) {
                 handler.handle(exchange);

@@ -65,6 +65,8 @@ public final class Admission {
     /** The last short message of each sender that is not admitted. A lost vote request costs an election timeout. */
     private final Map<Long, Message> held = new LinkedHashMap<>();
 
+    private long lastIndexMax = Long.MAX_VALUE;
+
     Admission(RaftNode raft, PeerInbox inbox, Peers peers, Waker waker, boolean hadSnapshot, Supplier<Policy> policy) {
         this.raft = raft;
         this.inbox = inbox;
@@ -81,6 +83,11 @@ public final class Admission {
         waiting.forEach(this::step);
         campaignIfAlone();
         waker.wake();
+    }
+
+    /** Refuses further entries once the log has reached this index. Votes and heartbeats still pass. */
+    public void limitLog(long index) {
+        lastIndexMax = index;
     }
 
     /** The index of the log's last entry. */
@@ -116,6 +123,7 @@ public final class Admission {
     /** Passes a peer's message to the core, if the policy allows. */
     void step(Message message) {
         if (isUsurper(message.from())) return;
+        if (raft.lastIndex() >= lastIndexMax && !message.entries().isEmpty()) return;
         if (!policy.get().admits(message.from())) {
             boolean isShort = message.entries().isEmpty() && message.snapshot() == null;
             if (isShort && held.size() < HELD_MAX) held.put(message.from(), message);

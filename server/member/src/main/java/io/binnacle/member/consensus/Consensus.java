@@ -100,6 +100,7 @@ public final class Consensus implements Agent {
             MemberSetup setup,
             RequestEnds ends,
             Autopilot autopilot,
+            Soundness soundness,
             MemberLimits limits,
             Supplier<Admission.Policy> policy) {
         this.raft = raft;
@@ -118,7 +119,7 @@ public final class Consensus implements Agent {
         this.transport = transport;
         this.kept = new KeptLog(raft, log, clock, setup.log(), limits.catchupBytes());
         this.fetches = new LogFetches(raft, log, handoff.writer(), kept);
-        this.transfers = new SnapshotTransfers(raft, apply, transport, clock, waker, ends.counts(), kept);
+        this.transfers = new SnapshotTransfers(raft, apply, transport, clock, waker, ends.counts(), kept, soundness);
         this.outbound = new Outbound(raft.id(), transport, transfers, heartbeats);
         this.changeCommits = new ChangeCommits(raft.committed(), raft.lastIndex());
         this.leader = new LeaderView(raft.id(), clock);

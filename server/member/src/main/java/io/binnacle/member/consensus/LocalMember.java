@@ -133,6 +133,11 @@ public final class LocalMember {
         return parts.autopilot();
     }
 
+    /** How far the database can be trusted. */
+    public Soundness soundness() {
+        return parts.soundness();
+    }
+
     /** Whether the disk answers. */
     public DiskHealth diskHealth() {
         return diskHealth;
@@ -239,6 +244,7 @@ public final class LocalMember {
 
     /** Publishes this member to the cluster through the log. Call once; the agents retry until it succeeds. */
     public void publish() {
+        if (soundness().standsIn()) return; // it would never see the entry applied
         publication.begin();
         waker.wake();
     }

@@ -15,6 +15,7 @@ import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.autopilot.Autopilot;
 import io.binnacle.member.logging.SlowRequests;
 import io.binnacle.member.transport.Transport;
+import io.binnacle.raft.ConfState;
 import io.binnacle.raft.MemoryStorage;
 import io.binnacle.raft.Peer;
 import io.binnacle.raft.RaftConfig;
@@ -46,6 +47,7 @@ public final class MemberAssembly {
     private final SnapFiles snapFiles;
     private final SnapshotInstall install;
     private final SelfRemoval selfRemoval;
+    private final Soundness soundness;
 
     /** Takes the open files, which the member will own. */
     public MemberAssembly(
@@ -55,7 +57,8 @@ public final class MemberAssembly {
             OpenLog log,
             MemberCounts counts,
             MemberListener listener,
-            Supplier<Admission.Policy> policy) {
+            Supplier<Admission.Policy> policy)
+            throws IOException {
         this.setup = setup;
         this.world = world;
         this.counts = counts;
@@ -67,7 +70,8 @@ public final class MemberAssembly {
         this.quota = new Quota(backend, setup.storage().quotaBytes());
         this.autopilot = new Autopilot(setup.autopilot(), clock);
         this.snapFiles = new SnapFiles(world.disk(), setup.storage().dataDir().resolve(DataLayout.SNAP));
-        this.install = new SnapshotInstall(backend, setup, world, counts);
+        this.soundness = new Soundness(world.disk(), setup);
+        this.install = new SnapshotInstall(backend, setup, world, counts, soundness);
         this.selfRemoval = new SelfRemoval(log.memberId(), clock, listener::removed);
     }
 
@@ -87,6 +91,18 @@ public final class MemberAssembly {
                 member -> parts(member, replica, entries, commit));
     }
 
+    /**
+     * Creates a member whose database is unreadable, on an empty one. That claims to hold every entry, so none is
+     * applied to it, and it is never ready to be committed or sent.
+     */
+    public LocalMember assembleStandIn(Replica replica, List<Entry> entries, long commit, String why)
+            throws IOException {
+        soundness.standIn(why);
+        backend.commitUpTo(0);
+        backend.entryApplied(Long.MAX_VALUE, 0);
+        return assemble(replica, entries, commit);
+    }
+
     private MemberParts parts(LocalMember member, Replica replica, List<Entry> entries, long commit)
             throws IOException {
         CoreLinks links = new CoreLinks(member, listener, world.wakers().apply(MemberThread.COMPACTOR));
@@ -103,8 +119,8 @@ public final class MemberAssembly {
         MemoryStorage memory = storage(members, entries, commit, links);
         logWriter.reached(memory.initialState().hardState().commit());
         ApplyLoop.Position from = startPosition(memory, members);
-        Snapshots snapshots =
-                new Snapshots(backend, logWriter, world.coreWaker(), setup.log().snapshotCount(), snapshotIndex);
+        Snapshots snapshots = new Snapshots(
+                backend, logWriter, world.coreWaker(), soundness, setup.log().snapshotCount(), snapshotIndex);
         if (isLeavingItsRelease(members, backend)) snapshots.force();
         StateMachine.Rules rules = new StateMachine.Rules(quota, setup.cluster().learnersMax());
         Replies replies = new Replies(backend, pending, ends, clock);
@@ -129,6 +145,7 @@ public final class MemberAssembly {
                 backend,
                 quota,
                 autopilot,
+                soundness,
                 apply,
                 logWriter,
                 handoff,
@@ -190,6 +207,7 @@ public final class MemberAssembly {
                 setup,
                 ends,
                 autopilot,
+                soundness,
                 world.limits(),
                 policy);
     }
@@ -232,8 +250,9 @@ public final class MemberAssembly {
         MemoryStorage storage = new MemoryStorage(Integer.MAX_VALUE, setup.log().logBytesMax(), fetcher);
         HardState saved = log.wal().contents().state();
         long commit = logCommit;
-        SnapshotMeta meta = new SnapshotMeta(
-                StartState.confStateOf(members), log.at().index(), log.at().term());
+        // A stand-in misses changes of membership. A core that knows no voters votes, but never campaigns.
+        ConfState voters = soundness.standsIn() ? ConfState.of(List.of(), List.of()) : StartState.confStateOf(members);
+        SnapshotMeta meta = new SnapshotMeta(voters, log.at().index(), log.at().term());
         storage.applySnapshot(new Snapshot(meta, null));
         storage.append(LogWriter.entriesOf(entries));
         // Entries in the database are committed even if the log does not say so, because a commit index update alone is

@@ -67,14 +67,35 @@ public final class MemberDatabase {
         long began = parts.clock().nanoTime();
         Published now = hold.get();
         try {
-            return store().hash(now.kv(), revision, () -> {
-                Offload.pause();
-                return wanted.getAsBoolean();
-            });
+            return store().hash(now.kv(), revision, pausing(wanted));
         } finally {
             now.kv().release();
             parts.counts().keyHashes.observeNanos(parts.clock().nanoTime() - began);
         }
+    }
+
+    /**
+     * Like {@link #hash(long, BooleanSupplier)}, but always reads the keys. For a revision that is compacted or in the
+     * future, the hash and its revision are 0.
+     */
+    public HashAnswer.@Nullable Hash rehash(long revision, BooleanSupplier wanted) {
+        Published now = hold.get();
+        try {
+            HashAnswer answer = MvccStore.rehash(now.kv(), revision, pausing(wanted));
+            return answer instanceof HashAnswer.Refused
+                    ? new HashAnswer.Hash(
+                            0, 0, now.kv().compactRevision(), now.kv().revision())
+                    : (HashAnswer.Hash) answer;
+        } finally {
+            now.kv().release();
+        }
+    }
+
+    private static BooleanSupplier pausing(BooleanSupplier wanted) {
+        return () -> {
+            Offload.pause();
+            return wanted.getAsBoolean();
+        };
     }
 
     /**

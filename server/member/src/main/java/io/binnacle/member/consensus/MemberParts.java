@@ -15,6 +15,7 @@ record MemberParts(
         Backend backend,
         Quota quota,
         Autopilot autopilot,
+        Soundness soundness,
         ApplyLoop apply,
         LogWriter logWriter,
         LogHandoff handoff,

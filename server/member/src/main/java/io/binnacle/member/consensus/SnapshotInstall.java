@@ -43,6 +43,7 @@ final class SnapshotInstall {
     private final Backend backend;
     private final MemberSetup setup;
     private final MemberCounts counts;
+    private final Soundness soundness;
     private final Offload offload;
     private final ReadAhead readAhead;
     private final StoreLimits limits;
@@ -52,7 +53,8 @@ final class SnapshotInstall {
     private volatile boolean underWay;
     private volatile @Nullable Result result;
 
-    SnapshotInstall(Backend backend, MemberSetup setup, MemberWorld world, MemberCounts counts) {
+    SnapshotInstall(Backend backend, MemberSetup setup, MemberWorld world, MemberCounts counts, Soundness soundness) {
+        this.soundness = soundness;
         this.counts = counts;
         this.backend = backend;
         this.setup = setup;
@@ -71,7 +73,7 @@ final class SnapshotInstall {
 
     /** Called when a snapshot's database has arrived. It is not durable yet and may never be. Thread-safe. */
     void arrived(long index, Path file) {
-        early.begin(index, file);
+        if (!soundness.standsIn()) early.begin(index, file);
     }
 
     /** Records that entries up to this index were applied without a snapshot. */
@@ -81,6 +83,7 @@ final class SnapshotInstall {
 
     /** Starts installing the database of a stored snapshot. */
     void begin(Message batch) {
+        if (soundness.standsIn()) throw new Reopening("the leader has sent it a database");
         underWay = true;
         Snapshot snapshot = Check.present(batch.snapshot());
         Path file = DataLayout.received(setup.storage().dataDir(), snapshot.index());
@@ -97,6 +100,7 @@ final class SnapshotInstall {
     private Result take(Message batch, Snapshot snapshot, Path file, EarlyReading.@Nullable Database read) {
         long began = clock.nanoTime();
         try {
+            soundness.received();
             StoredKeys keys = replace(file, read);
             long reached = backend.appliedIndex();
             if (reached < snapshot.index()) {

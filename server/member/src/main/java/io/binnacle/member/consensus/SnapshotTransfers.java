@@ -44,6 +44,7 @@ final class SnapshotTransfers {
     private final Waker waker;
     private final MemberCounts counts;
     private final KeptLog kept;
+    private final Soundness soundness;
     private final Queue<Prepared> prepared = new ConcurrentLinkedQueue<>(); // bounded by the open transfers
     private final AtomicInteger open = new AtomicInteger();
     private volatile boolean closed;
@@ -55,7 +56,9 @@ final class SnapshotTransfers {
             Clock clock,
             Waker waker,
             MemberCounts counts,
-            KeptLog kept) {
+            KeptLog kept,
+            Soundness soundness) {
+        this.soundness = soundness;
         this.counts = counts;
         this.raft = raft;
         this.apply = apply;
@@ -80,7 +83,8 @@ final class SnapshotTransfers {
 
     /** Runs on the apply agent, between entries. */
     private void pin(Message wanted) {
-        boolean damaged = apply.published().replica().alarms().active().blames(wanted.from());
+        boolean damaged = soundness.isDamaged()
+                || apply.published().replica().alarms().active().blames(wanted.from());
         if (damaged || !apply.databaseIsThere()) { // the latter: it is ahead of the index the snapshot would claim
             offer(new Prepared(wanted, null));
             return;

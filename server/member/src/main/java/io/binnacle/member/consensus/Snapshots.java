@@ -19,6 +19,7 @@ final class Snapshots {
     private final Backend backend;
     private final LogWriter logWriter;
     private final Waker waker;
+    private final Soundness soundness;
     private final long everyEntries;
     private long lastIndex;
     private boolean forced;
@@ -27,7 +28,9 @@ final class Snapshots {
     private volatile boolean missed;
 
     /** {@code lastIndex} is the index of the latest snapshot. */
-    Snapshots(Backend backend, LogWriter logWriter, Waker waker, long everyEntries, long lastIndex) {
+    Snapshots(
+            Backend backend, LogWriter logWriter, Waker waker, Soundness soundness, long everyEntries, long lastIndex) {
+        this.soundness = soundness;
         this.backend = backend;
         this.logWriter = logWriter;
         this.waker = waker;
@@ -56,7 +59,7 @@ final class Snapshots {
     void maybeTrigger(ApplyLoop.Position at) {
         long appliedIndex = at.index();
         boolean due = forced || missed || appliedIndex - lastIndex > everyEntries;
-        if (!due || underWay || (appliedIndex == lastIndex && !missed)) return;
+        if (!due || underWay || soundness.holdsSnapshots() || (appliedIndex == lastIndex && !missed)) return;
         LOG.atInfo()
                 .addKeyValue("local-member-applied-index", appliedIndex)
                 .addKeyValue("local-member-snapshot-index", lastIndex)

@@ -104,20 +104,29 @@ public final class RefusalStatus {
                     TOO_MANY_LEARNERS,
                     LEARNER_NOT_READY,
                     NOT_SUPPORTED_FOR_LEARNER -> Code.FAILED_PRECONDITION;
+            case DEADLINE_EXCEEDED -> Code.DEADLINE_EXCEEDED;
+            case CANCELED -> Code.CANCELLED;
+            case PERMISSION_DENIED -> Code.PERMISSION_DENIED;
+            case INVALID_AUTH_TOKEN -> Code.UNAUTHENTICATED;
+            // the latter as for any error to which etcd gives no code
+            default -> mayPass(why) ? Code.UNAVAILABLE : Code.UNKNOWN;
+        };
+    }
+
+    /** Whether another attempt, perhaps on another member, may succeed. */
+    private static boolean mayPass(Refusal why) {
+        return switch (why) {
             case NO_LEADER,
                     DISK_STALLED,
+                    DAMAGED,
                     LEADER_CHANGED,
                     STOPPED,
                     TIMEOUT,
                     TIMEOUT_LEADER_FAIL,
                     TIMEOUT_CONNECTION_LOST,
                     TIMEOUT_WAIT_APPLIED,
-                    UNHEALTHY -> Code.UNAVAILABLE;
-            case DEADLINE_EXCEEDED -> Code.DEADLINE_EXCEEDED;
-            case CANCELED -> Code.CANCELLED;
-            case PERMISSION_DENIED -> Code.PERMISSION_DENIED;
-            case INVALID_AUTH_TOKEN -> Code.UNAUTHENTICATED;
-            default -> Code.UNKNOWN; // as for any error to which etcd gives no code
+                    UNHEALTHY -> true;
+            default -> false;
         };
     }
 

@@ -138,6 +138,10 @@ public final class Services {
      * the message is read.
      */
     boolean admits(Call call, boolean served, boolean stream) {
+        if (member.soundness().isDamaged()) {
+            refuse(call, Refusal.DAMAGED);
+            return false;
+        }
         if (!served || member.diskHealth().sheds()) {
             refuse(call, served ? Refusal.DISK_STALLED : Refusal.NOT_SUPPORTED_FOR_LEARNER);
             return false;

@@ -31,7 +31,7 @@ public final class DataDirectory {
         return root.resolve(DataLayout.MEMBER);
     }
 
-    private Path snap() {
+    Path snap() {
         return root.resolve(DataLayout.SNAP);
     }
 

@@ -93,7 +93,7 @@ record ForcedCluster(List<Entry> entries, List<Entry> added, long commit) {
         return members;
     }
 
-    private static List<ConfChange> changesIn(List<Entry> entries) {
+    static List<ConfChange> changesIn(List<Entry> entries) {
         List<ConfChange> changes = new ArrayList<>();
         for (Entry entry : entries) {
             if (entry.type() == CONF_CHANGE

@@ -15,7 +15,9 @@ import io.binnacle.io.Disk;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.consensus.Admission;
+import io.binnacle.member.consensus.DatabaseMark;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.MemberAssembly;
 import io.binnacle.member.consensus.MemberListener;
@@ -47,6 +49,9 @@ import org.slf4j.LoggerFactory;
 public final class MemberStart {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberStart.class);
+
+    /** etcd's words for a database that is missing, or older than the log's snapshot. */
+    static final String DATABASE_BEHIND = "failed to find database snapshot file (snap: snapshot file doesn't exist)";
 
     private static final WalSnapshot NO_SNAPSHOT = new WalSnapshot(0, 0, null);
 
@@ -92,7 +97,7 @@ public final class MemberStart {
         directory.prepare();
         boolean hadDatabase = disk.exists(directory.db());
         // its lock guards the directory; take it before touching any other file
-        Backend backend = openDatabase();
+        Backend backend = openDatabase(directory.db());
         boolean done = false;
         try {
             directory.clean();
@@ -119,14 +124,41 @@ public final class MemberStart {
         }
     }
 
+    /** Creates a member that has a log but no readable database, and leaves that database alone. */
+    LocalMember standIn(String why, List<Member> members) throws StartError, IOException {
+        directory.prepare();
+        Backend backend = openDatabase(setup.storage().dataDir().resolve(DataLayout.STAND_IN));
+        boolean done = false;
+        try {
+            OpenLog log = openLog(WalReading.newestSnapshot(disk, directory.wal()), backend);
+            directory.clean();
+            MemberCounts counts = new MemberCounts();
+            Replica replica = restoreReplica(backend, log, counts);
+            members.forEach(replica.membership()::put);
+            WalContents contents = log.wal().contents();
+            LocalMember member = new MemberAssembly(setup, world, backend, log, counts, listener, policy)
+                    .assembleStandIn(replica, contents.entries(), commitOf(contents), why);
+            done = true;
+            return member;
+        } finally {
+            if (!done) {
+                closeQuietly("log", wal);
+                closeQuietly("database", backend);
+            }
+        }
+    }
+
+    private static long commitOf(WalContents contents) {
+        return contents.state() == null ? 0 : contents.state().commit();
+    }
+
     private LocalMember assemble(Backend backend, OpenLog log) throws StartError, IOException {
         MemberCounts counts = new MemberCounts();
         MemberAssembly assembly = new MemberAssembly(setup, world, backend, log, counts, listener, policy);
         Replica replica = restoreReplica(backend, log, counts);
         if (!setup.cluster().forceNewCluster() || log.founded()) {
             WalContents contents = log.wal().contents();
-            HardState saved = contents.state();
-            return assembly.assemble(replica, contents.entries(), saved == null ? 0 : saved.commit());
+            return assembly.assemble(replica, contents.entries(), commitOf(contents));
         }
         ForcedCluster forced = ForcedCluster.of(
                 log,
@@ -153,13 +185,13 @@ public final class MemberStart {
     private void bringUpTo(WalSnapshot at, Backend backend) throws StartError, IOException {
         if (backend.consistentIndex() >= at.index()) return;
         var received = directory.receivedDb(at.index());
-        if (!disk.exists(received)) {
-            throw new StartError("failed to find database snapshot file (snap: snapshot file doesn't exist)");
-        }
+        if (!disk.exists(received)) throw new StartError(DATABASE_BEHIND);
         LOG.atInfo().addKeyValue("snapshot-index", at.index()).log("Recovering from snapshot backend");
         // Opening syncs the log. The snapshot's record may be only in the page cache, and must outlast the old
         // database.
         openLog(at, received, at.index()).close();
+        if (setup.autopilot().mode() != Mode.OFF)
+            DatabaseMark.secondHand(disk, setup).set("");
         backend.replace(received);
         if (backend.consistentIndex() != 0 && backend.consistentIndex() < at.index()) {
             throw new StartError("database file (" + directory.db() + " index " + backend.consistentIndex()
@@ -167,30 +199,29 @@ public final class MemberStart {
         }
     }
 
-    private Backend openDatabase() throws StartError, IOException {
+    private Backend openDatabase(Path file) throws StartError, IOException {
         long began = clock.nanoTime();
         try {
             Backend backend = BoltBackend.open(
                     disk,
-                    directory.db(),
+                    file,
                     world.backend(),
                     clock,
                     () -> LOG.atInfo()
-                            .addKeyValue("path", directory.db().toString())
+                            .addKeyValue("path", file.toString())
                             .addKeyValue("took", TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - began) / 1000.0 + "s")
                             .log("db file is flocked by another process, or taking too long"));
             LOG.atInfo()
-                    .addKeyValue("path", directory.db().toString())
+                    .addKeyValue("path", file.toString())
                     .addKeyValue("took", TimeUnit.NANOSECONDS.toMicros(clock.nanoTime() - began) / 1000.0 + "ms")
                     .log("opened backend db");
             LOG.atInfo().addKeyValue("index", backend.consistentIndex()).log("restore consistentIndex");
             return backend;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new StartError(
-                    "interrupted while waiting for another process to release " + directory.db(), interrupted);
+            throw new StartError("interrupted while waiting for another process to release " + file, interrupted);
         } catch (BoltException unusable) {
-            throw StartError.database(directory.db(), unusable);
+            throw StartError.database(file, unusable);
         }
     }
 

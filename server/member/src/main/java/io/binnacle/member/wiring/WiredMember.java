@@ -16,6 +16,7 @@ import io.binnacle.member.cluster.LeaderCalls;
 import io.binnacle.member.cluster.LeaderLeases;
 import io.binnacle.member.cluster.MembershipLog;
 import io.binnacle.member.cluster.OtherMembers;
+import io.binnacle.member.cluster.PeerGuard;
 import io.binnacle.member.cluster.PeerHttp;
 import io.binnacle.member.cluster.Reconfiguration;
 import io.binnacle.member.cluster.VersionMonitor;
@@ -27,6 +28,7 @@ import io.binnacle.member.consensus.MemberWorld;
 import io.binnacle.member.guard.AmnesiaGuard;
 import io.binnacle.member.guard.GuardFile;
 import io.binnacle.member.guard.ProgressRoute;
+import io.binnacle.member.repair.SelfRepair;
 import io.binnacle.member.service.AuthService;
 import io.binnacle.member.service.ClientRequests;
 import io.binnacle.member.service.ClusterService;
@@ -41,11 +43,12 @@ import io.binnacle.member.service.MaintenanceService;
 import io.binnacle.member.service.Services;
 import io.binnacle.member.service.TrafficPage;
 import io.binnacle.member.service.WatchService;
-import io.binnacle.member.start.MemberStart;
+import io.binnacle.member.start.RepairingStart;
 import io.binnacle.member.start.StartError;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.mvcc.watch.WatchHub;
 import io.binnacle.rpc.HttpHandler;
+import io.binnacle.rpc.HttpRoutes;
 import io.binnacle.rpc.RpcMethod;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -76,6 +79,7 @@ public final class WiredMember {
     private final List<RpcMethod> methods;
     private final GuardFile guardFile;
     private final AmnesiaGuard guard;
+    private final SelfRepair repair;
     private final List<Agent> duties;
 
     /**
@@ -89,7 +93,7 @@ public final class WiredMember {
         this.host = host;
         MemberWorld world = host.world();
         this.offload = world.offload();
-        this.member = new MemberStart(settings.setup(), world, new Listener(), this::policy).start();
+        this.member = new RepairingStart(settings.setup(), world, new Listener(), this::policy).start();
         boolean done = false;
         try {
             checkClusterVersion();
@@ -110,6 +114,9 @@ public final class WiredMember {
 
             this.guardFile = new GuardFile(world.disk(), member);
             this.guard = new AmnesiaGuard(member, guardFile, host.peerCalls(), offload, host.listening());
+            boolean checksAlarm =
+                    settings.duties().keysCheckNanos() > 0 || settings.duties().compactionsCheckNanos() > 0;
+            this.repair = new SelfRepair(member, world, host.peerCalls(), guardFile, checksAlarm);
             this.duties = listDuties();
             done = true;
         } finally {
@@ -143,6 +150,8 @@ public final class WiredMember {
         MemberSettings.Duties wanted = settings.duties();
         List<Agent> all = new ArrayList<>();
         all.add(guard);
+        all.addAll(repair.agents());
+        if (member.soundness().standsIn()) return all; // the other duties need a state
         all.add(new MembershipLog(member));
         all.add(new VersionMonitor(member, others, wanted.downgradeCheckNanos()));
         all.add(new HashMonitor(member, others, offload, wanted.keysCheckNanos(), wanted.compactionsCheckNanos()));
@@ -153,8 +162,9 @@ public final class WiredMember {
     /** Creates a handler for the peer port, apart from Raft's own routes, which belong to the transport. */
     public HttpHandler peerRoutes() {
         HttpHandler notFound = exchange -> PeerHttp.error(exchange, 404, "404 page not found");
-        return new PeerHttp(member, changes, services::mayAdminister, offload)
-                .routes(new ProgressRoute(member, guardFile, notFound));
+        HttpRoutes.Builder own = HttpRoutes.builder(new ProgressRoute(member, guardFile, notFound));
+        repair.addRoutes(own, new PeerGuard(member, settings.auth().certificatesName()));
+        return new PeerHttp(member, changes, services::mayAdminister, offload).routes(own.build());
     }
 
     /** Creates the page that tells root who loads this member. */
@@ -186,6 +196,11 @@ public final class WiredMember {
         return member;
     }
 
+    /** Finds and repairs damage in the database. Its host asks it before it lets a failure end the member. */
+    public SelfRepair repair() {
+        return repair;
+    }
+
     /** The clients' watchers. */
     public WatchHub watches() {
         return watches.hub();
@@ -209,6 +224,7 @@ public final class WiredMember {
      */
     public void checkWithPeers(boolean enableV2, boolean compareHashes) throws StartError, InterruptedException {
         InitialPeerCheck.run(member, others, enableV2);
+        if (member.soundness().isDamaged()) return; // it serves nobody until the majority confirms its keys
         if (compareHashes || !guardFile.damage().isEmpty()) InitialHashCheck.run(member, others, guardFile);
     }
 

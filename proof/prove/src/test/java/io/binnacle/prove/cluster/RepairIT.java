@@ -1,0 +1,115 @@
+package io.binnacle.prove.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.prove.Needs;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.Waiting;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** The database of member 0 goes bad under it, with default settings. Of its two peers, one is real etcd. */
+@Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
+class RepairIT {
+
+    private static final Duration WAIT_MAX = Duration.ofSeconds(90);
+    private static final String VALUE = "a value that is written once";
+    private static final String FLIPPED = "A value that is written once";
+    private static final int PAGE_BYTES = 4096;
+
+    @Test
+    void aValueAndThenAPageAreRepairedInsideTheProcessAndEtcdTakesTheDirectory(@TempDir Path temp) throws Exception {
+        ServerCommand ours = Needs.ourServer();
+        ServerCommand etcd = Needs.etcd37().server();
+        try (Cluster cluster = Cluster.found(temp, List.of(ours, ours, etcd), List.of())) {
+            cluster.lead(0);
+            Path database = cluster.setup(0).dataDir().resolve("member/snap/db");
+            EtcdClient.await(
+                    "a put", () -> cluster.client(0).put(Kv.put("k", VALUE).build()));
+            Waiting.until(
+                    "the value in the file", WAIT_MAX, () -> contents(database).contains(VALUE));
+            flipValue(database);
+
+            List<String> sound = cluster.addresses().subList(1, 3);
+            try (SteadyWriters writers = new SteadyWriters(sound, 1, Duration.ofSeconds(1))) {
+                awaitRepairs(cluster, 1);
+                assertThat(contents(database.resolveSibling("db.damaged"))).contains(FLIPPED);
+
+                breakPages(database);
+                awaitRepairs(cluster, 2);
+
+                writers.stop();
+                assertThat(writers.lost(cluster.client(0))).isEmpty();
+            }
+            assertThat(cluster.process(1).log().contains("\"action\":\"fence\""))
+                    .isFalse();
+
+            cluster.stop(0);
+            cluster.start(0, etcd);
+            assertThat(read(cluster.client(0))).isEqualTo(VALUE);
+            cluster.awaitEqualHashes();
+        }
+    }
+
+    private static void awaitRepairs(Cluster cluster, int count) {
+        ServerProcess process = cluster.process(0);
+        Waiting.until(
+                "repair " + count,
+                WAIT_MAX,
+                () -> process.exit() != null
+                        || process.log().lines().stream()
+                                        .filter(line -> line.contains("\"action\":\"unfence\""))
+                                        .count()
+                                == count);
+        assertThat(process.exit()).as(process.log().tail(20)).isNull();
+        assertThat(read(cluster.client(0))).isEqualTo(VALUE);
+    }
+
+    private static void flipValue(Path database) throws IOException {
+        String text = contents(database);
+        try (RandomAccessFile file = new RandomAccessFile(database.toFile(), "rw")) {
+            for (int at = text.indexOf(VALUE); at >= 0; at = text.indexOf(VALUE, at + 1)) {
+                file.seek(at);
+                file.write(FLIPPED.charAt(0));
+            }
+        }
+    }
+
+    /** Gives every page but the meta pages an unknown type. */
+    private static void breakPages(Path database) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(database.toFile(), "rw")) {
+            for (long at = 2 * PAGE_BYTES + 8, end = file.length(); at < end; at += PAGE_BYTES) {
+                file.seek(at);
+                file.write(0x80);
+            }
+        }
+    }
+
+    private static String contents(Path file) {
+        try {
+            return Files.readString(file, StandardCharsets.ISO_8859_1);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    private static String read(EtcdClient client) {
+        return EtcdClient.await("a read", () -> client.range(Kv.get("k").build()))
+                .getKvs(0)
+                .getValue()
+                .toStringUtf8();
+    }
+}

@@ -1,0 +1,93 @@
+package io.binnacle.sim.fault;
+
+import io.binnacle.bolt.BoltException;
+import io.binnacle.bolt.BoltFile;
+import io.binnacle.bolt.BoltOptions;
+import io.binnacle.bolt.BoltSnapshot;
+import io.binnacle.io.Disk;
+import io.binnacle.io.DiskFile;
+import io.binnacle.io.sim.SimDisk;
+import io.binnacle.sim.world.Host;
+import io.binnacle.sim.world.Life;
+import io.binnacle.sim.world.World;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.SplittableRandom;
+
+/** Damages a member's database file. */
+public final class Rot {
+
+    /** The file. */
+    public static final Path DATABASE = Path.of("/d/data/member/snap/db");
+
+    private static final int PAGE_BYTES = 4096;
+    private static final int META_PAGES = 2;
+    private static final int TRIES_MAX = 16;
+    private static final long LOOK_NANOS = 500_000_000;
+
+    /** Where a page's header has its type. */
+    private static final int FLAGS_AT = 8;
+
+    private Rot() {}
+
+    /** Flips a bit in the header of a page that is in use. Returns false if it has hit none. */
+    public static boolean page(Host host, SplittableRandom random) {
+        try {
+            long pages = host.disk().size(DATABASE) / PAGE_BYTES;
+            for (int tried = 0; tried < TRIES_MAX; tried++) {
+                // The file grows ahead of its pages, so most of those in use are near its start.
+                long page = META_PAGES + random.nextLong(1 + random.nextLong(pages - META_PAGES));
+                SimDisk copy = host.image();
+                copy.processCrash();
+                copy.flipBit(DATABASE, page * PAGE_BYTES + FLAGS_AT, 7);
+                if (isWellFormed(copy)) continue;
+                host.disk().flipBit(DATABASE, page * PAGE_BYTES + FLAGS_AT, 7);
+                return true;
+            }
+            return false;
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    static void afterRepair(World world, Host host, Runnable then) {
+        world.after(LOOK_NANOS, serves(host) ? then : () -> afterRepair(world, host, then));
+    }
+
+    static boolean serves(Host host) {
+        Life life = host.life();
+        return life != null
+                && life.member().isReady()
+                && !life.member().soundness().isDamaged();
+    }
+
+    private static boolean isWellFormed(SimDisk disk) {
+        try (BoltFile file =
+                        BoltFile.open(disk, DATABASE, BoltOptions.defaults().withReadOnly(true));
+                BoltSnapshot snapshot = file.snapshot()) {
+            return file.check(snapshot).isEmpty();
+        } catch (BoltException unreadable) {
+            return false;
+        }
+    }
+
+    /** Flips a bit in the middle of each copy of a value that a file holds. */
+    public static void value(Host host, Path file, String value, int bit) {
+        try {
+            SimDisk copy = host.image();
+            ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(copy.size(file)));
+            try (DiskFile open = copy.open(file, Disk.Open.READ)) {
+                open.read(0, content);
+            }
+            String text = new String(content.array(), StandardCharsets.ISO_8859_1);
+            for (int at = text.indexOf(value); at >= 0; at = text.indexOf(value, at + value.length())) {
+                host.disk().flipBit(file, at + value.length() / 2, bit);
+            }
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package io.binnacle.etcd;
+
+import io.binnacle.base.Threads;
+import io.binnacle.etcd.config.ServerConfig;
+import io.binnacle.etcd.log.Markers;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.start.StartError;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs one {@link Server} after another, as often as the member asks to be opened again. Thread-safe. */
+final class Supervisor {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
+
+    private final ServerConfig config;
+    private final Machine machine;
+    private final List<String> commandLine;
+    private final Consumer<String> fatal;
+    private final Runnable afterRemoval;
+    private final boolean daemon = Thread.currentThread().isDaemon();
+    private final CompletableFuture<Void> served = new CompletableFuture<>();
+
+    /** Null between two servers, and after the last. Guarded by this. */
+    private @Nullable Run run;
+
+    private volatile LocalMember member;
+    private volatile @Nullable Thread reopener;
+    private volatile boolean ended;
+
+    /** A server, and the thread that lets its clients in once it is ready. */
+    private record Run(Server server, Thread usher) {}
+
+    /** Starts the first server. The parameters and exceptions are those of {@link Server#start}. */
+    Supervisor(
+            ServerConfig config,
+            Machine machine,
+            List<String> commandLine,
+            Consumer<String> fatal,
+            Runnable afterRemoval)
+            throws StartError, IOException, InterruptedException {
+        this.config = config;
+        this.machine = machine;
+        this.commandLine = commandLine;
+        this.fatal = fatal;
+        this.afterRemoval = afterRemoval;
+        synchronized (this) {
+            this.member = open();
+        }
+    }
+
+    private LocalMember open() throws StartError, IOException, InterruptedException {
+        Server server = Server.start(config, machine, commandLine, fatal, afterRemoval, this::reopenSoon);
+        run = new Run(server, Threads.platform("usher", this::failed).daemon().start(() -> admitClients(server)));
+        return server.member();
+    }
+
+    private void admitClients(Server server) {
+        try {
+            server.serveWhenReady();
+            served.complete(null);
+        } catch (StartError unusable) {
+            if (!served.completeExceptionally(unusable)) failed("the client ports cannot be served", unusable);
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** An agent cannot wait for itself to stop. */
+    private void reopenSoon() {
+        Thread thread = Threads.platform("reopen", this::failed).daemon(daemon).unstarted(this::reopen);
+        reopener = thread;
+        thread.start();
+    }
+
+    private synchronized void reopen() {
+        if (ended) return;
+        try {
+            stop(Server::closeAfterFailure);
+            member = open();
+        } catch (StartError | IOException | InterruptedException failed) {
+            failed("the member cannot be opened again", failed);
+        }
+    }
+
+    private void failed(String what, Throwable why) {
+        if (ended) return;
+        LOG.atError().addMarker(Markers.FATAL).setCause(why).log(what + ": " + why.getMessage());
+        fatal.accept(what + ": " + why);
+    }
+
+    /**
+     * Waits until clients are served for the first time.
+     *
+     * @throws StartError if the TLS files are unusable
+     */
+    void awaitServing() throws StartError, InterruptedException {
+        try {
+            served.get();
+        } catch (ExecutionException unusable) {
+            throw (StartError) unusable.getCause();
+        }
+    }
+
+    /** The member as it was last opened. */
+    LocalMember member() {
+        return member;
+    }
+
+    /** Ends the server in the given way, and starts no other. */
+    void end(Consumer<Server> how) {
+        ended = true;
+        Thread reopening = reopener;
+        if (reopening != null) reopening.interrupt(); // a start may wait without limit
+        synchronized (this) {
+            stop(how);
+        }
+    }
+
+    private void stop(Consumer<Server> how) {
+        Run last = run;
+        run = null;
+        if (last == null) return;
+        last.usher().interrupt();
+        how.accept(last.server());
+    }
+}

@@ -1,0 +1,52 @@
+package io.binnacle.member.cluster;
+
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.rpc.HttpHandler;
+import io.binnacle.rpc.Metadata;
+
+/**
+ * Guards the peer routes that do what a client needs an administrator's rights for. They know no users, so where
+ * clients must identify themselves, a peer must show a verified certificate. Thread-safe.
+ */
+public final class PeerGuard {
+
+    private static final String CLUSTER = "X-Etcd-Cluster-ID";
+
+    private final LocalMember member;
+    private final boolean clientsNeedCertificates;
+
+    /** Guards the routes of this member. */
+    public PeerGuard(LocalMember member, boolean clientsNeedCertificates) {
+        this.member = member;
+        this.clientsNeedCertificates = clientsNeedCertificates;
+    }
+
+    /** The headers that a request to a guarded route must carry. */
+    public static Metadata headers(long clusterId) {
+        return Metadata.of(CLUSTER, Member.hex(clusterId));
+    }
+
+    /** Passes on the requests of this cluster's peers, and refuses all others with a line that says why. */
+    public HttpHandler guard(String method, HttpHandler route) {
+        return PeerHttp.allow(method, exchange -> {
+            if (!Member.hex(member.clusterId()).equals(exchange.headers().get(CLUSTER))) {
+                PeerHttp.error(exchange, 412, "cluster ID mismatch");
+            } else if (!member.isReady()) { // it may not have applied the entry that enables authentication
+                PeerHttp.error(exchange, 503, "the member is starting");
+            } else if (needsCertificate() && exchange.peerCertificates().isEmpty()) {
+                PeerHttp.error(
+                        exchange,
+                        403,
+                        "clients must authenticate here, so peers must too: set --peer-client-cert-auth and"
+                                + " --peer-trusted-ca-file on all members");
+            } else {
+                route.handle(exchange);
+            }
+        });
+    }
+
+    private boolean needsCertificate() {
+        return clientsNeedCertificates || member.published().auth().enabled();
+    }
+}

@@ -1,0 +1,90 @@
+package io.binnacle.member.start;
+
+import io.binnacle.backend.StoreDamage;
+import io.binnacle.io.DataLayout;
+import io.binnacle.io.Disk;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.autopilot.Mode;
+import io.binnacle.member.consensus.Admission;
+import io.binnacle.member.consensus.DatabaseMark;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.MemberListener;
+import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.consensus.MemberWorld;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Starts a member whose database may be damaged. If it is, and there are peers to fetch another from, the member starts
+ * on a stand-in, and the damaged file stays where it is.
+ */
+public final class RepairingStart {
+
+    private final MemberSetup setup;
+    private final Disk disk;
+    private final DataDirectory directory;
+    private final DatabaseSwap swap;
+    private final Supplier<MemberStart> starts;
+
+    /** Takes what {@link MemberStart} takes. */
+    public RepairingStart(
+            MemberSetup setup, MemberWorld world, MemberListener listener, Supplier<Admission.Policy> policy) {
+        this.setup = setup;
+        this.disk = world.disk();
+        this.directory =
+                new DataDirectory(disk, setup.storage().dataDir(), setup.log().walDir());
+        this.swap = new DatabaseSwap(disk, setup, directory);
+        this.starts = () -> new MemberStart(setup, world, listener, policy);
+    }
+
+    /** Whether a member may reopen itself to replace its database. With these flags that must not force a cluster. */
+    public static boolean repairs(MemberSetup setup) {
+        return setup.autopilot().mode() != Mode.OFF && !setup.cluster().forceNewCluster();
+    }
+
+    /**
+     * Creates the member without starting its agents.
+     *
+     * @throws StartError if the configuration or the directory prevents startup
+     * @throws IOException on a disk error
+     */
+    public LocalMember start() throws StartError, IOException {
+        if (!directory.hasLog()) return starts.get().start();
+        swap.takeFetched();
+        DatabaseMark unreadable = DatabaseMark.unreadable(disk, setup);
+        String known = unreadable.read();
+        List<Member> members = known == null ? List.of() : membersIfRepairable();
+        if (!members.isEmpty()) return withoutDatabase("it was found unreadable: " + known, members);
+        unreadable.clear();
+        Path standIn = setup.storage().dataDir().resolve(DataLayout.STAND_IN);
+        if (disk.exists(standIn)) disk.delete(standIn);
+        try {
+            return starts.get().start();
+        } catch (StartError | RuntimeException failed) {
+            members = blamesDatabase(failed) ? membersIfRepairable() : List.of();
+            if (members.isEmpty()) throw failed;
+            return withoutDatabase("it cannot be loaded: " + failed.getMessage(), members);
+        }
+    }
+
+    /** The second start finds no received database, so there is no third. */
+    private LocalMember withoutDatabase(String why, List<Member> members) throws StartError, IOException {
+        return swap.takeReceived() ? start() : starts.get().standIn(why, members);
+    }
+
+    private List<Member> membersIfRepairable() throws IOException {
+        List<Member> members = repairs(setup) ? LoggedMembers.of(disk, directory) : List.of();
+        return members.size() > 1 ? members : List.of();
+    }
+
+    /** Records have no checksums, so a damaged one can break any assumption of the code that loads it. */
+    private static boolean blamesDatabase(Exception failed) {
+        if (StoreDamage.in(failed) != null) return StoreDamage.isInContents(failed);
+        return failed instanceof StartError
+                ? MemberStart.DATABASE_BEHIND.equals(failed.getMessage())
+                : !(failed instanceof UncheckedIOException);
+    }
+}
