@@ -1,22 +1,26 @@
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import "./units.js";
+import { BACKUPS, startAfterLoss } from "./backups.js";
 import { BROWSING } from "./browsing.js";
+import { CONTROLS } from "./controls.js";
 import { DEMO } from "./demo.js";
 import { OUTAGE } from "./outage.js";
+import { PLAIN_KEYS } from "./plainKeys.js";
 import { SAFETY } from "./safety.js";
 import { SNAPSHOT } from "./snapshot.js";
 import { STORY } from "./story.js";
 import { Console, openBrowser } from "./support/Console.js";
 import { Member, RECORDED, recordedSnapshot } from "./support/Member.js";
+import { cleanUp } from "./support/Program.js";
 import type { Claims, Stage } from "./support/Stage.js";
-import { WRITING } from "./writing.js";
+import { UNDO } from "./undo.js";
 
 const browser = await openBrowser();
-after(() => browser.close());
+after(() => browser.close().finally(cleanUp));
 
 function suite<T extends { ui: Console; member?: Member }>(name: string, start: () => Promise<T>, claims: Claims<T>) {
-  describe(name, () => {
+  describe(name, { concurrency: 1 }, () => {
     let stage: T;
     before(async () => {
       stage = await start();
@@ -31,18 +35,26 @@ function suite<T extends { ui: Console; member?: Member }>(name: string, start: 
   });
 }
 
-for (const server of ["Binnacle", "etcd"] as const) {
-  const start = async (): Promise<Stage> => {
-    const member = await Member.start(server);
-    return { server, browser, member, ui: await Console.start(browser, `--endpoints=${member.url}`, "--allow-writes") };
-  };
-  suite(`on ${server}`, start, { ...STORY, ...BROWSING, ...SAFETY, ...WRITING, ...OUTAGE });
-}
+// Much of a test is waiting, so two stages run at a time.
+describe("in Chromium", { concurrency: 2 }, () => {
+  for (const server of ["Binnacle", "etcd"] as const) {
+    const start = async (): Promise<Stage> => {
+      const member = await Member.start(server);
+      return {
+        server,
+        browser,
+        member,
+        ui: await Console.start(browser, `--endpoints=${member.url}`, "--allow-writes"),
+      };
+    };
+    suite(`on ${server}`, start, { ...STORY, ...BROWSING, ...SAFETY, ...UNDO, ...OUTAGE });
+  }
 
-const keys = `--encryption-config=${join(RECORDED, "encryption.yaml")}`;
-suite(
-  "on a snapshot",
-  async () => ({ ui: await Console.start(browser, `--snapshot=${recordedSnapshot()}`, keys) }),
-  SNAPSHOT,
-);
-suite("on the demo", async () => ({ ui: await Console.start(browser, "--demo") }), DEMO);
+  const keys = `--encryption-config=${join(RECORDED, "encryption.yaml")}`;
+  suite("on a snapshot", async () => ({ ui: await Console.start(browser, `--snapshot=${recordedSnapshot()}`, keys) }), {
+    ...SNAPSHOT,
+    ...CONTROLS,
+  });
+  suite("with backups", () => startAfterLoss(browser), { ...BACKUPS, ...PLAIN_KEYS });
+  suite("on the demo", async () => ({ ui: await Console.start(browser, "--demo") }), DEMO);
+});

@@ -1,7 +1,6 @@
-import assert from "node:assert/strict";
 import { base64 } from "./support/Member.js";
 import type { Claims } from "./support/Stage.js";
-import { button, card, link, shows } from "./support/seeing.js";
+import { card, link, shows } from "./support/seeing.js";
 
 export const BROWSING: Claims = {
   "the first page says that the cluster is well, and charts its requests": async ({ ui, server }) => {
@@ -19,54 +18,6 @@ export const BROWSING: Claims = {
     await member.put("/live/b", "new");
     await shows(card(page, "Selection"), "after");
     await page.getByTitle("/live/b").waitFor();
-  },
-
-  "a large folder comes in pages, and a link finds a key on any of them": async ({ ui, member }) => {
-    for (const hundred of [1, 2, 3, 4, 5]) {
-      const keys = Array.from({ length: 100 }, (_, index) => base64(`/many/${100 * hundred + index}`));
-      await member.call("kv/txn", { success: keys.map((key) => ({ request_put: { key } })) });
-    }
-    const page = await ui.open("/keys?prefix=/many/");
-    await shows(page.getByRole("treeitem", { name: /^many\// }), "500");
-    await page.getByRole("treeitem", { name: "Further keys" }).click();
-    await page.getByTitle("/many/300").waitFor();
-    assert.equal(await page.getByTitle(/^\/many\/\d/).count(), 200);
-    await ui.open("/keys?key=/many/577");
-    await shows(page.getByRole("treeitem", { selected: true }), "577");
-  },
-
-  "a search looks into decoded values, and can be cancelled": async ({ ui }) => {
-    const page = await ui.open("/keys?q=oomkilled");
-    await shows(page.locator(".list mark"), "OOMKilled");
-    await link(page, /web-7686c4d56c-9j6xw/)
-      .first()
-      .click();
-    await shows(card(page, "Selection"), "web-7686c4d56c-9j6xw");
-    // The recorded cluster is searched too quickly for a click, so the request is held up on its way.
-    await page.route("**/api/search?*", () => {}, { times: 1 });
-    await link(page, "Keys only").click();
-    await Promise.all([
-      page.waitForEvent("requestfailed", (request) => request.url().includes("/search")),
-      button(page, "Cancel").click(),
-    ]);
-    await shows(card(page, "Browse"), "Cancelled");
-  },
-
-  "the keyboard reaches pages, keys and the search": async ({ ui }) => {
-    const page = await ui.open("/");
-    await page.keyboard.type("gk");
-    await page.getByTitle("/registry/pods/").waitFor();
-    await page.keyboard.press("/");
-    await page.locator("input:focus").waitFor();
-    await page.keyboard.press("Tab");
-    for (const key of ["ArrowDown", "ArrowRight"]) await page.keyboard.press(key);
-    await page.getByTitle("/app/cut-envelope").waitFor();
-    for (const key of ["ArrowRight", "ArrowDown", "Enter"]) await page.keyboard.press(key);
-    await shows(card(page, "Selection").getByRole("heading"), "/app/<img");
-    await page.keyboard.press("?");
-    await shows(page.getByRole("dialog"), "Time travel");
-    await page.keyboard.press("Escape");
-    await page.locator("[role=treeitem]:focus").waitFor();
   },
 
   "leases, users and roles can be seen": async ({ ui, member }) => {

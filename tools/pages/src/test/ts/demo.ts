@@ -8,14 +8,6 @@ export const DEMO: Claims<{ ui: Console }> = {
     await shows(ui.page.locator(".stats"), "Voters serving: 3 of 3", "Up to revision");
   },
 
-  "the slider reaches into the backups": async ({ ui }) => {
-    const page = await ui.open("/time");
-    await shows(card(page, "Moment"), "Backups");
-    await page.getByRole("slider").press("Home");
-    await shows(card(page, "The moment shown"), "from the backups");
-    await shows(card(page, "Compare"), /From \d+ to \d+/);
-  },
-
   "axe finds nothing serious on any page, nor in an undo": async ({ ui }) => {
     const page = await ui.open("/");
     const pages = await page.getByRole("navigation", { name: "Pages" }).getByRole("link").all();

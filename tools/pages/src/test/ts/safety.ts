@@ -3,10 +3,9 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { Claims } from "./support/Stage.js";
-import { button, card, link, shows } from "./support/seeing.js";
+import { card, link, shows } from "./support/seeing.js";
 
 const MARKUP = '<img src=x onerror="document.title=1">';
-const PASSWORD = /not-a-real-password|bm90LWEtcmVhbC1/;
 
 export const SAFETY: Claims = {
   "hostile keys and values stay text on every page": async ({ ui, member }) => {
@@ -32,44 +31,6 @@ export const SAFETY: Claims = {
       await ui.open(address);
       await staysText();
     }
-  },
-
-  "a key of any bytes has a link that finds it": async ({ ui, member }) => {
-    const names = [
-      "a&b=c#d?e+f %41",
-      "back\\slash\\x41",
-      "javascript:alert(1)",
-      "line\nbreak",
-      "\u202egnp.exe",
-      "ключ",
-    ];
-    const keys = [...names.map((name) => Buffer.from(`odd/${name}`)), Buffer.from("odd/\xff\x00", "latin1")];
-    keys.sort(Buffer.compare);
-    for (const [index, key] of keys.entries()) await member.put(key, `value ${index}`);
-    const page = await ui.open("/keys?prefix=odd/");
-    const rows = page.getByTitle(/^odd\/./);
-    for (const index of keys.keys()) {
-      await rows.nth(index).click();
-      await shows(card(page, "Selection"), `value ${index}`);
-    }
-    await page.reload();
-    await shows(card(page, "Selection"), "odd/\\xff\\x00", `value ${keys.length - 1}`);
-  },
-
-  "a secret is masked until it is asked for, and again after that": async ({ ui }) => {
-    const page = await ui.open("/keys?key=/registry/secrets/shop/plain");
-    await shows(card(page, "Selection"), "password:");
-    assert.doesNotMatch(await page.content(), PASSWORD);
-    await button(page, "Reveal secrets").click();
-    await shows(card(page, "Selection"), PASSWORD);
-    await page.getByTitle("/registry/secrets/shop/applied").click();
-    await shows(card(page, "Selection"), "last-applied-configuration");
-    assert.doesNotMatch(await page.content(), PASSWORD);
-    await link(page, "Revisions").click();
-    await shows(page.locator(".diff"), "kind: Secret");
-    assert.doesNotMatch(await page.content(), PASSWORD);
-    await ui.open("/keys?q=bm90LWEtcmVhbC1");
-    await shows(card(page, "Browse"), "Nothing matches");
   },
 
   "a page of another origin can neither read, write nor frame the console": async ({ ui, member }) => {
@@ -109,15 +70,5 @@ export const SAFETY: Claims = {
       await page.close();
       foreign.close();
     }
-  },
-
-  "a browser without the token sees only how to get it, and the token leaves the address": async ({ ui, browser }) => {
-    const page = await browser.newPage();
-    await page.goto(`${ui.origin}/keys#token=wrong`);
-    await shows(page.locator("h1"), "Open the link that the console printed");
-    await page.goto(ui.url.replace("/#", "/keys#"));
-    await page.getByRole("tree").waitFor();
-    assert.equal(page.url(), `${ui.origin}/keys`);
-    await page.close();
   },
 };

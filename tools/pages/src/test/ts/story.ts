@@ -48,7 +48,7 @@ export const STORY: Claims<{ ui: Console }> = {
     await page.getByRole("slider").fill("452");
     await shows(card(page, "The moment shown"), "Revision 452");
     await link(page, "Browse this moment").click();
-    for (const name of [/^deployments\//, /^shop\//, /^web/]) await page.getByRole("treeitem", { name }).click();
+    for (const name of [/^deployments\//, /^web/]) await page.getByRole("treeitem", { name }).click();
     await shows(card(page, "Selection"), /image: \S+:1\.0/);
     await page.getByRole("slider").press("ArrowRight");
     await shows(card(page, "Selection"), /image: \S+:1\.1/);
@@ -65,7 +65,7 @@ export const STORY: Claims<{ ui: Console }> = {
     await page.getByLabel("Other moment").fill("1001");
     await button(page, "Compare").click();
     await shows(card(page, "Compare"), "From 953 to 1001");
-    await link(page.getByRole("row", { name: /^staging secrets/ }), "secrets").click();
+    await link(page.getByRole("row", { name: /^staging/ }), /^secrets/).click();
     await shows(card(page, "Keys that differ"), /^1 key.*removed\s*\/registry\/secrets\/staging\//);
     await shows(page.locator(".diff .removed"), "kind: Secret");
   },

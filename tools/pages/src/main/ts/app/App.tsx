@@ -40,7 +40,8 @@ export function App() {
         </button>
         <Sidebar current={page} />
         <main ref={main} tabIndex={-1}>
-          {moment() !== undefined && <MomentBar slider={path !== "/time"} />}
+          {/* On its own page the bar always stands, or it would push the slider from under the pointer. */}
+          {(moment() !== undefined || path === "/time") && <MomentBar slider={path !== "/time"} />}
           <Guarded key={path} page={page} />
         </main>
       </div>

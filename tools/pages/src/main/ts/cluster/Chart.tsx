@@ -24,10 +24,12 @@ function timeOf(seconds: number): string {
   return clock(new Date(seconds * 1000).toISOString());
 }
 
-function optionsFor(lines: Line[], format: Props["format"], onPoint: (index?: number) => void): uPlot.Options {
+function optionsFor(
+  lines: Line[],
+  format: Props["format"],
+  onPoint: (index?: number) => void,
+): Omit<uPlot.Options, "width" | "height"> {
   return {
-    width: 0,
-    height: HEIGHT,
     padding: [10, 24, 0, 0],
     legend: { show: false },
     cursor: { y: false, drag: { x: false } },
@@ -42,7 +44,12 @@ function optionsFor(lines: Line[], format: Props["format"], onPoint: (index?: nu
     ],
     series: [
       {},
-      ...lines.map(({ colour }) => ({ stroke: colour, fill: `${colour}12`, width: 1.5, points: { size: 0 } })),
+      ...lines.map(({ colour }) => ({
+        stroke: colour,
+        fill: `${colour}12`,
+        width: 1.5,
+        points: { size: 2, fill: colour },
+      })),
     ],
   };
 }
@@ -55,10 +62,13 @@ export function Chart({ series, lines, format }: Props) {
   const [point, setPoint] = useState<number>();
 
   useLayoutEffect(() => {
-    plot.current = new uPlot(optionsFor(lines, format, setPoint), [[]], host.current ?? undefined);
+    const size = { width: host.current?.clientWidth ?? 0, height: HEIGHT };
+    plot.current = new uPlot({ ...size, ...optionsFor(lines, format, setPoint) }, [[]], host.current ?? undefined);
     return () => plot.current?.destroy();
   }, [lines, format]);
-  useLayoutEffect(() => plot.current?.setSize({ width, height: HEIGHT }), [width]);
+  useLayoutEffect(() => {
+    if (width > 0) plot.current?.setSize({ width, height: HEIGHT });
+  }, [width]);
   useLayoutEffect(
     () => plot.current?.setData([series.time, ...lines.map((one) => series[one.field])]),
     [series, lines],

@@ -20,7 +20,7 @@ export function Charts() {
   const series = useApi("GET /api/series", {}, { again: () => 2000 });
   return (
     <div class="columns">
-      <Card title="Requests" hint="A second, over all members">
+      <Card title="Requests" hint="Per second, over all members">
         <Await for={series}>{(data) => <Chart series={data} lines={REQUESTS} format={compact} />}</Await>
       </Card>
       <Card title="Latency">

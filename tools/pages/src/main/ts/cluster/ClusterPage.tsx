@@ -6,6 +6,7 @@ import { Await } from "../ui/Await";
 import type { Tone } from "../ui/Badge";
 import { CopyButton } from "../ui/Button";
 import { Card } from "../ui/Card";
+import { sentence } from "../ui/format";
 import { Icon } from "../ui/Icon";
 import { Notice, TONE_ICONS } from "../ui/Notice";
 import { Page } from "../ui/Page";
@@ -69,11 +70,12 @@ function Findings({ cluster }: { cluster: Cluster }) {
       <ul class="findings">
         {cluster.findings.map(({ verdict, text, cure }, index) => {
           const tone = verdict === "healthy" ? "info" : TONES[verdict];
+          const named = cluster.status?.members.some(({ name }) => text.startsWith(`${name} `));
           return (
             <li key={index} class={tone}>
               <Icon name={TONE_ICONS[tone]} />
               <div>
-                <p>{text}</p>
+                <p>{named ? `${text}.` : sentence(text)}</p>
                 {cure.map((command) => (
                   <div key={command} class="command">
                     <code>{command}</code>

@@ -35,8 +35,8 @@ export function Figures({ cluster: { status, snapshot, space, backup } }: { clus
   );
 }
 
-function Quorum({ status: { tolerance, healthyVoters, voters } }: { status: Status }) {
-  const lost = voters !== null && healthyVoters <= voters / 2;
+function Quorum({ status: { verdict, tolerance, healthyVoters, voters } }: { status: Status }) {
+  const lost = verdict === "critical" && voters !== null && healthyVoters <= voters / 2;
   return (
     <Stat label="May still fail" value={lost ? "No quorum" : count(tolerance)} tone={lost ? "bad" : undefined}>
       Voters serving: {healthyVoters} of {count(voters)}
@@ -81,7 +81,7 @@ function Backup({ backup }: Pick<Cluster, "backup">) {
       </Stat>
     );
   }
-  const age = backup.time ? relative(backup.time) : backup.error ? "Unreadable" : "None yet";
+  const age = backup.time ? relative(backup.time) : "None";
   return (
     <Stat label="Newest backup" value={age} tone={backup.error ? "bad" : undefined}>
       {backup.error ?? (backup.revision !== null && `Up to revision ${backup.revision}`)}

@@ -41,7 +41,7 @@ export function Members({ status, syncMillis }: { status: Status; syncMillis: Cl
         columns={[
           { title: "Member", cell: ({ name, id }) => <strong title={id ?? ""}>{name || (id ?? UNKNOWN)}</strong> },
           { title: "Role", cell: role },
-          { title: "State", look: "wide", cell: state },
+          { title: "State", look: status.members.some(({ error }) => error) ? "wide" : undefined, cell: state },
           { title: "Endpoint", cell: ({ endpoint }) => <code>{endpoint}</code> },
           { title: "Version", cell: ({ server, version }) => SERVERS[server ?? "unknown"] + (version || UNKNOWN) },
           { title: "Lag", look: "figure", cell: ({ lag }) => count(lag) },

@@ -45,6 +45,7 @@ export function AllChanges() {
         <Await for={changes}>
           {(data) => (
             <ChangeTable
+              key={changes.loading}
               changes={data.changes}
               empty="No such change is known. Compacted revisions are seen only with the backups (--store-folder)."
             />

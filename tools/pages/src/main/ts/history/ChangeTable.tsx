@@ -28,14 +28,10 @@ export function timeColumn<T extends Pick<Change, "time">>(rows: T[]): Column<T>
 
 /** Rows that move cannot be clicked, so the list stands still while the pointer is on it. */
 export function ChangeTable({ changes: newest, empty }: { changes: Change[]; empty: string }) {
-  const [held, hold] = useState<{ changes: Change[]; address: string }>();
-  const changes = held?.address === location.href ? held.changes : newest;
+  const [held, hold] = useState<Change[]>();
+  const changes = held ?? newest;
   return (
-    <div
-      class="answer"
-      onPointerEnter={() => hold({ changes: newest, address: location.href })}
-      onPointerLeave={() => hold(undefined)}
-    >
+    <div class="answer" onPointerMove={() => hold(changes)} onPointerLeave={() => hold(undefined)}>
       <Table
         label="Latest changes"
         rows={changes}

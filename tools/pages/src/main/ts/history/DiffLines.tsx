@@ -1,11 +1,12 @@
 import { Fragment } from "preact";
 import type { Diff } from "../api/contract";
 import { Empty } from "../ui/Empty";
+import { hanging } from "../ui/highlight";
 import { Scroller } from "../ui/Scroller";
 import { useParts } from "../ui/useParts";
 import { rowsOf } from "./diffRows";
 
-const LOOKS = { " ": "line", "+": "line added", "-": "line removed" };
+const LOOKS = { " ": "line same", "+": "line added", "-": "line removed" };
 
 export function DiffLines({ diff }: { diff: Diff }) {
   const [rows, more] = useParts(diff.hunks.flatMap(rowsOf));
@@ -25,7 +26,7 @@ export function DiffLines({ diff }: { diff: Diff }) {
             {first && index > 0 && <hr />}
             <div class={LOOKS[op]} data-from={from} data-to={to}>
               <b>{op}</b>
-              <span>
+              <span style={hanging(before + changed)}>
                 {before}
                 {changed && <mark>{changed}</mark>}
                 {after}

@@ -3,6 +3,7 @@ import type { Counts, Key } from "../api/contract";
 import { changed, link, param } from "../app/router";
 import { Button } from "../ui/Button";
 import { plural } from "../ui/format";
+import { intoView } from "../ui/intoView";
 import { KeyName } from "../ui/KeyName";
 import { Scroller } from "../ui/Scroller";
 import { ChangeBadge } from "./ChangeTable";
@@ -32,7 +33,7 @@ export function Differences({ keys, more, from, to, children }: Props) {
         <Scroller label="List of keys">
           <ul class="list">
             {keys.map(({ key, change }) => (
-              <li key={key}>
+              <li key={key} ref={key === chosen ? intoView : undefined}>
                 <a class="row" href={changed({ diff: key })} aria-current={key === chosen}>
                   <ChangeBadge kind={change} />
                   <KeyName name={key} />

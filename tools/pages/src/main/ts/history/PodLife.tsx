@@ -48,7 +48,7 @@ function Steps({ steps }: { steps: Step[] }) {
         <li key={index} class={`${warning && type !== "failed" ? "warn" : TONES[type]} ${type}`}>
           <span class="muted when">
             <When time={time} />
-            {born && time && index > 0 && <small>+{duration(secondsBetween(born, time))}</small>}
+            {born && time && index > 0 && <small>+{duration(Math.floor(secondsBetween(born, time)))}</small>}
           </span>
           <i />
           <div>

@@ -7,6 +7,7 @@ import { Await } from "../ui/Await";
 import { Button } from "../ui/Button";
 import { Empty } from "../ui/Empty";
 import { plural } from "../ui/format";
+import { intoView } from "../ui/intoView";
 import { Scroller } from "../ui/Scroller";
 import { When } from "../ui/When";
 import { ChangeBadge } from "./ChangeTable";
@@ -50,7 +51,7 @@ function RevisionList({ history: { revisions, next, compacted }, chosen }: { his
       <Scroller label="List of revisions">
         <ol class="list">
           {revisions.map(({ revision, kind, time, manager, summary }) => (
-            <li key={revision}>
+            <li key={revision} ref={revision === chosen ? intoView : undefined}>
               <a href={changed({ revision })} aria-current={revision === chosen}>
                 <span class="row">
                   <strong>{revision}</strong>

@@ -34,7 +34,13 @@ export function FolderPane({ prefix, version }: { prefix: Key; version: number }
       </dl>
       {folder?.counting && <Working progress={folder.counting} />}
       <Await for={changes}>
-        {(data) => <ChangeTable changes={data.changes} empty="The history that is kept has no change here." />}
+        {(data) => (
+          <ChangeTable
+            key={changes.loading}
+            changes={data.changes}
+            empty="The history that is kept has no change here."
+          />
+        )}
       </Await>
     </>
   );

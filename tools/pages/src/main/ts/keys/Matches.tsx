@@ -9,6 +9,9 @@ import { Tabs } from "../ui/Tabs";
 import { Working } from "../ui/Working";
 import { useSearch } from "./useSearch";
 
+/** More context would push the match out of a narrow list. */
+const BEFORE_MAX = 24;
+
 export function Matches({ sought }: { sought: string }) {
   const scope = choice("in", ["keys"]);
   const found = useSearch({ q: sought, in: scope ?? "all", from: param("from"), at: moment() });
@@ -49,7 +52,7 @@ export function Matches({ sought }: { sought: string }) {
                 <KeyName name={match.key} />
                 {match.in === "value" && (
                   <code class="muted">
-                    {match.before}
+                    {match.before.length > BEFORE_MAX ? `…${match.before.slice(-BEFORE_MAX)}` : match.before}
                     <mark>{match.match}</mark>
                     {match.after}
                   </code>

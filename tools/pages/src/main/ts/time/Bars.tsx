@@ -1,6 +1,9 @@
 import type { Timeline } from "../api/contract";
 import { secondsBetween } from "../ui/format";
 
+/** Many times are whole seconds, which would make any pace infinite. */
+const SECONDS_MIN = 0.25;
+
 /**
  * Buckets are equally wide in revisions, so they hold about as many changes. Their height is therefore the pace, where
  * times tell it: the changes a second around the bucket.
@@ -9,7 +12,7 @@ function paces(buckets: Timeline["buckets"]): number[] {
   const paced = buckets.map(({ changes }, index) => {
     const near = buckets.slice(Math.max(0, index - 1), index + 2);
     const [early, late] = [near[0]?.time, near.at(-1)?.time];
-    return early && late ? (changes ?? 0) / Math.max(1, secondsBetween(early, late)) : undefined;
+    return early && late ? (changes ?? 0) / Math.max(SECONDS_MIN, secondsBetween(early, late)) : undefined;
   });
   const known = paced.filter((pace) => pace !== undefined).sort((one, other) => one - other);
   const usual = known[known.length >> 1];

@@ -32,7 +32,7 @@ export function Bursts({ bursts, empty }: { bursts: Burst[]; empty: string }) {
         ...timeColumn(bursts),
         { title: "Change", cell: (burst) => <ChangeBadge kind={isLoss(burst) ? "deleted" : burst.kind} /> },
         { title: "What happened", look: "wide", cell: describe },
-        { title: "Look", look: "figure", cell: actions },
+        { title: "Actions", look: "figure", cell: actions },
       ]}
     />
   );

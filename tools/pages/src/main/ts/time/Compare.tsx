@@ -1,4 +1,4 @@
-import type { Comparison, Counts, Moment } from "../api/contract";
+import type { Moment } from "../api/contract";
 import { useApi } from "../api/useApi";
 import { changed, go, moment, param } from "../app/router";
 import { Differences } from "../history/Differences";
@@ -7,15 +7,7 @@ import { Button } from "../ui/Button";
 import { Card } from "../ui/Card";
 import { Field, Form } from "../ui/Form";
 import { count } from "../ui/format";
-import { type Column, Table } from "../ui/Table";
-
-type Group = Comparison["groups"][number];
-
-const FIGURES = {
-  added: { title: "Added", sign: "+", tone: "good" },
-  changed: { title: "Changed", sign: "", tone: "info" },
-  removed: { title: "Removed", sign: "−", tone: "bad" },
-};
+import { Groups } from "./Groups";
 
 /** Compares the chosen moment with the newest, or with another one. */
 export function Compare() {
@@ -48,10 +40,7 @@ function Compared({ from }: { from: Moment }) {
         <Await for={comparison}>
           {({ groups }) => (
             <div class="short">
-              <Groups
-                groups={groups}
-                isChosen={(one) => one.namespace === narrowed.namespace && one.kind === narrowed.kind}
-              />
+              <Groups groups={groups} />
             </div>
           )}
         </Await>
@@ -64,37 +53,5 @@ function Compared({ from }: { from: Moment }) {
         </Differences>
       )}
     </>
-  );
-}
-
-function Groups({ groups, isChosen }: { groups: Group[]; isChosen: (group: Group) => boolean }) {
-  const figure = (name: keyof Counts): Column<Group> => {
-    const { title, sign, tone } = FIGURES[name];
-    const cell = (group: Group) =>
-      group[name] > 0 && <strong class={`toned ${tone}`}>{sign + count(group[name])}</strong>;
-    return { title, look: "figure", cell };
-  };
-  return (
-    <Table
-      label="Differences by namespace and kind"
-      rows={groups}
-      selected={isChosen}
-      empty="Both moments have the same keys and values."
-      columns={[
-        {
-          title: "Namespace",
-          cell: ({ namespace }) =>
-            namespace ? <a href={changed({ namespace, kind: null })}>{namespace}</a> : <span class="muted">none</span>,
-        },
-        {
-          title: "Kind",
-          look: "wide",
-          cell: ({ namespace, kind }) => <a href={changed({ namespace, kind })}>{kind || "none"}</a>,
-        },
-        figure("added"),
-        figure("changed"),
-        figure("removed"),
-      ]}
-    />
   );
 }

@@ -1,6 +1,7 @@
+import { useEffect } from "preact/hooks";
 import { useApi } from "../api/useApi";
 import { useAbout } from "../app/about";
-import { changed, link, moment } from "../app/router";
+import { changed, go, link, moment } from "../app/router";
 import { Button } from "../ui/Button";
 import { Icon } from "../ui/Icon";
 import { When } from "../ui/When";
@@ -13,12 +14,25 @@ export function MomentBar({ slider }: { slider: boolean }) {
   const at = moment();
   const asked = useApi("GET /api/moment", { at });
   const shown = asked.loading ? undefined : asked.data;
-  const revision = typeof at === "number" ? at : shown?.revision;
+  const revision = typeof at === "number" ? at : undefined;
+  // A time such as "10m ago" moves on, so the address gets its revision instead.
+  useEffect(() => {
+    if (shown && typeof at === "string") go(changed({ at: shown.revision }), "replace");
+  }, [shown, at]);
+  if (at === undefined) {
+    return (
+      <section class="moment plain" aria-label="The moment shown">
+        <Icon name="clock" />
+        <p>{source === "snapshot" ? "The end of the snapshot" : "The present"}</p>
+      </section>
+    );
+  }
   return (
-    <section class="moment" aria-label="The moment shown">
+    <section class="moment warn" aria-label="The moment shown">
       <Icon name="clock" />
       <p>
         <a href={link("/time")}>{revision === undefined ? at : `Revision ${revision}`}</a>{" "}
+        {asked.error && "cannot be shown"}
         {shown?.time && <When time={shown.time} />}
         {shown?.from === "backup" && " from the backups"}
       </p>

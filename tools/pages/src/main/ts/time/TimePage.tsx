@@ -1,6 +1,5 @@
 import type { Timeline } from "../api/contract";
-import { useApi } from "../api/useApi";
-import { useAbout } from "../app/about";
+
 import { changed, go, link, moment } from "../app/router";
 import { Await } from "../ui/Await";
 import { Button } from "../ui/Button";
@@ -36,14 +35,12 @@ export function TimePage() {
 }
 
 function Chooser({ timeline }: { timeline: Timeline }) {
-  const { backups } = useAbout();
   const at = moment();
-  const shown = useApi("GET /api/moment", { at });
-  const revision = typeof at === "string" ? shown.data?.revision : at;
+
   const actions = (
     <>
       <Form label="Go to a moment" onSubmit={(text) => go(changed({ at: text("at")?.trim() }))}>
-        <Field name="at" type="search" label="Revision or time" placeholder="Revision or time" value={at} />
+        <Field name="at" type="search" label="Revision or time" placeholder="Revision, or 10m ago" value={at} />
         <Button>Go</Button>
       </Form>
       <Button icon="folder" href={link("/keys")}>
@@ -53,12 +50,11 @@ function Chooser({ timeline }: { timeline: Timeline }) {
   );
   return (
     <Card title="Moment" hint={`Revisions ${timeline.first} to ${timeline.last}`} actions={actions}>
-      {shown.error && <Notice tone="bad">{shown.error.message}</Notice>}
       {timeline.reading && <Working progress={timeline.reading} />}
-      <Slider timeline={timeline} revision={revision} large />
+      <Slider timeline={timeline} revision={typeof at === "number" ? at : undefined} large />
       <ul class="legend">
         <li>
-          <i class="changes" /> Changes
+          <i class="changes" /> Pace of changes
         </li>
         <li>
           <i class="deletions" /> Deletions
@@ -68,13 +64,6 @@ function Chooser({ timeline }: { timeline: Timeline }) {
             <i class={from} /> {SOURCES[from]}
           </li>
         ))}
-        {!backups && (
-          <li class="actions">
-            <span>
-              To go further back, add the backups with <code>--store-folder</code>
-            </span>
-          </li>
-        )}
       </ul>
       {timeline.notes.map((note) => (
         <Notice key={note}>{note}</Notice>

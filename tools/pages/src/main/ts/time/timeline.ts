@@ -12,6 +12,7 @@ export function useTimeline(): Asked<Timeline> {
 export function describe({ kind, group, name, count }: Burst): string {
   if (group === "wholeNamespace") return `Namespace ${name} deleted`;
   const where = { all: "", prefix: ` under ${name}`, namespace: ` in namespace ${name}` }[group];
+  if (kind === "updated") return plural(count, "update") + where;
   return `${plural(count, "key")}${where} ${kind === "terminating" ? "marked for deletion" : kind}`;
 }
 

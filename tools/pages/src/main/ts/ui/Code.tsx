@@ -1,6 +1,6 @@
 import { Component } from "preact";
 import type { Value } from "../api/contract";
-import { highlight } from "./highlight";
+import { hanging, highlight } from "./highlight";
 import { Scroller } from "./Scroller";
 import { useParts } from "./useParts";
 
@@ -24,7 +24,7 @@ function Lines({ text, syntax }: Props) {
       <div class="code">
         {highlight(lines, syntax).map((tokens, index) => (
           <div key={index} class="line" data-to={index + 1}>
-            <span>
+            <span style={hanging(lines[index])}>
               {tokens.map(([kind, part], at) => (
                 <span key={at} class={kind}>
                   {part}

@@ -22,7 +22,7 @@ export function count(figure: Figure): string {
 }
 
 export function compact(figure: Figure): string {
-  return figure == null ? UNKNOWN : COMPACT.format(figure);
+  return figure == null ? UNKNOWN : COMPACT.format(Math.round(10 * figure) / 10);
 }
 
 /** The server words its messages for a terminal. A path or a flag at the start keeps its case. */
@@ -50,7 +50,9 @@ export function percent(part: number, whole: number): string {
 }
 
 export function millis(figure: Figure): string {
-  return figure == null ? UNKNOWN : `${WHOLE.format(Number(figure.toPrecision(2)))} ms`;
+  if (figure == null) return UNKNOWN;
+  const rounded = Number(figure.toPrecision(2));
+  return rounded < 1000 ? `${WHOLE.format(rounded)} ms` : `${rounded / 1000} s`;
 }
 
 /** The two largest units, such as "3 h 20 min". */

@@ -4,6 +4,7 @@ import type { Value } from "../api/contract";
 export type Token = [kind: "" | "name" | "string" | "literal", text: string];
 
 const LINE_LENGTH_MAX = 2000;
+const INDENT_MAX = 20;
 const LITERAL = /^ ?(-?\d[\d.e+-]*|true|false|null|\{\}|\[\]),?$/;
 const FIELD = /^( *(?:- )*)(?:("(?:[^"\\]|\\.)*"|[^\s"'].*?)(:)(?= |$))?(.*)$/s;
 
@@ -26,4 +27,9 @@ export function highlight(lines: string[], syntax: Value["syntax"]): Token[][] {
       [isMark ? "" : LITERAL.test(value) ? "literal" : "string", value],
     ];
   });
+}
+
+/** The style that lets a long line go on below its own indent. */
+export function hanging(line = ""): { "--indent": number } {
+  return { "--indent": Math.min(INDENT_MAX, Math.max(0, line.search(/[^ ]/))) };
 }

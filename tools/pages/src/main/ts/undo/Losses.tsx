@@ -9,10 +9,12 @@ import { Card } from "../ui/Card";
 import { KeyName } from "../ui/KeyName";
 import { Table } from "../ui/Table";
 
+const KEYS_MAX = 12;
+
 /** What was deleted lately, as a start for those who do not know the name or the moment. */
 export function Losses() {
   const timeline = useTimeline();
-  const deletions = useApi("GET /api/changes", { kind: "deleted", limit: 15 });
+  const deletions = useApi("GET /api/changes", { kind: "deleted", limit: 100 });
   return (
     <>
       <Card title="Large deletions">
@@ -25,7 +27,7 @@ export function Losses() {
           {({ changes }) => (
             <Table
               label="Latest deleted keys"
-              rows={changes}
+              rows={changes.filter((one) => one === changes.find(({ key }) => key === one.key)).slice(0, KEYS_MAX)}
               empty="The known history has none."
               columns={[
                 { title: "Revision", cell: ({ revision }) => revision },
@@ -36,7 +38,7 @@ export function Losses() {
                   cell: ({ key, revision }) => <KeyName name={key} href={link("/history", { key, revision })} />,
                 },
                 {
-                  title: "Look",
+                  title: "Actions",
                   look: "figure",
                   cell: ({ key }) => (
                     <Button icon="undo" href={link("/undo", { key, at: null })}>

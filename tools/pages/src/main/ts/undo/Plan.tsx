@@ -65,15 +65,15 @@ function Summary({ plan, deleteNewer }: { plan: UndoPlan; deleteNewer?: boolean 
   return (
     <>
       <dl class="facts">
-        <dt>Return</dt>
+        <dt>To add</dt>
         <dd>{count(plan.added)}</dd>
-        <dt>Are overwritten</dt>
+        <dt>To overwrite</dt>
         <dd>{count(plan.changed)}</dd>
-        <dt>Are deleted</dt>
+        <dt>To delete</dt>
         <dd>{count(plan.removed)}</dd>
-        <dt>Are the same</dt>
+        <dt>Unchanged</dt>
         <dd>{count(plan.unchanged)}</dd>
-        <dt>Are newer and stay</dt>
+        <dt>Newer, and kept</dt>
         <dd>{count(plan.newerKept)}</dd>
       </dl>
       {(plan.newerKept > 0 || deleteNewer) && (

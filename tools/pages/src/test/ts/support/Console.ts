@@ -8,8 +8,8 @@ const OFFLINE = ["--disable-background-networking", "--disable-component-update"
 
 export function openBrowser(): Promise<Browser> {
   const places = (process.env.PATH ?? "").split(delimiter).map((directory) => join(directory, "chromium"));
-  const executablePath = process.env.BINNACLE_CHROMIUM ?? places.find((place) => existsSync(place));
-  assert.ok(executablePath, "Chromium is not on PATH: install it, or name it in BINNACLE_CHROMIUM");
+  const executablePath = process.env.CHROME_BIN ?? places.find((place) => existsSync(place));
+  assert.ok(executablePath, "Chromium is not on PATH: install it, or name it in CHROME_BIN");
   return chromium.launch({ executablePath, args: [...OFFLINE, "--disable-gpu", "--no-first-run"] });
 }
 
@@ -38,7 +38,7 @@ export class Console {
 
   static async start(browser: Browser, ...flags: string[]): Promise<Console> {
     const program = new Program(join(ROOT, "bin/binnacle"), ["console", "--listen=127.0.0.1:0", ...flags]);
-    const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
+    const context = await browser.newContext({ viewport: { width: 1100, height: 700 }, reducedMotion: "reduce" });
     context.setDefaultTimeout(PATIENCE_MILLIS / 2);
     const page = await context.newPage();
     const url = await program.until((output) => /^(http:\S+#token=\S+)\n/m.exec(output)?.[1]);
@@ -48,9 +48,19 @@ export class Console {
     return started;
   }
 
-  /** Loads an address, as from a bookmark. */
+  /** Shows an address afresh. Loading the document would cost more than most tests, so it goes by the router. */
   async open(address: string): Promise<Page> {
-    await this.page.goto(this.origin + address);
+    await this.page.evaluate(
+      async (addresses) => {
+        for (const one of addresses) {
+          history.pushState(null, "", one);
+          dispatchEvent(new PopStateEvent("popstate"));
+          await new Promise((rendered) => setTimeout(rendered));
+        }
+        (document.activeElement as HTMLElement).blur();
+      },
+      ["/nowhere", address],
+    );
     await this.settled();
     return this.page;
   }

@@ -14,10 +14,21 @@ const OUTPUT_LENGTH_MAX = 20_000;
 const SCRATCH = mkdtempSync(join(tmpdir(), "binnacle-pages-"));
 const running = new Set<ChildProcess>();
 
-process.on("exit", () => {
+/** The programs end before an optimizing compiler or a cache of classes pays off. */
+export const ENVIRONMENT = {
+  ...process.env,
+  BINNACLE_AOT: "off",
+  BINNACLE_JAVA_OPTS: `-XX:TieredStopAtLevel=1 -Djava.io.tmpdir=${SCRATCH}`,
+  TMPDIR: SCRATCH,
+};
+
+/** Also ends what a failed start has left, which would keep the tests from exiting. */
+export function cleanUp(): void {
   for (const child of running) child.kill("SIGKILL");
   rmSync(SCRATCH, { recursive: true, force: true, maxRetries: 5 });
-});
+}
+
+process.on("exit", cleanUp).on("SIGTERM", () => process.exit(1));
 
 export function newDirectory(): string {
   return mkdtempSync(join(SCRATCH, "part-"));
@@ -29,9 +40,7 @@ export class Program {
   #output = "";
 
   constructor(command: string, parameters: string[]) {
-    const quick = `-XX:TieredStopAtLevel=1 -Djava.io.tmpdir=${SCRATCH}`;
-    const env = { BINNACLE_AOT: "off", BINNACLE_JAVA_OPTS: quick, ...process.env };
-    this.#child = spawn(command, parameters, { env, stdio: ["ignore", "pipe", "pipe"] });
+    this.#child = spawn(command, parameters, { env: ENVIRONMENT, stdio: ["ignore", "pipe", "pipe"] });
     const keep = (text: unknown) => {
       this.#output = (this.#output + text).slice(-OUTPUT_LENGTH_MAX);
     };

@@ -1,31 +1,44 @@
 import assert from "node:assert/strict";
-import { base64, type Member } from "./support/Member.js";
+import { base64 } from "./support/Member.js";
 import type { Claims } from "./support/Stage.js";
 import { button, card, link, shows } from "./support/seeing.js";
 
-/** The keys of a namespace, its own included. */
-async function keysOf(member: Member, namespace: string, revision?: number) {
-  const all = await member.range("/registry/", "/registry0", revision);
-  return new Map(
-    [...all].filter(([key]) => key.includes(`/${namespace}/`) || key === `/registry/namespaces/${namespace}`),
-  );
-}
+/** Keys outside Kubernetes, which the tests write themselves. */
+export const PLAIN_KEYS: Claims = {
+  "a large folder comes in pages, and a link finds a key on any of them": async ({ ui, member }) => {
+    for (const hundred of [1, 2, 3, 4, 5]) {
+      const keys = Array.from({ length: 100 }, (_, index) => base64(`/many/${100 * hundred + index}`));
+      await member.call("kv/txn", { success: keys.map((key) => ({ request_put: { key } })) });
+    }
+    const page = await ui.open("/keys?prefix=/many/");
+    await shows(page.getByRole("treeitem", { name: /^many\// }), "500");
+    await page.getByRole("treeitem", { name: "Further keys" }).click();
+    await page.getByTitle("/many/300").waitFor();
+    assert.equal(await page.getByTitle(/^\/many\/\d/).count(), 200);
+    await ui.open("/keys?key=/many/577");
+    await shows(page.getByRole("treeitem", { selected: true }), "577");
+  },
 
-export const WRITING: Claims = {
-  "a namespace that Kubernetes deleted is put back with the mouse": async ({ ui, member }) => {
-    const whole = await keysOf(member, "staging", 953);
-    assert.equal(whole.size, 16);
-    const page = await ui.open("/");
-    await link(page, "Undo").click();
-    await link(page.getByRole("row", { name: /Namespace staging deleted/ }), "Undo").click();
-    await shows(card(page, "Plan"), "Back to revision 953");
-    await link(card(page, "Keys that differ"), /deployments\/\s*staging/).click();
-    await shows(page.locator(".diff .added"), "kind: Deployment");
-    await button(page, "Put back 16 keys").click();
-    assert.equal((await keysOf(member, "staging")).size, 0);
-    await button(page.getByRole("dialog"), "Put back").click();
-    await shows(card(page, "Result"), "Put back 16 keys.");
-    assert.deepEqual(await keysOf(member, "staging"), whole);
+  "a key of any bytes has a link that finds it": async ({ ui, member }) => {
+    const names = [
+      "a&b=c#d?e+f %41",
+      "back\\slash\\x41",
+      "javascript:alert(1)",
+      "line\nbreak",
+      "\u202egnp.exe",
+      "ключ",
+    ];
+    const keys = [...names.map((name) => Buffer.from(`odd/${name}`)), Buffer.from("odd/\xff\x00", "latin1")];
+    keys.sort(Buffer.compare);
+    for (const [index, key] of keys.entries()) await member.put(key, `value ${index}`);
+    const page = await ui.open("/keys?prefix=odd/");
+    const rows = page.getByTitle(/^odd\/./);
+    for (const index of keys.keys()) {
+      await rows.nth(index).click();
+      await shows(card(page, "Selection"), `value ${index}`);
+    }
+    await page.reload();
+    await shows(card(page, "Selection"), "odd/\\xff\\x00", `value ${keys.length - 1}`);
   },
 
   "a key that changes after the plan is left alone": async ({ ui, member }) => {

@@ -1,0 +1,30 @@
+import assert from "node:assert/strict";
+import type { Member } from "./support/Member.js";
+import type { Claims } from "./support/Stage.js";
+import { button, card, link, shows } from "./support/seeing.js";
+
+/** The keys of a namespace, its own included. */
+async function keysOf(member: Member, namespace: string, revision?: number) {
+  const all = await member.range("/registry/", "/registry0", revision);
+  return new Map(
+    [...all].filter(([key]) => key.includes(`/${namespace}/`) || key === `/registry/namespaces/${namespace}`),
+  );
+}
+
+export const UNDO: Claims = {
+  "a namespace that Kubernetes deleted is put back with the mouse": async ({ ui, member }) => {
+    const whole = await keysOf(member, "staging", 953);
+    assert.equal(whole.size, 16);
+    const page = await ui.open("/");
+    await link(page, "Undo").click();
+    await link(page.getByRole("row", { name: /Namespace staging deleted/ }), "Undo").click();
+    await shows(card(page, "Plan"), "Back to revision 953");
+    await link(card(page, "Keys that differ"), /deployments\/\s*staging/).click();
+    await shows(page.locator(".diff .added"), "kind: Deployment");
+    await button(page, "Put back 16 keys").click();
+    assert.equal((await keysOf(member, "staging")).size, 0);
+    await button(page.getByRole("dialog"), "Put back").click();
+    await shows(card(page, "Result"), "Put back 16 keys.");
+    assert.deepEqual(await keysOf(member, "staging"), whole);
+  },
+};
