@@ -3,6 +3,7 @@ package io.binnacle.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Ports;
 import io.binnacle.embedded.EtcdCluster;
@@ -14,6 +15,7 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -71,9 +73,10 @@ class TroubleTest {
     }
 
     @Test
-    void itStartsBeforeTheClusterAndBeginsAnewWhenAnotherAnswersThere() throws IOException {
+    void itStartsBeforeTheClusterAndBeginsAnewWhenAnotherAnswersThereWhichNoOldPlanMayWriteTo() throws IOException {
         String url = "http://127.0.0.1:" + Ports.reserve();
-        try (RunningConsole console = RunningConsole.start("--endpoints", url)) {
+        try (RunningConsole console = RunningConsole.start("--endpoints", url, "--allow-writes")) {
+            Map<String, String> plan = new HashMap<>();
             assertThat(console.get("/api/tree").text()).contains("unavailable", "check that a member is listening");
             for (String name : List.of("first", "second")) {
                 try (EtcdCluster cluster = EtcdCluster.builder()
@@ -85,6 +88,13 @@ class TroubleTest {
                             () -> console.get("/api/tree").json(),
                             tree -> tree.path("keys").asInt() == 1
                                     && tree.toString().contains(name));
+                    if (!plan.isEmpty()) {
+                        assertThat(console.post("/api/undo/apply", plan).text()).contains("another cluster");
+                    }
+                    writer.delete(name);
+                    JsonNode made =
+                            console.post("/api/undo/plan", Map.of("key", name)).ok();
+                    plan.put("id", made.get("id").asText());
                 }
             }
         }

@@ -14,6 +14,7 @@ import io.binnacle.console.source.Edit;
 import io.binnacle.console.source.Keys;
 import io.binnacle.console.source.Lease;
 import io.binnacle.console.source.Moment;
+import io.binnacle.console.source.Origin;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.web.Query;
@@ -47,8 +48,7 @@ public final class Undo implements Closeable {
     private static final long LEASE_SECONDS = 3600;
 
     /** It needs nothing of the past any more, which may be gone when it is applied. */
-    private record Plan(PutBack writes, Scratch directory, Map<Long, Long> ttls, String danger, long madeNanos)
-            implements Closeable {
+    private record Plan(PutBack writes, Scratch directory, Map<Long, Long> ttls, long clusterId) implements Closeable {
         @Override
         public void close() throws IOException {
             try (directory) {
@@ -57,9 +57,11 @@ public final class Undo implements Closeable {
         }
     }
 
+    private record Kept(Plan plan, String danger, long madeNanos) {}
+
     private final Source source;
     private final Log log;
-    private final LinkedHashMap<String, Plan> plans = new LinkedHashMap<>();
+    private final LinkedHashMap<String, Kept> plans = new LinkedHashMap<>();
 
     /** Takes the log that is told of each write. */
     public Undo(Source source, Log log) {
@@ -74,18 +76,20 @@ public final class Undo implements Closeable {
         }
         KeySelection keys = selection(query);
         Moment past = query.text("at").isEmpty() ? source.at(beforeDeletion(query)) : source.at(query.text("at"));
+        long clusterId = clusterId();
+        if (past.origin() == Origin.BACKUP) source.checkBackups(clusterId);
         List<String> warnings = new ArrayList<>();
         Scope scope = new Scope(keys::contains, keys.shape(), source.decoder().prefix());
         Scratch directory = Scratch.in(source.scratch());
         PutBack writes = new PutBack(scope, query.flag("deleteNewer"), false, directory.path(), warnings::add);
-        Plan plan = new Plan(writes, directory, new HashMap<>(), "", System.nanoTime());
+        Plan plan = new Plan(writes, directory, new HashMap<>(), clusterId);
         boolean kept = false;
         try {
             JsonWriter json = new JsonWriter(new StringBuilder()).open('{');
             compare(json, keys, past, plan, warnings);
             String danger = writes.danger(cluster());
             String id = writes.changes() == 0 ? null : UUID.randomUUID().toString();
-            if (id != null) keep(id, new Plan(writes, directory, plan.ttls, danger, plan.madeNanos));
+            if (id != null) keep(id, new Kept(plan, danger, System.nanoTime()));
             kept = id != null;
             return json.field("id", id)
                     .field("warnings", warnings)
@@ -163,31 +167,40 @@ public final class Undo implements Closeable {
         ttls.put(id, lease == null ? LEASE_SECONDS : lease.grantedSeconds());
     }
 
+    private long clusterId() throws Problem {
+        long id = source.clusterId();
+        if (id == 0) throw new Problem(Problem.Kind.UNAVAILABLE, source.name() + " does not answer");
+        return id;
+    }
+
     /** It borrows the connection's client, so it is not closed. */
     private LiveCluster cluster() throws Problem {
         Connection connection = Check.present(source.connection());
         return new LiveCluster(connection.client(), connection.config().endpoints(), connection.callNanos());
     }
 
-    private synchronized void keep(String id, Plan plan) throws IOException {
-        if (plans.size() == PLANS_MAX) plans.pollFirstEntry().getValue().close();
+    private synchronized void keep(String id, Kept plan) throws IOException {
+        if (plans.size() == PLANS_MAX) plans.pollFirstEntry().getValue().plan.close();
         plans.put(id, plan);
     }
 
     /** A plan is applied once. */
     private synchronized Plan take(Query query) throws Problem {
-        Plan plan = plans.get(query.text("id"));
-        if (plan == null || System.nanoTime() - plan.madeNanos > PLAN_NANOS_MAX) {
+        Kept kept = plans.get(query.text("id"));
+        if (kept == null || System.nanoTime() - kept.madeNanos > PLAN_NANOS_MAX) {
             throw new Problem(Problem.Kind.CONFLICT, "the plan is used or too old: look at the differences again");
         }
-        if (!plan.danger.isEmpty() && !query.flag("force")) throw new Problem(Problem.Kind.CONFLICT, plan.danger);
+        if (!kept.danger.isEmpty() && !query.flag("force")) throw new Problem(Problem.Kind.CONFLICT, kept.danger);
         plans.remove(query.text("id"));
-        return plan;
+        return kept.plan;
     }
 
     /** Writes what a plan showed, except the keys that have changed since. */
     public String apply(Query query) throws IOException {
         try (Plan plan = take(query)) {
+            if (clusterId() != plan.clusterId) {
+                throw new Problem(Problem.Kind.CONFLICT, "another cluster answers now than when the plan was made");
+            }
             List<JsonObject> skips = new ArrayList<>();
             long written = plan.writes.write(cluster(), id -> plan.ttls.getOrDefault(id, LEASE_SECONDS), (key, why) -> {
                 if (skips.size() == KEYS_MAX) return;
@@ -204,6 +217,6 @@ public final class Undo implements Closeable {
 
     @Override
     public synchronized void close() throws IOException {
-        while (!plans.isEmpty()) plans.pollFirstEntry().getValue().close();
+        while (!plans.isEmpty()) plans.pollFirstEntry().getValue().plan.close();
     }
 }

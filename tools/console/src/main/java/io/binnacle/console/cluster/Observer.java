@@ -31,7 +31,7 @@ public final class Observer implements AutoCloseable {
     private static final Duration STATUS_PERIOD = Duration.ofSeconds(5);
     private static final Duration METRICS_PERIOD = Duration.ofSeconds(2);
     private static final long INTEREST_NANOS = TimeUnit.MINUTES.toNanos(1);
-    private static final long MEMBER_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
+    private static final long MEMBER_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
     /** Five minutes of them, from which the growth is measured. */
     private static final int STATUSES_MAX = 60;
@@ -65,7 +65,7 @@ public final class Observer implements AutoCloseable {
         return connection;
     }
 
-    /** How long one member may take. */
+    /** How long one member may take. Less than the user allows would make a slow cluster look like a lost one. */
     static long nanos(Connection connection) {
         return Math.min(connection.callNanos(), MEMBER_NANOS_MAX);
     }
@@ -109,7 +109,7 @@ public final class Observer implements AutoCloseable {
     /** The latest status, after waiting for the first. */
     synchronized Looks looks() throws Problem {
         noteInterest();
-        long deadline = System.nanoTime() + 4 * MEMBER_NANOS_MAX;
+        long deadline = System.nanoTime() + 3 * MEMBER_NANOS_MAX;
         try {
             while (statuses.isEmpty() && fault == null && System.nanoTime() < deadline) {
                 TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());

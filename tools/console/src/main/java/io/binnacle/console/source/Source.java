@@ -109,12 +109,20 @@ public final class Source implements Closeable {
     }
 
     /** 0 for a file, and while the cluster does not answer. */
-    private long clusterId() {
+    public long clusterId() {
         try {
             return store instanceof ClusterStore cluster ? cluster.header().getClusterId() : 0;
         } catch (Problem _) {
             return 0;
         }
+    }
+
+    /** Throws unless the backups are of this cluster. They are shown unchecked while the cluster does not answer. */
+    public void checkBackups(long clusterId) throws Problem {
+        Timeline timeline = timeline();
+        long stored = timeline == null ? 0 : timeline.origin().clusterId();
+        if (timeline != null && (stored == 0 || stored == clusterId)) return;
+        throw new Problem(Problem.Kind.CONFLICT, "the backups are not of the cluster that answers now");
     }
 
     /** The endpoints, or the file. */
