@@ -50,4 +50,9 @@ public final class WalException extends IOException {
     public Kind kind() {
         return kind;
     }
+
+    /** Whether the fault lies in what the files hold, so that another attempt would fail alike. */
+    public boolean isDamage() {
+        return kind != Kind.LOCKED && kind != Kind.EXISTS && kind != Kind.FAILED;
+    }
 }

@@ -22,6 +22,11 @@ public final class MemberIds {
         return firstEight((String.join("", sortedPeerUrls) + unixSeconds).getBytes(StandardCharsets.UTF_8));
     }
 
+    /** The ID of the member that the autopilot adds in place of a removed one. So there can be only one. */
+    public static long successor(long removed) {
+        return firstEight(("successor of " + Long.toHexString(removed)).getBytes(StandardCharsets.UTF_8));
+    }
+
     /** The cluster ID, derived from the IDs of the initial members. */
     public static long cluster(List<Long> members) {
         ByteBuffer ids = ByteBuffer.allocate(8 * members.size());

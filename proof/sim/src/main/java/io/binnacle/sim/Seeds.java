@@ -1,9 +1,15 @@
 package io.binnacle.sim;
 
+import io.binnacle.member.autopilot.Mode;
 import io.binnacle.sim.fault.Faults;
+import io.binnacle.sim.world.World;
+import java.util.List;
 
 /** Parameters derived solely from the seed number. */
 final class Seeds {
+
+    /** Most runs have an autopilot. */
+    private static final List<Mode> MODES = List.of(Mode.OFF, Mode.SELF, Mode.SELF, Mode.FULL, Mode.FULL);
 
     private Seeds() {}
 
@@ -15,6 +21,11 @@ final class Seeds {
             case 2, 3 -> 60;
             default -> 110;
         };
+    }
+
+    /** The mode of a seed's autopilots. */
+    static Mode mode(long seed) {
+        return MODES.get(new World(seed, null).stream("autopilot").nextInt(MODES.size()));
     }
 
     /** The first seed from the given one on that is long and dense with faults. About one in seven is. */

@@ -31,6 +31,11 @@ final class Setups {
     private final Map<String, List<String>> founders = new TreeMap<>();
     /** The flags of the hosts that do not have the founders', by host number. */
     private final Map<Integer, Initial> others = new HashMap<>();
+    /** The names and addresses that do not follow from the host's number. */
+    private final Map<Integer, String> names = new HashMap<>();
+
+    private final Map<Integer, String> addresses = new HashMap<>();
+    private int moves;
 
     private record Initial(Map<String, List<String>> cluster, boolean existing) {}
 
@@ -63,6 +68,19 @@ final class Setups {
         return "http://10.0.0." + number + ":2380";
     }
 
+    /** A host's present peer URL. */
+    String address(int number) {
+        return addresses.getOrDefault(number, peerUrl(number));
+    }
+
+    void move(int number) {
+        addresses.put(number, "http://10.0." + ++moves + "." + number + ":2380");
+    }
+
+    void inherit(int number, int from) {
+        names.put(number, name(from));
+    }
+
     /** Registers a joining member. The given member list includes the joiner itself. */
     void join(int number, List<Member> members) {
         Map<String, List<String>> cluster = new TreeMap<>();
@@ -78,12 +96,12 @@ final class Setups {
     /** Makes a host's flags name these hosts. */
     void flags(int number, List<Integer> named, boolean existing) {
         Map<String, List<String>> cluster = new TreeMap<>();
-        for (int each : named) cluster.put(name(each), List.of(peerUrl(each)));
+        for (int each : named) cluster.put(name(each), List.of(address(each)));
         others.put(number, new Initial(cluster, existing));
     }
 
-    private static String name(int number) {
-        return "m" + number;
+    private String name(int number) {
+        return names.getOrDefault(number, "m" + number);
     }
 
     MemberSetup of(int number) {
@@ -91,7 +109,7 @@ final class Setups {
         return new MemberSetup(
                 new MemberSetup.Attributes(name(number), List.of("http://10.0.0." + number + ":2379")),
                 new MemberSetup.Cluster(
-                        List.of(peerUrl(number)), initial.cluster(), "sim", initial.existing(), 1, false),
+                        List.of(address(number)), initial.cluster(), "sim", initial.existing(), 1, false),
                 new MemberSetup.Timing(
                         tickNanos, true, electionTicks, true, TimeUnit.SECONDS.toNanos(5) + 2 * electionNanos()),
                 new MemberSetup.Log(DATA.resolve("member/wal"), snapshotCount, 2, catchupEntries, 2, logBytesMax),

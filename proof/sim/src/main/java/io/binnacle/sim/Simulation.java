@@ -3,7 +3,6 @@ package io.binnacle.sim;
 import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.base.Check;
 import io.binnacle.member.autopilot.AutopilotSettings;
-import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.consensus.MemberSetup;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.raft.Message;
@@ -32,6 +31,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -54,9 +54,6 @@ final class Simulation implements Cluster, LifeWatcher {
     private static final long SETTLE_NANOS_MAX = 60 * SECOND;
     private static final long QUOTA_BYTES = 400 << 10;
     private static final long PATIENCE_NANOS = 4 * SECOND;
-    /** Most runs have an autopilot. */
-    private static final List<Mode> MODES = List.of(Mode.OFF, Mode.SELF, Mode.SELF, Mode.FULL, Mode.FULL);
-
     private static final long STEP_NANOS = SECOND / 10;
 
     private final long seed;
@@ -105,8 +102,7 @@ final class Simulation implements Cluster, LifeWatcher {
         if (workload.fillsUp()) setups.quotaBytes(QUOTA_BYTES);
         this.faults = new Faults(world, this, net);
         this.restraint = new Restraint(faults.counts().keySet());
-        this.autopilot =
-                new AutopilotSettings(MODES.get(world.stream("autopilot").nextInt(MODES.size())), PATIENCE_NANOS);
+        this.autopilot = new AutopilotSettings(Seeds.mode(seed), PATIENCE_NANOS);
     }
 
     /** Runs the simulation. Any violation is returned in the report. */
@@ -325,7 +321,7 @@ final class Simulation implements Cluster, LifeWatcher {
 
     @Override
     public void restart(Host host) {
-        if (host.life() != null) return;
+        if (host.isUp()) return;
         if (!hosts.contains(host)) return;
         MemberSetup setup = setups.of(host.number());
         world.note("start host " + host.number());
@@ -343,6 +339,29 @@ final class Simulation implements Cluster, LifeWatcher {
     }
 
     @Override
+    public boolean namesAPeer(Host host) {
+        Collection<List<String>> named =
+                setups.of(host.number()).cluster().initialCluster().values();
+        return hosts.stream().anyMatch(other -> other != host && named.contains(List.of(peerUrl(other))));
+    }
+
+    @Override
+    public Host succeed(Host old) {
+        Host fresh = newHost();
+        setups.inherit(fresh.number(), old.number());
+        hosts.add(fresh);
+        flags(fresh, hosts, true);
+        restart(fresh);
+        return fresh;
+    }
+
+    @Override
+    public void move(Host host) {
+        setups.move(host.number());
+        flags(host, hosts, true);
+    }
+
+    @Override
     public Host newHost() {
         try {
             Host host = new Host(world, ++hostsMade, net, this);
@@ -357,7 +376,7 @@ final class Simulation implements Cluster, LifeWatcher {
 
     @Override
     public String peerUrl(Host host) {
-        return Setups.peerUrl(host.number());
+        return setups.address(host.number());
     }
 
     @Override
@@ -404,6 +423,11 @@ final class Simulation implements Cluster, LifeWatcher {
         if (!faults.notStarted(host, why) && !endToEnd) {
             throw new Violation("start", "host " + host.number() + " does not start: " + why, why);
         }
+    }
+
+    @Override
+    public boolean mayRejoin(Host host) {
+        return faults.mayRejoin(host);
     }
 
     @Override

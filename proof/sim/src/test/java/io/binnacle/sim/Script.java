@@ -67,6 +67,12 @@ final class Script implements LifeWatcher {
     /** The names of the members that are not called after their hosts. */
     final Map<Host, String> names = new HashMap<>();
 
+    /** The peer URLs that do not follow from the host's number. */
+    final Map<Host, String> addresses = new HashMap<>();
+
+    /** The {@code --initial-cluster-token} of later starts. */
+    String token = "sim";
+
     private final Links links;
     private final Invariants invariants = new Invariants();
     private final WireInvariants wire = new WireInvariants();
@@ -142,7 +148,13 @@ final class Script implements LifeWatcher {
                 new MemberSetup.Attributes(
                         names.getOrDefault(host, "m" + host.number()),
                         List.of("http://10.0.0." + host.number() + ":2379")),
-                new MemberSetup.Cluster(List.of(Setups.peerUrl(host.number())), cluster, "sim", joins, 1, forced),
+                new MemberSetup.Cluster(
+                        List.of(addresses.getOrDefault(host, Setups.peerUrl(host.number()))),
+                        cluster,
+                        token,
+                        joins,
+                        1,
+                        forced),
                 new MemberSetup.Timing(TimeUnit.MILLISECONDS.toNanos(100), true, 10, true, TimeUnit.SECONDS.toNanos(7)),
                 new MemberSetup.Log(DATA.resolve("member/wal"), snapshotCount, 2, 5, 2, 64 << 10),
                 new MemberSetup.Storage(DATA, -1, 50, 1_000_000)));

@@ -6,6 +6,7 @@ import io.binnacle.etcd.config.AuthTokenFlag;
 import io.binnacle.etcd.config.CheckFlags;
 import io.binnacle.etcd.config.GrpcFlags;
 import io.binnacle.etcd.config.ServerConfig;
+import io.binnacle.etcd.config.TlsFlags;
 import io.binnacle.etcd.discovery.Founders;
 import io.binnacle.io.ThreadReadAhead;
 import io.binnacle.io.WatchedDisk;
@@ -17,8 +18,11 @@ import io.binnacle.member.consensus.MemberSetup;
 import io.binnacle.member.consensus.MemberThread;
 import io.binnacle.member.consensus.MemberWorld;
 import io.binnacle.member.guard.AmnesiaGuard;
+import io.binnacle.member.membership.Rejoin;
 import io.binnacle.member.service.KvService;
 import io.binnacle.member.service.Services;
+import io.binnacle.member.start.Loss;
+import io.binnacle.member.start.Place;
 import io.binnacle.member.start.StartError;
 import io.binnacle.member.wiring.MemberHost;
 import io.binnacle.member.wiring.MemberSettings;
@@ -79,7 +83,7 @@ final class MemberFactory {
             }
             MemberSettings settings = new MemberSettings(
                     setup(founders.discovered(config, restarted)), calls(), auth(tokens), duties(compaction));
-            WiredMember wired = new WiredMember(settings, host(secrets, listener));
+            WiredMember wired = open(settings, host(secrets, listener));
             StartNotes.late(config, tokens);
             return wired;
         } catch (StartError refused) {
@@ -87,6 +91,18 @@ final class MemberFactory {
                 LOG.atError().addKeyValue("error", refused.getMessage()).log("bootstrap failed");
             }
             throw refused;
+        }
+    }
+
+    private WiredMember open(MemberSettings settings, MemberHost host)
+            throws StartError, IOException, InterruptedException {
+        try {
+            return new WiredMember(settings, host, null);
+        } catch (StartError refused) {
+            Loss loss = refused.loss();
+            if (loss == null) throw refused;
+            Place place = new Rejoin(settings.setup(), loss, disk, machine.clock(), host.peerCalls()).await();
+            return new WiredMember(settings, host, place);
         }
     }
 
@@ -104,8 +120,10 @@ final class MemberFactory {
 
     private MemberSettings.Auth auth(TokenScheme tokens) {
         int hashersMax = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+        TlsFlags tls = config.clientTls();
+        boolean certificatesNeeded = tls.clientCertAuth() || !tls.authorities().isEmpty();
         return new MemberSettings.Auth(
-                tokens, config.auth().bcryptCost(), config.clientTls().clientCertAuth(), hashersMax);
+                tokens, config.auth().bcryptCost(), tls.clientCertAuth(), hashersMax, certificatesNeeded);
     }
 
     private MemberSettings.Duties duties(CompactionPolicy compaction) {

@@ -112,7 +112,7 @@ public final class Server implements AutoCloseable {
                     offload,
                     this::bind);
             this.peers = peerSide.bind(wired, this::bind);
-            meetPeers(restarted);
+            meetPeers(restarted && !member.consensus().admission().isEmpty()); // a rejoin has emptied it
 
             threads.start(wired);
             BootDefragmentation.begin(member, config.storage().bootstrapDefragMegabytes());

@@ -151,6 +151,7 @@ class ArrowsTest {
                         "consensus",
                         "start",
                         "[cluster|guard]",
+                        "membership",
                         "service",
                         "wiring")
                 .map(name -> "io.binnacle.member." + name + "..")

@@ -16,6 +16,14 @@ import java.util.Set;
 public final class Restraint {
 
     private static final Action[] ACTIONS = Action.values();
+    private static final Set<FaultKind> LOSSES = EnumSet.of(
+            FaultKind.WIPE, FaultKind.STALE_COPY, FaultKind.ROLLBACK, FaultKind.BIT_FLIP, FaultKind.SUCCESSOR);
+    private static final Set<FaultKind> LEARNERS =
+            EnumSet.of(FaultKind.REPLACEMENT, FaultKind.RESHAPING, FaultKind.FORGOTTEN_LEARNER);
+
+    static {
+        LEARNERS.addAll(LOSSES);
+    }
 
     private final Set<FaultKind> struck;
 
@@ -50,6 +58,9 @@ public final class Restraint {
                         FaultKind.LONG_SYNC,
                         FaultKind.STANDSTILL,
                         FaultKind.BROKEN_MINORITY);
+            case REMOVE_MEMBER, ADD_LEARNER, REJOIN -> LOSSES;
+            case PROMOTE -> LEARNERS;
+            case UPDATE_ADDRESS -> EnumSet.of(FaultKind.NEW_ADDRESS);
         };
     }
 }

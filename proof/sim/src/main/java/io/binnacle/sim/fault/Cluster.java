@@ -25,6 +25,15 @@ public interface Cluster {
     /** Whether a host's flags name only itself. */
     boolean namesOnlyItself(Host host);
 
+    /** Whether a host's flags name the address of another of the {@link #hosts}. */
+    boolean namesAPeer(Host host);
+
+    /** Starts a new machine, one of the {@link #hosts}, with the name of a retired one. Nobody adds its member. */
+    Host succeed(Host old);
+
+    /** Gives a host another address for its later starts. */
+    void move(Host host);
+
     /** Creates a machine for a new member. */
     Host newHost();
 

@@ -78,6 +78,12 @@ public enum FaultKind {
     STALE_COPY,
     /** A member's disk goes back to an earlier image, which it cannot notice by itself. */
     ROLLBACK,
+    /** A machine is given up, and another starts with its member's name. */
+    SUCCESSOR,
+    /** A member restarts at another address. */
+    NEW_ADDRESS,
+    /** A learner is added and started, and nobody promotes it. */
+    FORGOTTEN_LEARNER,
     /** All members restart on data directories in the previous release's format. */
     OLDER_DATA,
     /** At the end of the run a minority stays broken for a while, and the others must make progress without it. */

@@ -8,10 +8,8 @@ import io.binnacle.sim.world.PeerNet;
 import io.binnacle.sim.world.World;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -28,21 +26,14 @@ public final class Faults {
     private final PeerNet net;
     private final SplittableRandom random;
     private final Map<Host, DiskTrouble> troubles = new HashMap<>();
-    /** Hosts whose members are being removed because of corrupted logs. They are not restarted. */
-    private final Set<Host> broken = new HashSet<>();
-
     private final Map<FaultKind, Integer> counts = new EnumMap<>(FaultKind.class);
     private final Weather weather;
     private final NetworkFaults network;
+    private final Turnover turnover;
     /** Null if the cluster starts on data from its own release. */
     private final @Nullable OlderData older;
 
-    /** The one member that is losing its memory, or null. */
-    private @Nullable MemoryLoss loss;
-
     private boolean over;
-    private boolean replacing;
-    private long replaceUntilNanos;
 
     /** Creates a cluster's fault injector. Nothing is injected before {@link #start}. */
     public Faults(World world, Cluster cluster, PeerNet net) {
@@ -52,6 +43,7 @@ public final class Faults {
         this.random = world.stream("faults");
         this.weather = Weather.of(world);
         this.network = new NetworkFaults(cluster, net, random, cure -> unlessOver(duration(), cure));
+        this.turnover = new Turnover(world, cluster, net, this, network, random);
         this.older = olderData();
     }
 
@@ -90,7 +82,7 @@ public final class Faults {
 
     /** Starts injecting faults; {@code calmNanos} is the time by which they must stop. */
     public void start(long calmNanos) {
-        replaceUntilNanos = calmNanos - 10 * SECOND;
+        turnover.until(calmNanos - 10 * SECOND);
         if (older != null) older.begin();
         world.after(SECOND + random.nextLong(weather.gapNanosMax()), this::next);
     }
@@ -127,11 +119,15 @@ public final class Faults {
             for (int client = 1; client <= cluster.clients(); client++) {
                 cluster.link(client, host).cut(false);
             }
-            if (host.life() == null && !broken.contains(host)) restart(host);
+            if (host.life() == null && !turnover.isGivenUp(host)) restart(host);
         }
     }
 
-    private DiskTrouble trouble(Host host) {
+    boolean isOver() {
+        return over;
+    }
+
+    DiskTrouble trouble(Host host) {
         DiskTrouble trouble = troubles.get(host);
         if (trouble == null) throw new IllegalStateException("unknown host " + host.number());
         return trouble;
@@ -146,8 +142,9 @@ public final class Faults {
     private void strike() {
         List<FaultKind> kinds = weather.kinds(cluster.hosts().size() > 1 && random.nextBoolean());
         if (kinds.isEmpty()) return;
-        FaultKind kind = kinds.get(random.nextInt(kinds.size()));
+        FaultKind drawn = kinds.get(random.nextInt(kinds.size()));
         Host host = victim();
+        FaultKind kind = turnover.insteadOf(drawn, host);
         boolean done = switch (kind) {
             case KILL -> kill(host, false);
             case POWER_LOSS -> kill(host, true);
@@ -175,11 +172,12 @@ public final class Faults {
             case DUPLICATION -> network.duplicate();
             case REORDERING -> network.reorder();
             case TRANSFER -> transfer(host);
-            case REPLACEMENT -> replace(host);
-            case RESHAPING -> reshape(host);
+            case REPLACEMENT -> turnover.replace(host);
+            case RESHAPING -> turnover.reshape(host);
             case BIT_FLIP -> flip(host);
-            case ROT -> rot(host);
-            case WIPE, STALE_COPY, ROLLBACK -> loseMemory(host, kind);
+            case ROT -> turnover.rot(host);
+            case WIPE, STALE_COPY, ROLLBACK -> turnover.loseMemory(host, kind);
+            case SUCCESSOR, NEW_ADDRESS, FORGOTTEN_LEARNER -> turnover.befall(host, kind);
             case OLDER_DATA, BROKEN_MINORITY -> false; // one-off faults, at the start and the end
         };
         if (!done) return;
@@ -192,16 +190,16 @@ public final class Faults {
                 SECOND / 10 + random.nextLong(random.nextInt(4) == 0 ? 10 * SECOND : 2 * SECOND), () -> restart(host));
     }
 
-    private void restart(Host host) {
-        if (loss != null && loss.keepsDown(host)) {
+    void restart(Host host) {
+        if (turnover.keepsDown(host)) {
             world.after(SECOND / 2, () -> restart(host));
         } else {
             cluster.restart(host);
         }
     }
 
-    private boolean kill(Host host, boolean power) {
-        if (host.life() == null) return false;
+    boolean kill(Host host, boolean power) {
+        if (!host.isUp()) return false;
         trouble(host).heal();
         host.kill(power);
         restartLater(host);
@@ -215,14 +213,6 @@ public final class Faults {
         kill(host, false);
         trouble(host).flipped(BitFlip.inLog(host.disk(), member, random));
         return trouble(host).flipped() != null;
-    }
-
-    /** A repair needs a majority of the others, so the members stay the same until it is done. */
-    private boolean rot(Host host) {
-        if (!host.repairs() || !Rot.serves(host) || operating() || !mayReplace() || !kill(host, false)) return false;
-        replacing = Rot.page(host, random);
-        if (replacing) Rot.afterRepair(world, host, () -> replacing = false);
-        return replacing;
     }
 
     private boolean blackout() {
@@ -243,7 +233,7 @@ public final class Faults {
     }
 
     private boolean arm(Host host, Consumer<DiskTrouble> how) {
-        if (host.life() == null) return false;
+        if (!host.isUp()) return false;
         trouble(host).heal();
         how.accept(trouble(host));
         return true;
@@ -291,7 +281,7 @@ public final class Faults {
 
     /** Hangs a sync, unless it could outlast the fault phase. */
     private boolean hang(Host host) {
-        if (host.life() == null || world.now() > replaceUntilNanos - SECOND) return false;
+        if (host.life() == null || !turnover.hasTime(SECOND)) return false;
         trouble(host).hangSync(true);
         world.after(SECOND, () -> trouble(host).hangSync(false));
         return true;
@@ -317,7 +307,7 @@ public final class Faults {
     }
 
     /** Schedules a repair, which is skipped if the fault phase has ended by then. */
-    private void unlessOver(long nanos, Runnable cure) {
+    void unlessOver(long nanos, Runnable cure) {
         world.after(nanos, () -> {
             if (!over) cure.run();
         });
@@ -335,92 +325,14 @@ public final class Faults {
         return true;
     }
 
-    /** One member is replaced at a time, and only if that can finish before the fault-free phase. */
-    private boolean mayReplace() {
-        return !replacing && cluster.hosts().size() >= 3 && world.now() <= replaceUntilNanos;
-    }
-
-    private boolean replace(Host host) {
-        if (host.life() == null || !mayReplace()) return false;
-        replace(host, host.life().member().id());
-        return true;
-    }
-
-    private void replace(Host host, long id) {
-        replacing = true;
-        SplittableRandom chance = world.stream("replacement-" + host.number());
-        new Replacement(world, cluster, chance, host, id, () -> replacing = false).begin();
-    }
-
-    private boolean loseMemory(Host host, FaultKind kind) {
-        if (host.life() == null || !host.life().member().isReady() || !mayReplace()) return false;
-        replacing = true;
-        loss = new MemoryLoss(world, cluster, net, new LossStage(), kind, host);
-        loss.begin();
-        return true;
-    }
-
-    private final class LossStage implements MemoryLoss.Stage {
-        @Override
-        public boolean isOver() {
-            return over;
-        }
-
-        @Override
-        public boolean isDamaged(Host host) {
-            return trouble(host).flipped() != null;
-        }
-
-        @Override
-        public void takeDown(Host host, long nanos) {
-            if (host.life() == null) return;
-            trouble(host).heal();
-            host.kill(false);
-            unlessOver(nanos, () -> restart(host));
-        }
-
-        @Override
-        public void startAnew(Host host) {
-            know(host);
-            restart(host);
-        }
-
-        @Override
-        public void done() {
-            loss = null;
-            replacing = false;
-        }
-    }
-
-    private boolean reshape(Host host) {
-        if (replacing || host.life() == null || world.now() > replaceUntilNanos) return false;
-        replacing = true;
-        new Reshaping(
-                        world,
-                        cluster,
-                        world.stream("reshaping-" + world.now()),
-                        host,
-                        host.life().member().id(),
-                        this::aloneWithLeader,
-                        () -> replacing = false)
-                .begin();
-        return true;
-    }
-
-    /** Isolates the leader with a learner. The two together cannot commit anything. */
-    private void aloneWithLeader(Host learner) {
-        Host leader = cluster.leader();
-        if (over || leader == null) return;
-        for (Host other : cluster.hosts()) {
-            if (other == leader || other == learner) continue;
-            network.cut(leader, other, true);
-            network.cut(learner, other, true);
-        }
-    }
-
     /** Whether an operator is still changing the cluster. */
     public boolean operating() {
-        return replacing || (older != null && !older.done());
+        return turnover.isUnderWay() || (older != null && !older.done());
+    }
+
+    /** Whether a host that finds its data lost may rejoin. If not, it has a flipped bit, which is turned back. */
+    public boolean mayRejoin(Host host) {
+        return turnover.mayRejoin(host);
     }
 
     /** Handles a process that exited on its own, and returns whether a fault explains it. Its host restarts later. */
@@ -462,16 +374,15 @@ public final class Faults {
     private boolean explained(Host host, Throwable why) {
         DiskTrouble trouble = trouble(host);
         BitFlip flip = trouble.flipped();
-        boolean explained = trouble.explains(why)
-                || (flip != null && BitFlip.isNamed(why))
-                || (loss != null && loss.explains(host, why));
+        boolean explained =
+                trouble.explains(why) || (flip != null && BitFlip.isNamed(why)) || turnover.explains(host, why);
         boolean power = trouble.losesCache();
         boolean cached = trouble.struck() && !power;
         trouble.heal();
         host.kill(power);
         if (cached && !over) trouble.failPowerOnCache();
         if (flip != null) {
-            if (replaceBroken(host, flip)) return explained;
+            if (turnover.replaceBroken(host, flip)) return explained;
             flip.turnBack(host.disk());
             trouble.turnedBack();
         }
@@ -481,13 +392,5 @@ public final class Faults {
             restartLater(host);
         }
         return explained;
-    }
-
-    /** Half of the corrupted members are replaced, if time allows; the others have their bit restored. */
-    private boolean replaceBroken(Host host, BitFlip flip) {
-        if (over || !mayReplace() || random.nextBoolean()) return false;
-        broken.add(host);
-        replace(host, flip.member());
-        return true;
     }
 }

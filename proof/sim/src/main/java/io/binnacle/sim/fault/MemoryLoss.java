@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An operator empties one member's directory or puts an old one back, and starts it. Mostly this comes at the worst
  * time: the members that share its newest writes are down, and the others lag. A member that does not come back by
- * itself is replaced.
+ * itself is replaced, unless its autopilot must do that.
  *
  * <p>It leaves out what nobody can know: a wipe before the others have stored that the member ever ran, a rollback to a
  * time later than what they know of it, and a lone founder that no peer can call.
@@ -52,6 +52,9 @@ final class MemoryLoss {
 
         /** Lets the host's new disk have faults, and starts the process. */
         void startAnew(Host host);
+
+        /** Calls {@link #done} once the host's member votes again. */
+        void awaitReturn(Host host, boolean wiped);
 
         /** Reports that the cluster is whole again. */
         void done();
@@ -184,7 +187,11 @@ final class MemoryLoss {
         }
         world.note("host " + victim.number() + " has lost its memory: " + kind);
         stage.startAnew(victim);
-        world.after(3 * SECOND + random.nextLong(4 * SECOND), this::repair);
+        if (victim.rejoins()) {
+            stage.awaitReturn(victim, image == null);
+        } else {
+            world.after(3 * SECOND + random.nextLong(4 * SECOND), this::repair);
+        }
     }
 
     private void wipe() {
@@ -193,6 +200,7 @@ final class MemoryLoss {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
+        if (victim.rejoins() && !cluster.namesAPeer(victim)) cluster.flags(victim, cluster.hosts(), true);
         switch (random.nextInt(3)) {
             case 0 -> cluster.flags(victim, List.of(victim), false);
             case 1 -> cluster.flags(victim, cluster.hosts(), true);
@@ -222,6 +230,10 @@ final class MemoryLoss {
 
     /** Whether this is the victim, refusing to go on. No other member may. */
     boolean explains(Host host, Throwable why) {
-        return struck && host == victim && (why instanceof Amnesia || why instanceof StartError);
+        return hasStruck(host) && (why instanceof Amnesia || why instanceof StartError);
+    }
+
+    boolean hasStruck(Host host) {
+        return struck && host == victim;
     }
 }

@@ -9,6 +9,8 @@ import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.cluster.CompactionPolicy;
 import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.start.Loss;
+import io.binnacle.member.start.Place;
 import io.binnacle.member.start.StartError;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Metadata;
@@ -33,6 +35,7 @@ public final class Host {
     private final SimClock clock;
     private SimDisk disk;
     private @Nullable Life life;
+    private @Nullable Rejoining rejoining;
     private @Nullable Bounds bounds;
     private CompactionPolicy compaction = new CompactionPolicy.Off();
     private AutopilotSettings autopilot = AutopilotSettings.DEFAULT;
@@ -155,19 +158,20 @@ public final class Host {
     /** Starts the process and notifies observers of the outcome. */
     public void start(MemberSetup setup) {
         lives++;
-        open(setup);
+        open(setup.with(autopilot), null);
     }
 
     /** Closes the member and opens it again inside its process. Unlike a real one, it writes nothing as it closes. */
     void reopen(MemberSetup setup) {
         kill(false);
-        open(setup);
+        open(setup, null);
     }
 
-    private void open(MemberSetup setup) {
-        joined |= setup.cluster().joinsExisting();
+    private void open(MemberSetup setup, @Nullable Place granted) {
+        endRejoin();
+        joined |= setup.cluster().joinsExisting() || granted != null;
         try {
-            Life made = new Life(world, this, net, setup.with(autopilot), watcher, random.split());
+            Life made = new Life(world, this, net, setup, granted, watcher, random.split());
             if (disk.isOff()) throw new PowerLost("a machine");
             life = made;
             watcher.started(made);
@@ -176,12 +180,48 @@ public final class Host {
             if (failed instanceof Violation found) throw found;
             life = null;
             net.down(this);
-            watcher.notStarted(this, failed);
+            Loss loss = failed instanceof StartError refused && granted == null ? refused.loss() : null;
+            if (loss != null && !disk.isOff() && watcher.mayRejoin(this)) {
+                rejoin(setup, loss);
+            } else {
+                watcher.notStarted(this, failed);
+            }
         }
+    }
+
+    private void rejoin(MemberSetup setup, Loss loss) {
+        world.note("host " + number + " asks to rejoin: " + loss.evidence());
+        try {
+            rejoining = new Rejoining(world, this, net, setup, loss, place -> open(setup, place), this::notRejoined);
+            rejoining.ask();
+        } catch (IOException failed) {
+            notRejoined(failed);
+        }
+    }
+
+    private void notRejoined(Exception why) {
+        endRejoin();
+        watcher.notStarted(this, why);
+    }
+
+    private void endRejoin() {
+        if (rejoining != null) rejoining.end();
+        rejoining = null;
+    }
+
+    /** Whether its member would rejoin by itself after a loss of data. */
+    public boolean rejoins() {
+        return autopilot.mode() == Mode.FULL;
+    }
+
+    /** Whether a process runs, even one that is still asking for a new id. */
+    public boolean isUp() {
+        return life != null || rejoining != null;
     }
 
     /** Kills the process. With a power loss, the machine also loses unsynced data. */
     public void kill(boolean power) {
+        endRejoin();
         Life dying = life;
         life = null;
         if (dying != null) dying.end(power ? 4_000_000_000L : 2_000_000L);

@@ -15,6 +15,7 @@ import io.binnacle.member.consensus.MemberSetup;
 import io.binnacle.member.consensus.MemberThread;
 import io.binnacle.member.consensus.MemberWorld;
 import io.binnacle.member.guard.AmnesiaGuard;
+import io.binnacle.member.start.Place;
 import io.binnacle.member.start.StartError;
 import io.binnacle.member.wiring.MemberHost;
 import io.binnacle.member.wiring.MemberSettings;
@@ -95,7 +96,14 @@ public final class Life {
 
     private int callsBegun;
 
-    Life(World world, Host host, PeerNet net, MemberSetup setup, LifeWatcher watcher, SplittableRandom random)
+    Life(
+            World world,
+            Host host,
+            PeerNet net,
+            MemberSetup setup,
+            @Nullable Place granted,
+            LifeWatcher watcher,
+            SplittableRandom random)
             throws StartError, IOException {
         this.world = world;
         this.host = host;
@@ -126,8 +134,15 @@ public final class Life {
         TokenScheme tokens = new TokenScheme.Simple(random.split());
         var listening = new AmnesiaGuard.Listening(AmnesiaGuard.LISTEN_NANOS, () -> false);
         MemberHost lent = new MemberHost(
-                around, watched, loops, net.calls(this), listening, random.split(), new SecureRandom(), new Listener());
-        this.wired = new WiredMember(settings(setup, tokens), lent);
+                around,
+                watched,
+                loops,
+                net.calls(host, this::ended),
+                listening,
+                random.split(),
+                new SecureRandom(),
+                new Listener());
+        this.wired = new WiredMember(settings(setup, tokens), lent, granted);
         this.member = wired.member();
         this.peerRoutes = wired.peerRoutes();
         for (RpcMethod method : wired.methods()) methods.put(method.path(), method);
@@ -148,7 +163,7 @@ public final class Life {
                         watchLimits,
                         bounds.loopKeys(),
                         false),
-                new MemberSettings.Auth(tokens, PASSWORD_COST, true, 1),
+                new MemberSettings.Auth(tokens, PASSWORD_COST, true, 1, false),
                 new MemberSettings.Duties(CHECK_NANOS, true, hashNanos, host.compaction(), hashNanos));
     }
 
@@ -217,10 +232,10 @@ public final class Life {
     }
 
     /** Delivers a small request to the peer port. The caller times out if no response is sent. */
-    void peerRequest(String method, String path, Metadata headers, Bytes body, SimExchange.Answer answer) {
+    void peerRequest(User from, String method, String path, Metadata headers, Bytes body, SimExchange.Answer answer) {
         if (ended) return;
         SimLoop loop = loops.getFirst();
-        loop.execute(() -> peerRoutes.handle(new SimExchange(loop, User.GUEST, method, path, headers, body, answer)));
+        loop.execute(() -> peerRoutes.handle(new SimExchange(loop, from, method, path, headers, body, answer)));
     }
 
     private Seat seat(List<? extends Agent> withAgents) {

@@ -13,6 +13,11 @@ public interface LifeWatcher {
     /** Called when a process fails to start. */
     void notStarted(Host host, Exception why);
 
+    /** Called when a process finds its data lost, and wants to rejoin. If it may not, it fails to start. */
+    default boolean mayRejoin(Host host) {
+        return true;
+    }
+
     /** Called when changes become visible to the process's readers. */
     void changed(Life life, List<EventBatch> batches);
 

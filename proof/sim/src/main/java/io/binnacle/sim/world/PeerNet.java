@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,7 @@ public final class PeerNet {
     private double reordering;
     private long slowNanosMax;
     private int snapshots;
+    private boolean certified = true;
 
     /** Creates a network with no faults. */
     public PeerNet(World world, LifeWatcher watcher) {
@@ -92,6 +94,11 @@ public final class PeerNet {
     /** Sets the maximum extra delay per message. */
     public void slow(long nanosMax) {
         slowNanosMax = nanosMax;
+    }
+
+    /** Sets whether peers show a certificate, as they do at first. */
+    public void certificates(boolean shown) {
+        certified = shown;
     }
 
     /** Cuts or restores the link from one host to another. */
@@ -187,19 +194,21 @@ public final class PeerNet {
     }
 
     /** Sends a process's small requests to other members' peer ports. */
-    PeerCalls calls(Life from) {
+    public PeerCalls calls(Host from, BooleanSupplier ended) {
         return (urls, method, path, headers, body, timeoutNanos, then) ->
-                new SmallRequest(from, timeoutNanos, then).send(urls, method, path, headers, body);
+                new SmallRequest(from, ended, timeoutNanos, then).send(urls, method, path, headers, body);
     }
 
     /** One request's round trip. Completes exactly once, at the latest on timeout. */
     private final class SmallRequest {
-        private final Life from;
+        private final Host from;
+        private final BooleanSupplier ended;
         private final Consumer<PeerAnswer> then;
         private boolean over;
 
-        SmallRequest(Life from, long timeoutNanos, Consumer<PeerAnswer> then) {
+        SmallRequest(Host from, BooleanSupplier ended, long timeoutNanos, Consumer<PeerAnswer> then) {
             this.from = from;
+            this.ended = ended;
             this.then = then;
             world.after(timeoutNanos, () -> finish(new PeerAnswer.Failed("context deadline exceeded")));
         }
@@ -211,22 +220,28 @@ public final class PeerNet {
                 world.after(delay, () -> finish(new PeerAnswer.Failed("connection refused")));
                 return;
             }
-            if (way(from.host().number(), to.host().number()).cut) return; // no response
+            if (way(from.number(), to.host().number()).cut) return; // no response
             world.after(
                     delay,
-                    () -> to.peerRequest(method, path, headers, body, (status, fields, answer) -> {
-                        boolean arrives = !way(to.host().number(), from.host().number()).cut;
-                        if (!arrives) return;
-                        world.after(
-                                random.nextLong(DELAY_NANOS_MIN, DELAY_NANOS_MAX),
-                                () -> finish(new PeerAnswer.Answered(status, fields, answer)));
-                    }));
+                    () -> to.peerRequest(
+                            certified ? User.GUEST : User.NOBODY,
+                            method,
+                            path,
+                            headers,
+                            body,
+                            (status, fields, answer) -> {
+                                boolean arrives = !way(to.host().number(), from.number()).cut;
+                                if (!arrives) return;
+                                world.after(
+                                        random.nextLong(DELAY_NANOS_MIN, DELAY_NANOS_MAX),
+                                        () -> finish(new PeerAnswer.Answered(status, fields, answer)));
+                            }));
         }
 
         private void finish(PeerAnswer answer) {
             if (over) return;
             over = true;
-            if (!from.ended()) then.accept(answer);
+            if (!ended.getAsBoolean()) then.accept(answer);
         }
     }
 

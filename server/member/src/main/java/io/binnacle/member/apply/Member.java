@@ -28,6 +28,15 @@ public record Member(long id, List<String> peerUrls, boolean learner, String nam
         return Long.toHexString(id);
     }
 
+    /** Parses what {@link #hex} wrote. */
+    public static long ofHex(String id) throws IOException {
+        try {
+            return Long.parseUnsignedLong(id, 16);
+        } catch (NumberFormatException none) {
+            throw new IOException("invalid member id " + id, none);
+        }
+    }
+
     /** Returns a copy with the attributes the member published. */
     public Member withAttributes(String newName, List<String> newClientUrls) {
         return new Member(id, peerUrls, learner, newName, newClientUrls);

@@ -71,7 +71,7 @@ public final class Membership {
             membership.members.put(member.id(), member);
         });
         for (Bytes id : Records.all(backend, Bucket.MEMBERS_REMOVED).keySet()) {
-            membership.removed.add(read("members_removed", id, id, Membership::idOf));
+            membership.removed.add(read("members_removed", id, id, hex -> Member.ofHex(hex.toUtf8())));
         }
         Bytes version = Records.get(backend, Bucket.CLUSTER, CLUSTER_VERSION);
         Bytes downgrade = Records.get(backend, Bucket.CLUSTER, DOWNGRADE);
@@ -184,14 +184,6 @@ public final class Membership {
         Json stored = Json.parse(json);
         return new Downgrade(
                 stored.get("enabled").isTrue(), stored.get("target-version").text());
-    }
-
-    private static long idOf(Bytes hex) throws IOException {
-        try {
-            return Long.parseUnsignedLong(hex.toUtf8(), 16);
-        } catch (NumberFormatException none) {
-            throw new IOException("invalid member id", none);
-        }
     }
 
     private static Bytes idKey(long id) {

@@ -18,7 +18,17 @@ public enum Action {
     /** It serves its clients again. */
     UNFENCE(Mode.SELF, 1),
     /** A member whose disk has stalled sends its clients away. */
-    SHED_CLIENTS(Mode.SELF, 1);
+    SHED_CLIENTS(Mode.SELF, 1),
+    /** The leader removes a silent member whose successor has asked for its place. */
+    REMOVE_MEMBER(Mode.FULL, 10),
+    /** The leader adds that successor. */
+    ADD_LEARNER(Mode.FULL, 1),
+    /** The successor has put any old data aside, and starts under its new id. */
+    REJOIN(Mode.FULL, 0),
+    /** The leader promotes a learner that has caught up. */
+    PROMOTE(Mode.FULL, 1),
+    /** A voter lists a member at its new address. */
+    UPDATE_ADDRESS(Mode.FULL, 5);
 
     private final Mode mode;
     private final long restNanos;

@@ -55,7 +55,8 @@ public final class HttpRemoteCluster implements RemoteCluster {
                 .log("failed to get cluster response");
     }
 
-    private static @Nullable Found foundIn(String url, Answered answered) {
+    /** Reads a response to {@code GET /members}. Logs why, and returns null, if it is of no use. */
+    public static @Nullable Found foundIn(String url, Answered answered) {
         List<Member> members;
         try {
             members = HttpMembers.members(answered.body());

@@ -8,6 +8,7 @@ import io.binnacle.member.consensus.Admission;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.start.StartError;
 import io.binnacle.member.transport.Caller;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -66,7 +67,7 @@ public final class AmnesiaGuard implements Agent, Admission.Policy {
         this.offload = offload;
         this.listening = listening;
         this.verdict = new Verdict(member, file);
-        if (!file.amnesia().isEmpty()) throw new StartError(verdict.message());
+        verdict.check();
         this.questions = new Questions(member, calls);
         this.witnesses = new Witnesses(member, file, questions);
         this.formerPeers = new FormerPeers(member, file, questions);
@@ -92,8 +93,11 @@ public final class AmnesiaGuard implements Agent, Admission.Policy {
 
     @Override
     public void logLost(long leader, long index) {
-        throw verdict.of("leader " + Member.hex(leader) + " holds its acknowledgement of entry " + index
-                + ", but its log ends at " + admission.lastIndex());
+        throw verdict.of(
+                member.id(),
+                List.of(),
+                "leader " + Member.hex(leader) + " holds its acknowledgement of entry " + index
+                        + ", but its log ends at " + admission.lastIndex());
     }
 
     @Override

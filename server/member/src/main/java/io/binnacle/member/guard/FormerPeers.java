@@ -30,7 +30,7 @@ final class FormerPeers {
 
     /** Before the member has served, any such call stops it. */
     void calledEarly(Caller caller) {
-        if (isSuspect(caller)) throw verdict.of(caller.to(), evidence(caller));
+        if (isSuspect(caller)) throw verdict.ofLoner(caller, evidence(caller));
     }
 
     /** A member that serves stops only if the caller knows it by name, and not just by an address that it inherited. */
@@ -41,8 +41,8 @@ final class FormerPeers {
             asking = false;
             nextNanos = member.clock().nanoTime() + member.setup().timing().electionNanos();
             if (members == null || !isSuspect(caller) || !namesThisMember(caller, members)) return;
-            throw verdict.of(
-                    caller.to(),
+            throw verdict.ofLoner(
+                    caller,
                     evidence(caller) + ". What it has accepted alone is not in that cluster; keep its directory");
         });
     }

@@ -9,9 +9,11 @@ import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.start.Loss;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +34,7 @@ public final class GuardFile {
     private volatile boolean foundedAlone;
     private volatile boolean copied;
     private volatile String amnesia = "";
+    private volatile @Nullable Loss loss;
     private volatile String damage = "";
     /** What the file holds, less its time of creation; empty if that is not known. */
     private volatile String stored;
@@ -60,6 +63,7 @@ public final class GuardFile {
             Json json = Json.parse(content);
             if (!json.get("owner").text().equals(owner)) return;
             amnesia = json.get("amnesia").text();
+            loss = json.get("loss").fields().isEmpty() ? null : Loss.of(json.get("loss"));
             damage = json.get("damage").text();
             foundedAlone = json.get("foundedAlone").isTrue();
             Progress known = Progress.of(json.get("applied"));
@@ -108,8 +112,15 @@ public final class GuardFile {
         return amnesia;
     }
 
-    void amnesia(String reason) {
+    /** Not null if the verdict allows a rejoin. */
+    @Nullable
+    Loss loss() {
+        return loss;
+    }
+
+    void amnesia(String reason, @Nullable Loss found) {
         amnesia = reason;
+        loss = found;
         save();
     }
 
@@ -179,6 +190,8 @@ public final class GuardFile {
         if (copied) json.put("copy", true);
         if (foundedAlone) json.put("foundedAlone", true);
         if (!amnesia.isEmpty()) json.put("amnesia", amnesia);
+        Loss found = loss;
+        if (found != null) json.put("loss", found.toJson());
         if (!damage.isEmpty()) json.put("damage", damage);
         return json.toString();
     }

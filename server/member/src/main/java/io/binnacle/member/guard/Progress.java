@@ -27,11 +27,7 @@ record Progress(Map<Long, Long> applied) {
         for (Map.Entry<String, Json> member : json.fields().entrySet()) {
             Long index = member.getValue().whole();
             if (index == null) throw new IOException("invalid index of member " + member.getKey());
-            try {
-                applied.put(Long.parseUnsignedLong(member.getKey(), 16), index);
-            } catch (NumberFormatException invalid) {
-                throw new IOException("invalid member id " + member.getKey(), invalid);
-            }
+            applied.put(Member.ofHex(member.getKey()), index);
         }
         return new Progress(applied);
     }

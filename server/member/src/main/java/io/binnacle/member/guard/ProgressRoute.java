@@ -1,17 +1,21 @@
 package io.binnacle.member.guard;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.json.Json;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.peer.PeerAnswer;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;
+import java.io.IOException;
 
 /** Tells a peer how far the members are known to have come, and whether this one runs on a copy. Thread-safe. */
 public final class ProgressRoute implements HttpHandler {
 
-    static final String PATH = "/binnacle/progress";
+    /** Where it answers. */
+    public static final String PATH = "/binnacle/progress";
 
     private final LocalMember member;
     private final GuardFile file;
@@ -22,6 +26,16 @@ public final class ProgressRoute implements HttpHandler {
         this.member = member;
         this.file = file;
         this.otherwise = otherwise;
+    }
+
+    /** The id of the member that sent this response; 0 if it is not from this route. */
+    public static long memberIn(PeerAnswer response) {
+        if (!(response instanceof PeerAnswer.Answered answered) || answered.status() != 200) return 0;
+        try {
+            return Member.ofHex(Json.parse(answered.body()).get("member").text());
+        } catch (IOException malformed) {
+            return 0;
+        }
     }
 
     @Override

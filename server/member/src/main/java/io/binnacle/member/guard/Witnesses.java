@@ -1,9 +1,12 @@
 package io.binnacle.member.guard;
 
+import io.binnacle.base.MemberIds;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.consensus.Admission;
 import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.MemberSetup;
 import io.binnacle.member.guard.Questions.Testimony;
+import io.binnacle.member.start.Losses;
 import io.binnacle.member.transport.Caller;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -128,7 +131,7 @@ final class Witnesses {
                 return;
             }
             questions.members(member.clusterId(), urls, members -> {
-                if (members != null) checkNeverRan(id, members);
+                if (members != null) checkNeverRan(id, urls, members);
                 answered(witness, members != null);
             });
         });
@@ -137,8 +140,11 @@ final class Witnesses {
     private void hear(long id, Witness witness, Testimony testimony) {
         long reached = testimony.progress().of(member.id());
         if (reached > admission.lastIndex()) {
-            throw verdict.of("member " + Member.hex(id) + " knows that it had applied entry " + reached
-                    + ", but its log ends at " + admission.lastIndex());
+            throw verdict.of(
+                    member.id(),
+                    urls(id, witness),
+                    "member " + Member.hex(id) + " knows that it had applied entry " + reached
+                            + ", but its log ends at " + admission.lastIndex());
         }
         witness.copy = testimony.copy();
         file.progress(file.progress()
@@ -146,11 +152,25 @@ final class Witnesses {
     }
 
     /** etcd members can tell this much, too. */
-    private void checkNeverRan(long id, List<Member> members) {
-        if (admission.isBlank() && members.stream().anyMatch(each -> each.id() == member.id() && each.hasRun())) {
-            throw verdict.of("member " + Member.hex(id) + " knows that it has already been bootstrapped, but its log"
-                    + " holds nothing from that time");
+    private void checkNeverRan(long id, List<String> urls, List<Member> members) {
+        if (!admission.isBlank()) return;
+        for (Member each : members) {
+            if (!each.hasRun() || (each.id() != member.id() && !hasSucceededIt(each))) continue;
+            throw verdict.of(
+                    each.id(),
+                    urls,
+                    "member " + Member.hex(id) + " knows that it has already been"
+                            + " bootstrapped, but its log holds nothing from that time");
         }
+    }
+
+    /** A founder that has rejoined and is wiped again gets its first id from its flags, and would stop as removed. */
+    private boolean hasSucceededIt(Member listed) {
+        MemberSetup setup = member.setup();
+        List<String> own = setup.cluster().advertisePeerUrls();
+        return new Losses(setup).rejoins()
+                && listed.name().equals(setup.attributes().name())
+                && member.id() == MemberIds.member(own, setup.cluster().initialClusterToken());
     }
 
     private void answered(Witness witness, boolean vouched) {

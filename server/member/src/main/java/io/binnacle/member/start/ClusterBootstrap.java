@@ -28,25 +28,14 @@ final class ClusterBootstrap {
     private static final long JOINER_ASKS_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final SemVer OLDEST_CLUSTER = new SemVer(3, 0, 0);
 
-    /**
-     * The bootstrap decision.
-     *
-     * @param founders all members of a new cluster, including this one, by ascending id; empty when joining
-     * @param known the members of the cluster being joined; otherwise empty
-     */
-    record Decision(long memberId, long clusterId, List<Member> founders, List<Member> known) {
-
-        boolean founds() {
-            return !founders.isEmpty();
-        }
-    }
-
     private final MemberSetup setup;
     private final RemoteCluster remote;
+    private final Losses losses;
 
     ClusterBootstrap(MemberSetup setup, RemoteCluster remote) {
         this.setup = setup;
         this.remote = remote;
+        this.losses = new Losses(setup);
     }
 
     /**
@@ -54,18 +43,30 @@ final class ClusterBootstrap {
      *
      * @throws StartError if the configuration or the other members' responses prevent startup
      */
-    Decision decide() throws StartError {
+    Place decide() throws StartError {
         return setup.cluster().joinsExisting() ? join() : found();
     }
 
-    private Decision found() throws StartError {
-        Decision decision = founders();
+    private Place found() throws StartError {
+        Place decision = founders();
         RemoteCluster.Found found = remote.members(otherUrls(), FOUNDER_ASKS_NANOS);
         if (found == null) return decision;
-        for (Member member : found.members()) {
-            if (member.id() == decision.memberId()) checkNeverRan(member);
+        Member self = found.members().stream()
+                .filter(member -> member.id() == decision.memberId())
+                .findAny()
+                .orElse(null);
+        if ((self == null || self.hasRun()) && hasOurToken(found, decision)) {
+            losses.raiseEmpty(found.clusterId(), found.members());
         }
+        if (self != null) checkNeverRan(self);
         return decision;
+    }
+
+    /** A new token is the operator's word that this is a new cluster, whoever else runs at those addresses. */
+    private boolean hasOurToken(RemoteCluster.Found found, Place decision) {
+        String token = setup.cluster().initialClusterToken();
+        return found.clusterId() == decision.clusterId()
+                || found.members().stream().anyMatch(each -> each.id() == MemberIds.member(each.peerUrls(), token));
     }
 
     /** An id that has run may have voted and acknowledged entries, of which an empty directory knows nothing. */
@@ -82,7 +83,7 @@ final class ClusterBootstrap {
      *
      * @throws StartError if the configuration is inconsistent
      */
-    Decision founders() throws StartError {
+    Place founders() throws StartError {
         List<String> own = ownUrls();
         checkAdvertised(own);
         checkDistinct();
@@ -98,7 +99,7 @@ final class ClusterBootstrap {
             }
             if (named.getKey().equals(setup.attributes().name())) memberId = id;
         }
-        return new Decision(
+        return new Place(
                 memberId, MemberIds.cluster(List.copyOf(founders.keySet())), List.copyOf(founders.values()), List.of());
     }
 
@@ -174,10 +175,11 @@ final class ClusterBootstrap {
     }
 
     /** Adopts the existing cluster's member ids, provided its members match the configuration. */
-    private Decision join() throws StartError {
+    private Place join() throws StartError {
         ownUrls();
         checkDistinct();
         StartError mismatch = null;
+        List<RemoteCluster.Found> views = new ArrayList<>();
         for (String url : otherUrls()) {
             RemoteCluster.Found found = remote.members(List.of(url), JOINER_ASKS_NANOS);
             if (found == null) continue;
@@ -186,16 +188,18 @@ final class ClusterBootstrap {
                 byName = match(found);
             } catch (StartError differs) { // that member may not have applied the addition yet
                 if (mismatch == null) mismatch = differs;
+                views.add(found);
                 continue;
             }
             return join(found, byName);
         }
+        for (RemoteCluster.Found view : views) losses.raiseEmpty(view.clusterId(), view.members());
         if (mismatch != null) throw mismatch;
         throw new StartError(
                 "cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs");
     }
 
-    private Decision join(RemoteCluster.Found found, Map<String, Member> byName) throws StartError {
+    private Place join(RemoteCluster.Found found, Map<String, Member> byName) throws StartError {
         checkVersions(found.members(), byName.get(setup.attributes().name()));
         long learners = found.members().stream().filter(Member::learner).count();
         if (learners > setup.cluster().learnersMax()) {
@@ -206,8 +210,9 @@ final class ClusterBootstrap {
             throw new StartError("couldn't find local name \""
                     + setup.attributes().name() + "\" in the initial cluster configuration");
         }
+        if (self.hasRun()) losses.raiseEmpty(found.clusterId(), found.members());
         checkNeverRan(self);
-        return new Decision(self.id(), found.clusterId(), List.of(), found.members());
+        return new Place(self.id(), found.clusterId(), List.of(), found.members());
     }
 
     private Map<String, Member> match(RemoteCluster.Found found) throws StartError {

@@ -63,8 +63,7 @@ public final class DataDirectory {
      * @throws StartError naming the directory that is unusable or is not a member directory
      */
     void prepare() throws StartError {
-        checkKind();
-        writable(root, "cannot access data directory");
+        prepareRoot();
         writable(member(), "cannot access member directory");
         writable(snap(), "cannot access snapshot directory");
         Path aboveLog = wal.getParent();
@@ -75,6 +74,12 @@ public final class DataDirectory {
         } catch (IOException failed) {
             throw new StartError(what + ": " + failed.getMessage(), failed);
         }
+    }
+
+    /** As {@link #prepare}, for the data directory alone. */
+    void prepareRoot() throws StartError {
+        checkKind();
+        writable(root, "cannot access data directory");
     }
 
     /** Checks from the entry names that this is a member directory. Errors use etcd's messages. */

@@ -14,6 +14,7 @@ import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.MemberCounts;
+import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.consensus.Admission;
@@ -63,6 +64,8 @@ public final class MemberStart {
     private final Clock clock;
     private final DataDirectory directory;
     private final ClusterBootstrap bootstrap;
+    private final Losses losses;
+    private @Nullable Place granted;
     private @Nullable Wal wal;
 
     /** For a member that nobody listens to, and that trusts its peers. */
@@ -82,6 +85,13 @@ public final class MemberStart {
         this.directory =
                 new DataDirectory(disk, setup.storage().dataDir(), setup.log().walDir());
         this.bootstrap = new ClusterBootstrap(setup, world.remote());
+        this.losses = new Losses(setup);
+    }
+
+    /** Lets a member without a log take the place that a rejoin has got for it, whatever its flags say. */
+    MemberStart at(@Nullable Place place) {
+        granted = place;
+        return this;
     }
 
     /**
@@ -93,9 +103,10 @@ public final class MemberStart {
     public LocalMember start() throws StartError, IOException {
         checkNoRecovery();
         boolean hasLog = directory.hasLog();
-        ClusterBootstrap.Decision decision = hasLog ? null : bootstrap.decide(); // before anything is written
-        directory.prepare();
         boolean hadDatabase = disk.exists(directory.db());
+        if (granted == null && !(hasLog && hadDatabase)) resumeRejoin();
+        Place decision = hasLog ? null : granted != null ? granted : bootstrap.decide(); // before anything is written
+        directory.prepare();
         // its lock guards the directory; take it before touching any other file
         Backend backend = openDatabase(directory.db());
         boolean done = false;
@@ -108,6 +119,13 @@ public final class MemberStart {
             LocalMember member = assemble(backend, log);
             done = true;
             return member;
+        } catch (WalException unusable) {
+            if (unusable.isDamage()) raiseDamaged(unusable, backend);
+            throw unusable;
+        } catch (StartError refused) {
+            boolean logIsShort = refused.getCause() instanceof WalException;
+            if (logIsShort || (!hasLog && backend.consistentIndex() > 0)) raiseDamaged(refused, backend);
+            throw refused;
         } finally {
             if (!done) {
                 closeQuietly("log", wal);
@@ -122,6 +140,19 @@ public final class MemberStart {
         if (disk.exists(root.resolve(DataLayout.RECOVERY)) && !disk.exists(root.resolve(DataLayout.MEMBER))) {
             throw new StartError("a recovery of " + root + " is unfinished: run binnacle recover on it again");
         }
+    }
+
+    /** Goes on with a rejoin that was interrupted after the old data had been put aside. */
+    private void resumeRejoin() throws StartError, IOException {
+        RejoinFile.Note note = losses.rejoins() ? new RejoinFile(disk, setup).read() : null;
+        if (note != null) losses.raise(note.loss());
+    }
+
+    private void raiseDamaged(Exception why, Backend backend) throws StartError {
+        if (!losses.rejoins()) return;
+        losses.raiseDamaged(
+                String.valueOf(why.getMessage()),
+                Membership.restore(backend).state().members());
     }
 
     /** Creates a member that has a log but no readable database, and leaves that database alone. */
@@ -257,13 +288,14 @@ public final class MemberStart {
                     .log("restarting local member");
             return new OpenLog(wal, at, metadata.getNodeID(), metadata.getClusterID(), List.of(), List.of());
         }
-        ClusterBootstrap.Decision again = setup.cluster().joinsExisting() ? bootstrap.decide() : bootstrap.founders();
+        resumeRejoin();
+        Place again = setup.cluster().joinsExisting() ? bootstrap.decide() : bootstrap.founders();
         checkSame(metadata, again);
         logStarting(again);
         return new OpenLog(wal, at, metadata.getNodeID(), metadata.getClusterID(), again.founders(), again.known());
     }
 
-    private static void logStarting(ClusterBootstrap.Decision ids) {
+    private static void logStarting(Place ids) {
         LOG.atInfo()
                 .addKeyValue("local-member-id", Member.hex(ids.memberId()))
                 .addKeyValue("cluster-id", Member.hex(ids.clusterId()))
@@ -320,7 +352,7 @@ public final class MemberStart {
      * A log with no entries means the member stopped before its first entry was durable. It cannot have acknowledged
      * anything, so it bootstraps or joins its cluster again with the ids stored in the log.
      */
-    private void checkSame(Metadata metadata, ClusterBootstrap.Decision configured) throws StartError {
+    private void checkSame(Metadata metadata, Place configured) throws StartError {
         if (configured.memberId() == metadata.getNodeID() && configured.clusterId() == metadata.getClusterID()) return;
         throw new StartError("the log in " + directory.wal() + " was created by member "
                 + Member.hex(metadata.getNodeID()) + " of cluster " + Member.hex(metadata.getClusterID())
@@ -338,7 +370,7 @@ public final class MemberStart {
     }
 
     /** Creates the log for a new member. */
-    private OpenLog newLog(ClusterBootstrap.Decision decision, Backend backend) throws StartError, IOException {
+    private OpenLog newLog(Place decision, Backend backend) throws StartError, IOException {
         if (backend.consistentIndex() > 0) {
             throw new StartError("the database " + directory.db() + " holds entries up to "
                     + backend.consistentIndex() + " but there is no log in " + directory.wal()

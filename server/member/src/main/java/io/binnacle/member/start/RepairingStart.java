@@ -11,11 +11,13 @@ import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.MemberListener;
 import io.binnacle.member.consensus.MemberSetup;
 import io.binnacle.member.consensus.MemberWorld;
+import io.binnacle.wal.WalException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts a member whose database may be damaged. If it is, and there are peers to fetch another from, the member starts
@@ -31,13 +33,17 @@ public final class RepairingStart {
 
     /** Takes what {@link MemberStart} takes. */
     public RepairingStart(
-            MemberSetup setup, MemberWorld world, MemberListener listener, Supplier<Admission.Policy> policy) {
+            MemberSetup setup,
+            MemberWorld world,
+            MemberListener listener,
+            Supplier<Admission.Policy> policy,
+            @Nullable Place granted) {
         this.setup = setup;
         this.disk = world.disk();
         this.directory =
                 new DataDirectory(disk, setup.storage().dataDir(), setup.log().walDir());
         this.swap = new DatabaseSwap(disk, setup, directory);
-        this.starts = () -> new MemberStart(setup, world, listener, policy);
+        this.starts = () -> new MemberStart(setup, world, listener, policy).at(granted);
     }
 
     /** Whether a member may reopen itself to replace its database. With these flags that must not force a cluster. */
@@ -75,9 +81,14 @@ public final class RepairingStart {
         return swap.takeReceived() ? start() : starts.get().standIn(why, members);
     }
 
-    private List<Member> membersIfRepairable() throws IOException {
-        List<Member> members = repairs(setup) ? LoggedMembers.of(disk, directory) : List.of();
-        return members.size() > 1 ? members : List.of();
+    private List<Member> membersIfRepairable() throws StartError, IOException {
+        try {
+            List<Member> members = repairs(setup) ? LoggedMembers.of(disk, directory) : List.of();
+            return members.size() > 1 ? members : List.of();
+        } catch (WalException too) {
+            if (too.isDamage()) new Losses(setup).raiseDamaged(String.valueOf(too.getMessage()), List.of());
+            throw too;
+        }
     }
 
     /** Records have no checksums, so a damaged one can break any assumption of the code that loads it. */

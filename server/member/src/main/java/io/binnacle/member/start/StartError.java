@@ -1,6 +1,7 @@
 package io.binnacle.member.start;
 
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member cannot start with its configuration and directory contents. The message says what is wrong, where and why.
@@ -12,12 +13,22 @@ public final class StartError extends Exception {
 
     private final int exitCode;
     private final String file;
+    private final transient @Nullable Loss loss;
 
     /** Creates an error with a message. */
     public StartError(String message) {
         super(message);
         this.exitCode = REFUSED;
         this.file = "";
+        this.loss = null;
+    }
+
+    /** Creates the error that a rejoin can cure. */
+    StartError(Loss loss) {
+        super(loss.evidence());
+        this.exitCode = REFUSED;
+        this.file = "";
+        this.loss = loss;
     }
 
     /** Creates an error with a message and a cause. */
@@ -29,6 +40,7 @@ public final class StartError extends Exception {
         super(message, cause);
         this.exitCode = exitCode;
         this.file = file;
+        this.loss = null;
     }
 
     /** Creates the error for a database that cannot be opened, a case in which etcd panics. */
@@ -40,6 +52,11 @@ public final class StartError extends Exception {
     /** The file that could not be opened; empty for other errors. */
     public String file() {
         return file;
+    }
+
+    /** Not null if the member is to rejoin its cluster, and then be opened again. */
+    public @Nullable Loss loss() {
+        return loss;
     }
 
     /** The process exit code, matching etcd's. */

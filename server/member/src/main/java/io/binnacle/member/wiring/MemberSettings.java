@@ -30,8 +30,10 @@ public record MemberSettings(MemberSetup setup, Calls calls, Auth auth, Duties d
      *
      * @param certificatesName whether a verified client certificate identifies a user
      * @param hashersMax how many passwords may be hashed at a time
+     * @param certificatesNeeded whether only clients with a verified certificate are served
      */
-    public record Auth(TokenScheme tokens, int bcryptCost, boolean certificatesName, int hashersMax) {}
+    public record Auth(
+            TokenScheme tokens, int bcryptCost, boolean certificatesName, int hashersMax, boolean certificatesNeeded) {}
 
     /**
      * What the member does for its cluster.

@@ -6,6 +6,7 @@ import io.binnacle.io.Offload;
 import io.binnacle.io.Waker;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.auth.Passwords;
+import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.cluster.AutoCompactor;
 import io.binnacle.member.cluster.DiskWatchdog;
 import io.binnacle.member.cluster.HashMonitor;
@@ -28,6 +29,11 @@ import io.binnacle.member.consensus.MemberWorld;
 import io.binnacle.member.guard.AmnesiaGuard;
 import io.binnacle.member.guard.GuardFile;
 import io.binnacle.member.guard.ProgressRoute;
+import io.binnacle.member.membership.Arrival;
+import io.binnacle.member.membership.MembershipDuty;
+import io.binnacle.member.membership.PetitionRoute;
+import io.binnacle.member.membership.Rejoin;
+import io.binnacle.member.membership.RejoinEnd;
 import io.binnacle.member.repair.SelfRepair;
 import io.binnacle.member.service.AuthService;
 import io.binnacle.member.service.ClientRequests;
@@ -43,6 +49,8 @@ import io.binnacle.member.service.MaintenanceService;
 import io.binnacle.member.service.Services;
 import io.binnacle.member.service.TrafficPage;
 import io.binnacle.member.service.WatchService;
+import io.binnacle.member.start.Place;
+import io.binnacle.member.start.RejoinFile;
 import io.binnacle.member.start.RepairingStart;
 import io.binnacle.member.start.StartError;
 import io.binnacle.mvcc.EventBatch;
@@ -55,6 +63,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,20 +89,25 @@ public final class WiredMember {
     private final GuardFile guardFile;
     private final AmnesiaGuard guard;
     private final SelfRepair repair;
+    private final PeerGuard peerGuard;
+    private final MembershipDuty membership;
     private final List<Agent> duties;
 
     /**
      * Opens the member's files, or creates them. No agent runs yet.
      *
-     * @throws StartError if the settings or the directory prevent startup
+     * @param granted what a {@link Rejoin} has just got for the member; otherwise null
+     * @throws StartError if the settings or the directory prevent startup. If it has a {@link StartError#loss}, the
+     *     host runs a {@link Rejoin} and tries again
      * @throws IOException on a disk error
      */
-    public WiredMember(MemberSettings settings, MemberHost host) throws StartError, IOException {
+    public WiredMember(MemberSettings settings, MemberHost host, @Nullable Place granted)
+            throws StartError, IOException {
         this.settings = settings;
         this.host = host;
         MemberWorld world = host.world();
         this.offload = world.offload();
-        this.member = new RepairingStart(settings.setup(), world, new Listener(), this::policy).start();
+        this.member = new RepairingStart(settings.setup(), world, new Listener(), this::policy, granted).start();
         boolean done = false;
         try {
             checkClusterVersion();
@@ -117,6 +131,8 @@ public final class WiredMember {
             boolean checksAlarm =
                     settings.duties().keysCheckNanos() > 0 || settings.duties().compactionsCheckNanos() > 0;
             this.repair = new SelfRepair(member, world, host.peerCalls(), guardFile, checksAlarm);
+            this.peerGuard = new PeerGuard(member, settings.auth().certificatesNeeded());
+            this.membership = new MembershipDuty(member);
             this.duties = listDuties();
             done = true;
         } finally {
@@ -146,7 +162,7 @@ public final class WiredMember {
         return List.copyOf(all);
     }
 
-    private List<Agent> listDuties() {
+    private List<Agent> listDuties() throws IOException {
         MemberSettings.Duties wanted = settings.duties();
         List<Agent> all = new ArrayList<>();
         all.add(guard);
@@ -156,14 +172,26 @@ public final class WiredMember {
         all.add(new VersionMonitor(member, others, wanted.downgradeCheckNanos()));
         all.add(new HashMonitor(member, others, offload, wanted.keysCheckNanos(), wanted.compactionsCheckNanos()));
         AutoCompactor.duty(member, wanted.compaction()).ifPresent(all::add);
+        RejoinFile rejoin = new RejoinFile(host.world().disk(), member.setup());
+        if (rejoin.exists()) all.add(new RejoinEnd(member, rejoin));
+        if (changesMembers()) all.addAll(List.of(membership, new Arrival(member, host.peerCalls())));
         return all;
+    }
+
+    private boolean changesMembers() {
+        return member.autopilot().allows(Action.REMOVE_MEMBER);
     }
 
     /** Creates a handler for the peer port, apart from Raft's own routes, which belong to the transport. */
     public HttpHandler peerRoutes() {
         HttpHandler notFound = exchange -> PeerHttp.error(exchange, 404, "404 page not found");
         HttpRoutes.Builder own = HttpRoutes.builder(new ProgressRoute(member, guardFile, notFound));
-        repair.addRoutes(own, new PeerGuard(member, settings.auth().certificatesName()));
+        repair.addRoutes(own, peerGuard);
+        if (changesMembers()) {
+            own.exact(
+                    PetitionRoute.PATH,
+                    peerGuard.guard("POST", new PetitionRoute(member, membership, host.peerCalls())));
+        }
         return new PeerHttp(member, changes, services::mayAdminister, offload).routes(own.build());
     }
 

@@ -86,7 +86,7 @@ public final class SimMember {
         MemberSettings settings = new MemberSettings(
                 setup(10_000),
                 new MemberSettings.Calls(1 << 16, second, 128, second, WatchLimits.defaults(1 << 20), 10_000, false),
-                new MemberSettings.Auth(new TokenScheme.Simple(secrets), 4, false, 2),
+                new MemberSettings.Auth(new TokenScheme.Simple(secrets), 4, false, 2, false),
                 new MemberSettings.Duties(5 * second, true, 0, new CompactionPolicy.Off(), 0));
         PeerCalls nobody =
                 (urls, method, path, headers, body, timeout, then) -> then.accept(new PeerAnswer.Failed("nobody"));
@@ -101,7 +101,8 @@ public final class SimMember {
                         listening,
                         new SplittableRandom(1),
                         secrets,
-                        MemberListener.NONE));
+                        MemberListener.NONE),
+                null);
         member = wired.member();
         for (MemberThread thread : MemberThread.values()) agents.addAll(wired.agents(thread));
         wired.member().publish();

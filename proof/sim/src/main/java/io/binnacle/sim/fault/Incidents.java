@@ -1,0 +1,110 @@
+package io.binnacle.sim.fault;
+
+import io.binnacle.base.Check;
+import io.binnacle.member.apply.Member;
+import io.binnacle.sim.world.Host;
+import io.binnacle.sim.world.Life;
+import io.binnacle.sim.world.World;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Incidents that no operator mends, because the autopilot must. One that does not end keeps the run from settling.
+ * Meanwhile the other faults go on, and often an operator is adding a member of their own.
+ */
+final class Incidents {
+
+    private static final long SECOND = 1_000_000_000L;
+    private static final int MEMBERS_MAX = 5;
+    private static final List<FaultKind> KINDS =
+            List.of(FaultKind.SUCCESSOR, FaultKind.NEW_ADDRESS, FaultKind.FORGOTTEN_LEARNER);
+
+    private final World world;
+    private final Cluster cluster;
+    private final SplittableRandom random;
+    private final Operator operator;
+    private final Consumer<Host> crash;
+
+    /** {@code crash} makes a host's process die at one of its next disk operations. */
+    Incidents(World world, Cluster cluster, Consumer<Host> crash) {
+        this.world = world;
+        this.cluster = cluster;
+        this.random = world.stream("incidents");
+        this.operator = new Operator(world, cluster, random);
+        this.crash = crash;
+    }
+
+    /** Where members rejoin by themselves, half of the operators' changes give way to an incident. */
+    FaultKind insteadOf(FaultKind kind, Host host) {
+        boolean changes = kind == FaultKind.REPLACEMENT || kind == FaultKind.RESHAPING;
+        if (!changes || !host.rejoins() || random.nextBoolean()) return kind;
+        FaultKind other = KINDS.get(random.nextInt(KINDS.size()));
+        return other == FaultKind.FORGOTTEN_LEARNER && cluster.hosts().size() == MEMBERS_MAX ? kind : other;
+    }
+
+    /** Begins an incident on a host that serves. */
+    void begin(FaultKind kind, Host host, Runnable done) {
+        switch (kind) {
+            case SUCCESSOR -> succeed(host, done);
+            case NEW_ADDRESS -> move(host, done);
+            default -> operator.add(true, (learner, _) -> await(() -> votes(learner), done));
+        }
+    }
+
+    /** The old machine is dead, or only cut off, or serves on for a while. Its successor starts at once. */
+    private void succeed(Host old, Runnable done) {
+        if (random.nextBoolean()) cluster.cutOff(old);
+        cluster.retire(old);
+        awaitReturn(cluster.succeed(old), done);
+    }
+
+    private void move(Host host, Runnable done) {
+        long id = Check.present(host.life()).member().id();
+        host.kill(false);
+        cluster.move(host);
+        cluster.restart(host);
+        List<String> urls = List.of(cluster.peerUrl(host));
+        await(() -> cluster.hosts().stream().allMatch(each -> lists(each, id, urls)), done);
+    }
+
+    private static boolean lists(Host host, long id, List<String> urls) {
+        Life life = host.life();
+        Member listed = life == null ? null : life.member().membership().member(id);
+        return listed != null && listed.peerUrls().equals(urls);
+    }
+
+    /** Waits until a host that has lost its data, or never had any, votes under a new id. */
+    void awaitReturn(Host host, Runnable done) {
+        if (random.nextInt(3) == 0) crash.accept(host);
+        Runnable awaited = () -> await(() -> votes(host), done);
+        if (random.nextInt(3) > 0) {
+            awaited.run();
+            return;
+        }
+        boolean stays = cluster.hosts().size() < MEMBERS_MAX && random.nextBoolean();
+        world.after(
+                random.nextLong(8 * SECOND),
+                () -> operator.add(true, (learner, id) -> {
+                    if (stays) {
+                        operator.promote(id, awaited);
+                    } else {
+                        operator.remove(learner, id, awaited);
+                    }
+                }));
+    }
+
+    /** Whether a host serves as a voter. */
+    static boolean votes(Host host) {
+        Life life = host.life();
+        if (life == null || !life.member().isReady()) return false;
+        Member self = life.member().membership().member(life.member().id());
+        return self != null && !self.learner();
+    }
+
+    /** Runs {@code then} once the condition holds. */
+    void await(BooleanSupplier condition, Runnable then) {
+        world.after(SECOND / 2, condition.getAsBoolean() ? then : () -> await(condition, then));
+    }
+}

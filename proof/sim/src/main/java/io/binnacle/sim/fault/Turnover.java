@@ -1,0 +1,203 @@
+package io.binnacle.sim.fault;
+
+import io.binnacle.sim.world.Host;
+import io.binnacle.sim.world.PeerNet;
+import io.binnacle.sim.world.World;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+
+/** The faults that change who the members are, one at a time. */
+final class Turnover {
+
+    private static final int OPERATIONS_BEFORE_CRASH_MAX = 30;
+    private static final long SECOND = 1_000_000_000L;
+
+    private final World world;
+    private final Cluster cluster;
+    private final PeerNet net;
+    private final Faults faults;
+    private final NetworkFaults network;
+    private final SplittableRandom random;
+    private final Incidents incidents;
+    /** Hosts whose members are being removed because of corrupted logs. They are not restarted. */
+    private final Set<Host> broken = new HashSet<>();
+
+    /** The one member that is losing its memory, or null. */
+    private @Nullable MemoryLoss loss;
+
+    private boolean replacing;
+    private long untilNanos;
+
+    Turnover(World world, Cluster cluster, PeerNet net, Faults faults, NetworkFaults network, SplittableRandom random) {
+        this.world = world;
+        this.cluster = cluster;
+        this.net = net;
+        this.faults = faults;
+        this.network = network;
+        this.random = random;
+        this.incidents = new Incidents(world, cluster, this::crashSoon);
+    }
+
+    private void crashSoon(Host host) {
+        if (host.isUp() && !faults.isOver())
+            faults.trouble(host).failPower(random.nextInt(OPERATIONS_BEFORE_CRASH_MAX));
+    }
+
+    /** Sets the time after which none begins. */
+    void until(long nanos) {
+        untilNanos = nanos;
+    }
+
+    /** Whether one could still begin after this long. */
+    boolean hasTime(long nanos) {
+        return world.now() + nanos <= untilNanos;
+    }
+
+    boolean isUnderWay() {
+        return replacing;
+    }
+
+    boolean isGivenUp(Host host) {
+        return broken.contains(host);
+    }
+
+    boolean keepsDown(Host host) {
+        return loss != null && loss.keepsDown(host);
+    }
+
+    boolean explains(Host host, Throwable why) {
+        return loss != null && loss.explains(host, why);
+    }
+
+    FaultKind insteadOf(FaultKind kind, Host host) {
+        return incidents.insteadOf(kind, host);
+    }
+
+    /** One member is replaced at a time, and only if that can finish before the fault-free phase. */
+    private boolean mayReplace() {
+        return !replacing && cluster.hosts().size() >= 3 && hasTime(0);
+    }
+
+    boolean replace(Host host) {
+        if (host.life() == null || !mayReplace()) return false;
+        replace(host, host.life().member().id());
+        return true;
+    }
+
+    private void replace(Host host, long id) {
+        replacing = true;
+        SplittableRandom chance = world.stream("replacement-" + host.number());
+        new Replacement(world, cluster, chance, host, id, () -> replacing = false).begin();
+    }
+
+    boolean loseMemory(Host host, FaultKind kind) {
+        if (host.life() == null || !host.life().member().isReady() || !mayReplace()) return false;
+        replacing = true;
+        loss = new MemoryLoss(world, cluster, net, new LossStage(), kind, host);
+        loss.begin();
+        return true;
+    }
+
+    /** A repair needs a majority of the others, so the members stay the same until it is done. */
+    boolean rot(Host host) {
+        if (!host.repairs() || !Rot.serves(host) || faults.operating() || !mayReplace()) return false;
+        replacing = faults.kill(host, false) && Rot.page(host, random);
+        if (replacing) Rot.afterRepair(world, host, () -> replacing = false);
+        return replacing;
+    }
+
+    boolean befall(Host host, FaultKind kind) {
+        if (!Incidents.votes(host) || !mayReplace()) return false;
+        replacing = true;
+        incidents.begin(kind, host, () -> replacing = false);
+        return true;
+    }
+
+    boolean mayRejoin(Host host) {
+        if (faults.trouble(host).flipped() == null) return true;
+        if (loss == null || !loss.hasStruck(host)) {
+            if (faults.isOver() || !mayReplace()) return false;
+            replacing = true;
+            world.after(0, () -> incidents.awaitReturn(host, () -> replacing = false));
+        }
+        faults.trouble(host).flipped(null);
+        return true;
+    }
+
+    private final class LossStage implements MemoryLoss.Stage {
+        @Override
+        public boolean isOver() {
+            return faults.isOver();
+        }
+
+        @Override
+        public boolean isDamaged(Host host) {
+            return faults.trouble(host).flipped() != null;
+        }
+
+        @Override
+        public void takeDown(Host host, long nanos) {
+            if (host.life() == null) return;
+            faults.trouble(host).heal();
+            host.kill(false);
+            faults.unlessOver(nanos, () -> faults.restart(host));
+        }
+
+        @Override
+        public void startAnew(Host host) {
+            faults.know(host);
+            faults.restart(host);
+        }
+
+        @Override
+        public void awaitReturn(Host host, boolean wiped) {
+            if (wiped) {
+                incidents.awaitReturn(host, this::done);
+            } else { // a new voter would be a witness that knows nothing
+                incidents.await(() -> Incidents.votes(host), this::done);
+            }
+        }
+
+        @Override
+        public void done() {
+            loss = null;
+            replacing = false;
+        }
+    }
+
+    boolean reshape(Host host) {
+        if (replacing || host.life() == null || !hasTime(0)) return false;
+        replacing = true;
+        new Reshaping(
+                        world,
+                        cluster,
+                        world.stream("reshaping-" + world.now()),
+                        host,
+                        host.life().member().id(),
+                        this::aloneWithLeader,
+                        () -> replacing = false)
+                .begin();
+        return true;
+    }
+
+    /** Isolates the leader with a learner. The two together cannot commit anything. */
+    private void aloneWithLeader(Host learner) {
+        Host leader = cluster.leader();
+        if (faults.isOver() || leader == null) return;
+        for (Host other : cluster.hosts()) {
+            if (other == leader || other == learner) continue;
+            network.cut(leader, other, true);
+            network.cut(learner, other, true);
+        }
+    }
+
+    /** Half of the corrupted members are replaced, if time allows; the others have their bit restored. */
+    boolean replaceBroken(Host host, BitFlip flip) {
+        if (faults.isOver() || !mayReplace() || random.nextBoolean()) return false;
+        broken.add(host);
+        replace(host, flip.member());
+        return true;
+    }
+}

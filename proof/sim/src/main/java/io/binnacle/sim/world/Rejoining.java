@@ -1,0 +1,64 @@
+package io.binnacle.sim.world;
+
+import io.binnacle.io.sim.PowerLost;
+import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.membership.Rejoin;
+import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.member.start.Loss;
+import io.binnacle.member.start.Place;
+import io.binnacle.member.start.StartError;
+import java.io.IOException;
+import java.util.function.Consumer;
+
+/** A process that has no member yet, because it is asking its cluster for a new id. */
+final class Rejoining {
+
+    private final World world;
+    private final Host host;
+    private final Rejoin rejoin;
+    private final Consumer<Place> granted;
+    private final Consumer<Exception> failed;
+    private boolean ended;
+
+    Rejoining(
+            World world,
+            Host host,
+            PeerNet net,
+            MemberSetup setup,
+            Loss loss,
+            Consumer<Place> granted,
+            Consumer<Exception> failed)
+            throws IOException {
+        this.world = world;
+        this.host = host;
+        this.rejoin = new Rejoin(setup, loss, host.disk(), host.clock(), net.calls(host, () -> ended));
+        this.granted = granted;
+        this.failed = failed;
+    }
+
+    void ask() {
+        if (!ended) rejoin.ask(response -> world.at(host.pausedUntilNanos(), () -> hear(response)));
+    }
+
+    private void hear(PeerAnswer response) {
+        if (ended) return;
+        long pauseNanos;
+        try {
+            pauseNanos = rejoin.hear(response);
+            if (host.disk().isOff()) throw new PowerLost("a machine");
+        } catch (StartError | IOException why) {
+            failed.accept(why);
+            return;
+        }
+        Place place = rejoin.place();
+        if (place == null) {
+            world.at(Math.max(world.now() + pauseNanos, host.pausedUntilNanos()), this::ask);
+        } else {
+            granted.accept(place);
+        }
+    }
+
+    void end() {
+        ended = true;
+    }
+}

@@ -1,0 +1,299 @@
+package io.binnacle.sim;
+
+import static io.binnacle.sim.Script.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.io.sim.DiskFault;
+import io.binnacle.io.sim.SimDisk;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.autopilot.Action;
+import io.binnacle.member.autopilot.AutopilotSettings;
+import io.binnacle.sim.world.Host;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Members that lose their data in mode {@code full}. Nobody restarts a process unless the test does. */
+class RejoinTest {
+
+    private static final Path DATA = Path.of("/d/data");
+    private static final Path NOTE = DATA.resolve("rejoin.json");
+    private static final Path LOG = DATA.resolve("member/wal");
+    private static final String SEGMENT = "0000000000000000-0000000000000000.wal";
+
+    private final Piloted cluster = new Piloted(3);
+    private final Script script = cluster.script;
+    private final Host a = cluster.host(1);
+    private final Host b = cluster.host(2);
+    private final Host c = cluster.host(3);
+
+    RejoinTest() throws IOException {}
+
+    @BeforeAll
+    static void quiet() {
+        Sim.quietLogs();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"new", "existing", "alone"})
+    void aWipedLeaderComesBackUnderANewIdAndRestartsWithItsOldFlags(String flags) throws IOException {
+        long old = cluster.wipe(a);
+
+        start(a, flags);
+
+        cluster.awaitInPlaceOf(a, old);
+        assertThat(script.member(a).autopilot().count(Action.REJOIN)).isOne();
+        assertThat(a.disk().exists(NOTE)).isFalse();
+        long id = cluster.id(a);
+        a.kill(true);
+        start(a, flags);
+        cluster.awaitInPlaceOf(a, old);
+        assertThat(cluster.id(a)).isEqualTo(id);
+        cluster.assertNothingChanges();
+    }
+
+    @Test
+    void aFounderThatIsWipedAgainWhileNoPeerAnswersDoesNotStopAsRemoved() throws IOException {
+        long first = cluster.wipe(c);
+        script.start(c);
+        cluster.awaitInPlaceOf(c, first);
+        script.run(SECOND);
+        long second = cluster.wipe(c);
+        a.kill(false);
+        b.kill(false);
+        script.start(c);
+        assertThat(cluster.id(c)).isEqualTo(first);
+
+        script.start(a);
+        script.start(b);
+
+        cluster.awaitInPlaceOf(c, second);
+    }
+
+    @Test
+    void aDamagedLogIsKeptAsideAndThePeersAreFoundInTheDatabase() throws IOException {
+        long old = damage(c);
+
+        start(c, "alone");
+
+        cluster.awaitInPlaceOf(c, old);
+        assertThat(keptSegments(c)).isOne();
+    }
+
+    @Test
+    void aMemberWhoseDatabaseIsDamagedTooFindsItsPeersInTheFlags() throws IOException {
+        long old = damage(c);
+        for (int meta = 0; meta < 2; meta++) c.disk().flipBit(DATA.resolve("member/snap/db"), meta * 4096 + 16, 0);
+
+        script.start(c);
+
+        cluster.awaitInPlaceOf(c, old);
+    }
+
+    @Test
+    void aMemberWhoseLogIsGoneComesBack() throws IOException {
+        long old = cluster.id(c);
+        c.kill(false);
+        c.disk().deleteTree(LOG);
+
+        start(c, "alone");
+
+        script.until("it runs", () -> c.life() != null);
+        assertThat(cluster.id(c)).as("its id").isNotEqualTo(old);
+        cluster.awaitInPlaceOf(c, old);
+    }
+
+    @Test
+    void aVerdictThatStoppedTheMemberIsActedOnOnceTheModeIsFull() {
+        SimDisk image = c.image();
+        script.put(a, "other", "v");
+        script.run(5 * SECOND);
+        long old = cluster.id(c);
+        c.kill(false);
+        c.replaceDisk(image);
+        c.autopilot(AutopilotSettings.DEFAULT);
+        script.start(c);
+        assertThat(cluster.end(c)).contains("BINNACLE_AUTOPILOT=full", "binnacle member replace m3");
+        cluster.assertNothingChanges();
+
+        c.autopilot(Piloted.FULL);
+        script.start(c);
+
+        cluster.awaitInPlaceOf(c, old);
+    }
+
+    @Test
+    void aRejoinResumesAfterAPowerCutAtAnyDiskOperation() throws IOException {
+        int cuts = 0;
+        for (int operation = 0; ; operation++) {
+            script.run(10 * SECOND); // the leader rests between two removals
+            long old = damage(c);
+            int kept = keptSegments(c);
+            int[] left = {-1};
+            int wanted = operation;
+            c.disk().faults(each -> {
+                if (left[0] == -1 && each.path().toString().contains("rejoin.json.tmp")) left[0] = wanted;
+                return left[0] >= 0 && each.kind().mutates() && left[0]-- == 0 ? new DiskFault.PowerLoss() : null;
+            });
+            start(c, "alone");
+            script.until("it dies or runs", () -> script.deaths.containsKey(c) || c.life() != null);
+            c.disk().faults(each -> null);
+            boolean wasCut = c.life() == null;
+            c.kill(true);
+            start(c, "alone");
+
+            cluster.awaitInPlaceOf(c, old);
+            assertThat(cluster.members()).hasSize(3);
+            assertThat(keptSegments(c)).isGreaterThan(kept);
+            if (!wasCut) break;
+            cuts++;
+        }
+        assertThat(cuts).isGreaterThan(20);
+    }
+
+    @Test
+    void withoutAQuorumNothingIsTouchedAndTheNewestWriteSurvives() throws IOException {
+        script.isolate(c, true);
+        script.put(a, "newest", "v");
+        a.kill(false);
+        long old = damage(b);
+        script.isolate(c, false);
+
+        script.start(b);
+        script.run(2 * Piloted.PATIENCE_NANOS);
+
+        assertThat(b.isUp()).isTrue();
+        assertThat(b.disk().list(DATA)).as("its directory").containsExactly("member");
+        script.start(a);
+        cluster.awaitInPlaceOf(b, old);
+        assertThat(script.get(b, "newest").getCount()).isOne();
+    }
+
+    @Test
+    void twoOfFiveComeBackOneAfterTheOther() throws IOException {
+        Piloted five = new Piloted(5);
+        List<Host> wiped = List.of(five.host(1), five.host(2));
+        for (Host host : wiped) five.wipe(host);
+
+        wiped.forEach(five.script::start);
+
+        five.script.until("both vote", () -> {
+            assertThat(five.members().stream().filter(each -> !each.learner())).hasSizeGreaterThanOrEqualTo(4);
+            return wiped.stream().allMatch(Piloted::votes);
+        });
+        five.script.converged();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"new", "existing"})
+    void aMemberThatWasRemovedAndEmptiedStaysOut(String flags) throws IOException {
+        cluster.remove(cluster.wipe(c));
+
+        start(c, flags);
+
+        cluster.end(c);
+        cluster.assertNothingChanges();
+        assertThat(cluster.members()).hasSize(2);
+    }
+
+    @Test
+    void aMemberThatAnOperatorRemovesBetweenItsNoteAndItsRequestStaysOut() throws IOException {
+        long old = damage(c);
+        c.disk().faults(operation -> {
+            if (operation.path().endsWith("rejoin.json.tmp")) c.pause(SECOND);
+            return null;
+        });
+        script.start(c);
+        script.until("it has noted the removal", () -> c.pausedUntilNanos() > 0);
+        cluster.remove(old);
+
+        assertThat(cluster.end(c)).contains("has removed it");
+        script.start(c);
+        assertThat(cluster.end(c)).contains("has removed it");
+        assertThat(cluster.members()).hasSize(2);
+        assertThat(c.disk().list(DATA)).containsExactly("member");
+    }
+
+    @Test
+    void aWipedFounderThatHasAcknowledgedAWriteAloneIsLeftToAPerson() throws IOException {
+        script.damaged.add(c);
+        script.isolate(c, true);
+        cluster.wipe(c);
+        start(c, "alone");
+        script.put(c, "alone", "v");
+
+        script.isolate(c, false);
+
+        assertThat(cluster.end(c)).contains("What it has accepted alone is not in that cluster");
+        start(c, "alone");
+        cluster.assertNothingChanges();
+    }
+
+    @Test
+    void aWipedMemberWithANewTokenDoesNotJoinTheOldCluster() throws IOException {
+        script.damaged.add(c);
+        cluster.wipe(c);
+        script.token = "another";
+
+        script.start(c);
+
+        cluster.assertNothingChanges();
+    }
+
+    @Test
+    void underALeaderInAnotherModeItStopsAndNamesTheCommand() throws IOException {
+        b.kill(false);
+        b.autopilot(AutopilotSettings.DEFAULT);
+        script.start(b);
+        script.awaitReady();
+        script.lead(b);
+        long old = cluster.wipe(c);
+
+        script.start(c);
+
+        assertThat(cluster.end(c))
+                .contains("m2=it runs etcd, or its autopilot is not in mode full", "member replace m3");
+        assertThat(cluster.ids()).contains(old);
+    }
+
+    @Test
+    void aLearnerThatAnOperatorHasAddedInItsPlaceIsTakenOverWithTheOldFlags() throws IOException {
+        long old = damage(c);
+        cluster.remove(old);
+        long added = cluster.addLearner(c);
+
+        script.start(c);
+
+        cluster.awaitInPlaceOf(c, old);
+        assertThat(cluster.members()).extracting(Member::id).contains(added);
+    }
+
+    private void start(Host host, String flags) {
+        script.start(
+                host, Script.naming(flags.equals("alone") ? List.of(host) : script.hosts), flags.equals("existing"));
+    }
+
+    /** Stops a member, flips a bit in its log's first record, and returns its id. */
+    private long damage(Host host) throws IOException {
+        long id = cluster.id(host);
+        script.run(SECOND); // its database is then on the disk
+        host.kill(false);
+        host.disk().flipBit(LOG.resolve(SEGMENT), 40, 0);
+        return id;
+    }
+
+    private static int keptSegments(Host host) throws IOException {
+        int kept = 0;
+        for (String name : host.disk().list(DATA)) {
+            boolean isKept = name.startsWith("quarantine-")
+                    && host.disk()
+                            .exists(DATA.resolve(name).resolve("member/wal").resolve(SEGMENT));
+            if (isKept) kept++;
+        }
+        return kept;
+    }
+}

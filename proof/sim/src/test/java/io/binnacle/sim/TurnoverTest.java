@@ -1,0 +1,274 @@
+package io.binnacle.sim;
+
+import static io.binnacle.sim.Piloted.PATIENCE_NANOS;
+import static io.binnacle.sim.Script.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.api.etcdserverpb.AuthEnableRequest;
+import io.binnacle.api.etcdserverpb.AuthEnableResponse;
+import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
+import io.binnacle.api.etcdserverpb.AuthUserAddResponse;
+import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
+import io.binnacle.api.etcdserverpb.AuthUserGrantRoleResponse;
+import io.binnacle.api.etcdserverpb.MemberUpdateRequest;
+import io.binnacle.api.etcdserverpb.MemberUpdateResponse;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.io.sim.DiskFault;
+import io.binnacle.io.sim.DiskOperation;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.cluster.PeerGuard;
+import io.binnacle.member.membership.PetitionRoute;
+import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.rpc.Metadata;
+import io.binnacle.sim.world.Host;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Successors, learners and new addresses in mode {@code full}. */
+class TurnoverTest {
+
+    private static final String ELSEWHERE = "http://10.0.9.3:2380";
+
+    private final Piloted cluster = new Piloted(3);
+    private final Script script = cluster.script;
+    private final Host a = cluster.host(1);
+    private final Host c = cluster.host(3);
+    private final long old = cluster.id(c);
+
+    TurnoverTest() throws IOException {}
+
+    @BeforeAll
+    static void quiet() {
+        Sim.quietLogs();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSuccessorReplacesASilentMemberAfterThePatienceAndNeverBesideIt(boolean existing) throws IOException {
+        c.kill(false);
+        long diedNanos = script.world.now();
+
+        Host successor = succeed(existing);
+
+        script.until("the old member is removed", () -> {
+            assertThat(cluster.members()).hasSizeLessThanOrEqualTo(3);
+            return !cluster.ids().contains(old);
+        });
+        assertThat(script.world.now() - diedNanos).as("the silence").isGreaterThanOrEqualTo(PATIENCE_NANOS);
+        cluster.awaitInPlaceOf(successor, old);
+        assertThat(script.world.now() - diedNanos).isLessThan(PATIENCE_NANOS + 10 * SECOND);
+        script.start(c);
+        assertThat(cluster.end(c)).contains("Removed");
+    }
+
+    @Test
+    void silenceAloneRemovesNobody() {
+        script.isolate(c, true);
+        cluster.assertNothingChanges();
+        script.isolate(c, false);
+        script.converged();
+    }
+
+    @Test
+    void aMemberThatIsHeardNowAndThenIsNotReplaced() throws IOException {
+        succeed(true);
+
+        for (int round = 0; round < 3; round++) {
+            script.isolate(c, true);
+            script.run(PATIENCE_NANOS - 2 * SECOND);
+            script.isolate(c, false);
+            script.run(SECOND);
+        }
+
+        assertThat(cluster.ids()).as("the members").contains(old);
+    }
+
+    @Test
+    void aMemberIsNotRemovedWhileItsSuccessorCouldNotBeAdded() throws IOException {
+        long learner = cluster.addLearner(cluster.newHost());
+        c.kill(false);
+        Host successor = succeed(true);
+
+        cluster.assertNothingChanges();
+
+        cluster.remove(learner);
+        cluster.awaitInPlaceOf(successor, old);
+    }
+
+    @Test
+    void aSuccessorThatDiesAtOnceLeavesAPlaceForTheNext() throws IOException {
+        c.kill(false);
+        Host first = succeed(true);
+        script.until("the old member is removed", () -> !cluster.ids().contains(old));
+        first.kill(true);
+        script.run(SECOND);
+        assertThat(cluster.members()).extracting(Member::name).contains("m3");
+
+        cluster.awaitInPlaceOf(succeed(true), old);
+        assertThat(cluster.members()).hasSize(3);
+    }
+
+    @Test
+    void aForeignLearnerIsLeftToItsOperatorForThePatience() throws IOException {
+        Host learner = startLearner();
+
+        script.run(PATIENCE_NANOS - 2 * SECOND);
+
+        assertThat(Piloted.votes(learner)).as("promoted early").isFalse();
+        script.run(5 * SECOND);
+        assertThat(Piloted.votes(learner)).isTrue();
+    }
+
+    @Test
+    void aLearnerThatHasNineTenthsOfTheLogButTrailsIsNotPromoted() throws IOException {
+        Host learner = startLearner();
+        learner.disk().faults(each -> each.kind() == DiskOperation.Kind.SYNC ? new DiskFault.Delay(SECOND / 2) : null);
+
+        for (long end = script.world.now() + 2 * PATIENCE_NANOS; script.world.now() < end; script.run(SECOND / 10)) {
+            script.put(a, "other", "v");
+        }
+
+        assertThat(Piloted.votes(learner)).as("promoted early").isFalse();
+        learner.disk().faults(each -> null);
+        script.until("it votes", () -> Piloted.votes(learner));
+    }
+
+    @Test
+    void aLearnerThatCaughtUpAndDiedIsNotPromoted() throws IOException {
+        Host learner = startLearner();
+        script.run(5 * SECOND);
+        learner.kill(false);
+
+        cluster.assertNothingChanges();
+    }
+
+    @Test
+    void aMemberThatReturnsAtANewAddressIsListedThereEvenIfItCannotCatchUpBefore() {
+        c.kill(false);
+        script.net.cut(a, c, true);
+        script.addresses.put(c, ELSEWHERE);
+
+        script.start(c);
+
+        script.until("it is listed there", () -> listed().equals(List.of(ELSEWHERE)));
+        assertThat(script.member(c).isReady()).isFalse();
+        script.net.heal();
+        script.converged();
+        cluster.assertNothingChanges();
+    }
+
+    @Test
+    void anAddressIsKeptWhileTheMemberAnswersThereAndNotChangedToOneWhereItDoesNot() {
+        String move = """
+            {"petition":"move","member":"%x","from":["%s"],"peerURLs":["%s"],"insists":true}\
+            """;
+
+        String petition = move.formatted(old, Setups.peerUrl(3), ELSEWHERE);
+
+        assertThat(post(PeerGuard.headers(clusterId()), petition)).contains("its old address still answers");
+        c.kill(false);
+        assertThat(post(PeerGuard.headers(clusterId()), petition)).contains("does not answer at its new address");
+    }
+
+    @Test
+    void anOperatorsUpdateBeforeARestartIsNotUndone() {
+        MemberUpdateRequest request = MemberUpdateRequest.newBuilder()
+                .setID(old)
+                .addPeerURLs(ELSEWHERE)
+                .build();
+        script.must(a, "Cluster/MemberUpdate", request, MemberUpdateResponse.parser());
+
+        cluster.assertNothingChanges();
+    }
+
+    @Test
+    void aPetitionNeedsTheClustersIdAndAGoodAddress() {
+        Metadata headers = PeerGuard.headers(clusterId());
+        String bad = "{\"petition\":\"move\",\"peerURLs\":[\"nowhere\"]}";
+
+        assertThat(post(Metadata.EMPTY, bad)).startsWith("412");
+        assertThat(post(headers, bad)).startsWith("400 invalid petition: invalid peerURLs");
+        assertThat(post(headers, "{")).startsWith("400");
+        assertThat(post(headers, " ".repeat(1 << 20))).startsWith("413");
+    }
+
+    @Test
+    void withAuthenticationOnAMemberWithoutACertificateGetsNoPlace() throws IOException {
+        enableAuthentication();
+        script.net.certificates(false);
+        cluster.wipe(c);
+
+        script.start(c);
+
+        assertThat(cluster.end(c)).contains("--peer-client-cert-auth");
+        assertThat(cluster.ids()).contains(old);
+        script.net.certificates(true);
+        script.start(c);
+        script.until("it votes", () -> Piloted.votes(c));
+    }
+
+    private void enableAuthentication() {
+        AuthUserAddRequest user = AuthUserAddRequest.newBuilder()
+                .setName("root")
+                .setPassword("secret")
+                .build();
+        script.must(a, "Auth/UserAdd", user, AuthUserAddResponse.parser());
+        AuthUserGrantRoleRequest grant = AuthUserGrantRoleRequest.newBuilder()
+                .setUser("root")
+                .setRole("root")
+                .build();
+        script.must(a, "Auth/UserGrantRole", grant, AuthUserGrantRoleResponse.parser());
+        script.must(a, "Auth/AuthEnable", AuthEnableRequest.getDefaultInstance(), AuthEnableResponse.parser());
+    }
+
+    private Host succeed(boolean existing) throws IOException {
+        Host successor = cluster.newHost();
+        script.names.put(successor, "m3");
+        Map<String, List<String>> flags = Script.naming(List.of(a, cluster.host(2)));
+        flags.put("m3", List.of(Setups.peerUrl(successor.number())));
+        script.start(successor, flags, existing);
+        return successor;
+    }
+
+    private Host startLearner() throws IOException {
+        Host learner = cluster.newHost();
+        cluster.addLearner(learner);
+        script.start(learner, Script.naming(script.hosts), true);
+        script.awaitReady();
+        return learner;
+    }
+
+    private List<String> listed() {
+        return Check.present(script.member(script.leader()).membership().member(old))
+                .peerUrls();
+    }
+
+    private long clusterId() {
+        return script.member(a).clusterId();
+    }
+
+    /** Posts a petition to the leader, and returns the status and the body of its response. */
+    private String post(Metadata headers, String body) {
+        List<PeerAnswer> answers = new ArrayList<>();
+        script.net
+                .calls(c, () -> false)
+                .call(
+                        List.of(Setups.peerUrl(1)),
+                        "POST",
+                        PetitionRoute.PATH,
+                        headers,
+                        Bytes.utf8(body),
+                        9 * SECOND,
+                        answers::add);
+        script.until("there is an answer", () -> !answers.isEmpty());
+        PeerAnswer.Answered answer = (PeerAnswer.Answered) answers.getFirst();
+        return answer.status() + " " + answer.body().toUtf8();
+    }
+}

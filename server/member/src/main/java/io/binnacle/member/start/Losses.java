@@ -1,0 +1,56 @@
+package io.binnacle.member.start;
+
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.autopilot.Mode;
+import io.binnacle.member.consensus.MemberSetup;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Turns what a start has found into the error that begins a rejoin, if the mode allows one and there are peers. */
+public record Losses(MemberSetup setup) {
+
+    /** Whether a member that has lost its data rejoins by itself. */
+    public boolean rejoins() {
+        return setup.autopilot().mode() == Mode.FULL && !setup.cluster().forceNewCluster();
+    }
+
+    /** Whether a member is listed with this one's name or at one of its addresses. */
+    boolean isListedAs(Member member) {
+        return member.name().equals(setup.attributes().name())
+                || !Collections.disjoint(member.peerUrls(), setup.cluster().advertisePeerUrls());
+    }
+
+    /** Throws the error that begins a rejoin, unless there can be none. The loss gains the peers in the flags. */
+    public void raise(Loss loss) throws StartError {
+        if (!rejoins()) return;
+        Set<String> urls = new TreeSet<>(loss.peerUrls());
+        setup.cluster().initialCluster().values().forEach(urls::addAll);
+        setup.cluster().advertisePeerUrls().forEach(urls::remove);
+        if (urls.isEmpty()) return;
+        throw new StartError(new Loss(loss.clusterId(), loss.memberId(), List.copyOf(urls), loss.evidence()));
+    }
+
+    /** For a member without data, of which a running cluster knows. */
+    void raiseEmpty(long clusterId, List<Member> members) throws StartError {
+        if (members.stream().noneMatch(this::isListedAs)) return;
+        String evidence = "the cluster lists " + setup.attributes().name() + ", but "
+                + setup.storage().dataDir() + " holds no data";
+        raise(new Loss(clusterId, 0, urlsOf(members), evidence));
+    }
+
+    /** For a member whose log is unusable. Its database tells who it was, and that it was not alone. */
+    void raiseDamaged(String evidence, List<Member> stored) throws StartError {
+        if (stored.size() == 1) return;
+        List<Member> own = stored.stream().filter(this::isListedAs).toList();
+        raise(new Loss(0, own.size() == 1 ? own.getFirst().id() : Loss.UNKNOWN, urlsOf(stored), evidence));
+    }
+
+    private static List<String> urlsOf(List<Member> members) {
+        List<String> urls = new ArrayList<>();
+        for (Member member : members) urls.addAll(member.peerUrls());
+        return urls;
+    }
+}

@@ -1,0 +1,86 @@
+package io.binnacle.member.start;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.json.Json;
+import io.binnacle.base.json.JsonObject;
+import io.binnacle.io.Disk;
+import io.binnacle.io.DiskFile;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.consensus.MemberSetup;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code rejoin.json}, which lies beside {@code member} from the first step of a rejoin until the new member serves.
+ * It never makes a sound directory count as lost. etcd does not read it. One thread at a time uses it.
+ */
+public final class RejoinFile {
+
+    private static final int BYTES_MAX = 1 << 20;
+
+    /**
+     * What the file says.
+     *
+     * @param replaces the id whose removal this member may have asked for; 0 for none
+     */
+    public record Note(Loss loss, long replaces) {}
+
+    private final Disk disk;
+    private final DataDirectory directory;
+    private final Path root;
+    private final Path path;
+
+    /** The file of this member, which need not exist. */
+    public RejoinFile(Disk disk, MemberSetup setup) {
+        this.disk = disk;
+        this.root = setup.storage().dataDir();
+        this.directory = new DataDirectory(disk, root, setup.log().walDir());
+        this.path = root.resolve("rejoin.json");
+    }
+
+    /** Whether a rejoin is under way. */
+    public boolean exists() throws IOException {
+        return disk.exists(path);
+    }
+
+    /** Null if no rejoin is under way. */
+    public @Nullable Note read() throws IOException {
+        if (!exists()) return null;
+        ByteBuffer content;
+        try (DiskFile file = disk.open(path, Disk.Open.READ)) {
+            content = ByteBuffer.allocate((int) Math.min(file.size(), BYTES_MAX));
+            file.read(0, content);
+        }
+        try {
+            Json json = Json.parse(Bytes.copyOf(content.flip()));
+            return new Note(
+                    Loss.of(json.get("loss")), Member.ofHex(json.get("replaces").text()));
+        } catch (IOException malformed) {
+            throw new IOException(
+                    "cannot parse " + path + " (" + malformed.getMessage() + "); delete it and start again", malformed);
+        }
+    }
+
+    /** Replaces the file durably. */
+    public void write(Note note) throws StartError, IOException {
+        directory.prepareRoot();
+        JsonObject json =
+                new JsonObject().put("loss", note.loss().toJson()).put("replaces", Member.hex(note.replaces()));
+        Path draft = root.resolve("rejoin.json.tmp");
+        try (DiskFile file = disk.open(draft, Disk.Open.CREATE_OR_TRUNCATE)) {
+            file.write(0, Bytes.utf8(json + "\n").asByteBuffer());
+            file.sync();
+        }
+        disk.rename(draft, path);
+        disk.syncDirectory(root);
+    }
+
+    /** Deletes the file durably, if it exists. */
+    public void delete() throws IOException {
+        if (!exists()) return;
+        disk.delete(path);
+        disk.syncDirectory(root);
+    }
+}
