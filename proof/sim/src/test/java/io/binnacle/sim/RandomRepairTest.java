@@ -69,13 +69,16 @@ class RandomRepairTest {
                 if (random.nextInt(8) == 0) disturb(any());
                 script.run(random.nextLong(SECOND / 4));
                 judge();
+                if (value && isUndecidable()) return;
                 Host host = any();
                 if (host.life() == null) script.start(host);
             }
             heal();
-            // A member that got a snapshot before the damage was found has no say, so there may be no majority.
-            if (value && !cluster.others(victim).stream().allMatch(this::isFirstHand)) return;
-            cluster.awaitRepair(victim);
+            if (value && isUndecidable()) return;
+            // The leader's snapshot, or a power cut that undoes a commit, may have removed the damage too.
+            script.until("the victim serves", () -> script.member(victim).isReady() && !Rotten.isFenced(victim));
+            cluster.assertKeys(victim);
+            script.converged();
             cluster.assertUntouched(cluster.others(victim));
             for (String key : acknowledged) {
                 assertThat(script.get(victim, key).getCount())
@@ -84,8 +87,12 @@ class RandomRepairTest {
             }
         }
 
-        boolean isFirstHand(Host host) {
-            return !script.member(host).soundness().isSecondHand();
+        /** A member that gets a snapshot before the repair has no say, so there may be no majority. */
+        boolean isUndecidable() {
+            return !Rotten.exists(victim, Rotten.KEPT)
+                    && cluster.others(victim).stream()
+                            .filter(host -> host.life() != null)
+                            .anyMatch(host -> script.member(host).soundness().isSecondHand());
         }
 
         Host any() {
