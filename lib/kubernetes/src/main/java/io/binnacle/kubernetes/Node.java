@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Node {
 
     /** Named fields, in the order in which they were read. Takes ownership of the map. */
-    record Mapping(@Override Map<String, Node> fields) implements Node {
+    record Mapping(Map<String, Node> fields) implements Node {
         /** Makes the map read-only. */
         public Mapping {
             fields = Collections.unmodifiableMap(fields);
@@ -37,7 +37,7 @@ public sealed interface Node {
     }
 
     /** Elements in order. */
-    record Sequence(@Override List<Node> elements) implements Node {
+    record Sequence(List<Node> elements) implements Node {
         /** Copies the list. */
         public Sequence {
             elements = List.copyOf(elements);
@@ -45,10 +45,10 @@ public sealed interface Node {
     }
 
     /** A string. */
-    record Text(@Override String text) implements Node {}
+    record Text(String text) implements Node {}
 
     /** A number or a boolean, as JSON writes it. Text keeps the integers that a double would round. */
-    record Literal(@Override String text) implements Node {}
+    record Literal(String text) implements Node {}
 
     /** JSON's null, which also stands for a missing part. */
     record Null() implements Node {}

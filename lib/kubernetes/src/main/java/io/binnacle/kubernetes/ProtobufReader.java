@@ -7,7 +7,6 @@ import io.binnacle.base.Bytes;
 import io.binnacle.kubernetes.Schema.Field;
 import io.binnacle.kubernetes.Schema.Omission;
 import io.binnacle.kubernetes.Schema.Shape;
-import io.binnacle.kubernetes.Schema.Type;
 import io.binnacle.kubernetes.WireFields.Value;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -71,7 +70,8 @@ final class ProtobufReader {
 
     /** Every stored kind so far has its metadata in field 1. */
     private Map<String, Node> unknownKind(Bytes object) throws Undecodable {
-        Field metadata = new Field(1, "metadata", Shape.POINTER, Type.MESSAGE, Schema.objectMeta(), Omission.OMITEMPTY);
+        Field metadata =
+                new Field(1, "metadata", Shape.POINTER, Schema.Type.MESSAGE, Schema.objectMeta(), Omission.OMITEMPTY);
         try {
             return message(Map.of(1, metadata), object, 1);
         } catch (ProtoFormatException somethingElse) {
@@ -110,7 +110,7 @@ final class ProtobufReader {
         boolean repeated = field.shape() == Shape.LIST || field.shape() == Shape.MAP;
         List<Value> values = repeated ? wire.takeAll(field.number(), wireType) : wire.takeOne(field.number(), wireType);
         if (values.isEmpty()) {
-            boolean nil = field.shape() != Shape.ONE || field.type() == Type.BYTES;
+            boolean nil = field.shape() != Shape.ONE || field.type() == Schema.Type.BYTES;
             return nil ? new Node.Null() : value(field, Value.ZERO, depth);
         }
         return switch (field.shape()) {
@@ -124,8 +124,8 @@ final class ProtobufReader {
         };
     }
 
-    static int wireType(Type type) {
-        return type == Type.INT || type == Type.BOOL ? Wire.VARINT : Wire.BYTES;
+    static int wireType(Schema.Type type) {
+        return type == Schema.Type.INT || type == Schema.Type.BOOL ? Wire.VARINT : Wire.BYTES;
     }
 
     private Node map(Field field, List<Value> entries, int depth) throws Undecodable {
@@ -170,20 +170,20 @@ final class ProtobufReader {
     }
 
     /** The types that protobuf has as messages, and JSON as something simpler. */
-    private Node unwrap(Type type, WireFields wire, int depth) throws Undecodable {
-        if (type == Type.TIME || type == Type.MICROTIME) return time(wire, type == Type.MICROTIME);
-        if (type == Type.INTORSTRING) {
+    private Node unwrap(Schema.Type type, WireFields wire, int depth) throws Undecodable {
+        if (type == Schema.Type.TIME || type == Schema.Type.MICROTIME) return time(wire, type == Schema.Type.MICROTIME);
+        if (type == Schema.Type.INTORSTRING) {
             Node number = new Node.Literal(Long.toString(wire.takeNumber(2)));
             Node text = new Node.Text(wire.takeBytes(3).toUtf8());
             return wire.takeNumber(1) == 0 ? number : text;
         }
-        if (type == Type.STRINGS) {
+        if (type == Schema.Type.STRINGS) {
             return new Node.Sequence(wire.takeAll(1, Wire.BYTES).stream()
                     .<Node>map(each -> new Node.Text(each.bytes().toUtf8()))
                     .toList());
         }
         Bytes content = wire.takeBytes(1);
-        if (type == Type.QUANTITY) return new Node.Text(content.isEmpty() ? "0" : content.toUtf8());
+        if (type == Schema.Type.QUANTITY) return new Node.Text(content.isEmpty() ? "0" : content.toUtf8());
         return content.isEmpty() ? new Node.Null() : JsonReader.read(content, budget, depth + 1);
     }
 

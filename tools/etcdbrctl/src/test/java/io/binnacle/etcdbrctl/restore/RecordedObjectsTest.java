@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.base.Seed;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.kubernetes.Author;
@@ -147,7 +148,7 @@ final class RecordedObjectsTest {
     }
 
     private String change(long revision) {
-        Bytes key = stored.get(revision).key();
+        Bytes key = Check.present(stored.get(revision)).key();
         Decoded before = decode(stored.values().stream()
                 .filter(pair -> pair.key().equals(key) && pair.modRevision() < revision)
                 .toList()
@@ -191,8 +192,7 @@ final class RecordedObjectsTest {
     }
 
     private Decoded decode(long revision) {
-        KeyValue pair = stored.get(revision);
-        return decoder.decode(pair.key(), pair.value(), revision);
+        return decoder.decode(Check.present(stored.get(revision)));
     }
 
     private static List<JsonNode> rows(String... files) throws IOException {
