@@ -1,0 +1,75 @@
+package io.binnacle.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class GetCommandTest {
+    private static final String WEB = "/registry/deployments/shop/web";
+
+    private record Run(int exit, String out, String err) {
+        String failure() {
+            assertThat(List.of(exit, out)).containsExactly(1, "");
+            return err;
+        }
+    }
+
+    private final Path snapshot;
+
+    GetCommandTest(@TempDir Path directory) throws IOException {
+        snapshot = Golden.snapshot(directory);
+    }
+
+    @Test
+    void anObjectIsPrintedAsKubectlWouldAtAnyRevision() {
+        Run now = get(WEB);
+        assertThat(now.out())
+                .startsWith("apiVersion: apps/v1\nkind: Deployment\n")
+                .contains("\n  replicas: 3\n");
+        assertThat(now.out() + now.err()).doesNotContain("managedFields", "masked");
+        assertThat(get(WEB, "-o", "json", "--at", "396", "--show-managed-fields")
+                        .out())
+                .contains("\"managedFields\": [", "\"resourceVersion\": \"396\"", "\"replicas\": 2");
+    }
+
+    @Test
+    void aSecretNeedsItsKeyAndAFlag() {
+        String secret = "/registry/secrets/shop/under-aesgcm";
+        String keys = "--encryption-config=" + Golden.file("encryption.yaml");
+        assertThat(get(secret).failure()).contains("k8s:enc:aesgcm:v1:aesgcm-1", "--encryption-config");
+        Run masked = get(secret, keys);
+        assertThat(masked.out()).contains("kind: Secret", "(hidden)");
+        assertThat(masked.err()).contains("--show-secrets");
+        assertThat(get(secret, keys, "--show-secrets").out())
+                .contains("kind: Secret")
+                .doesNotContain("(hidden)");
+    }
+
+    @Test
+    void whatCannotBePrintedSaysWhy() {
+        assertThat(get("/typo").failure()).contains("there is no key /typo at revision 1056");
+        assertThat(get(WEB, "-o", "wide").failure()).contains("must be yaml or json");
+        assertThat(get(WEB, "-w", "json").failure()).contains("-o json");
+        assertThat(get(WEB, "--at", "").failure()).contains("--at is empty");
+        assertThat(get(WEB, "--at", "2000").failure()).contains("the newest is 1056");
+        Run cut = get("/app/cut-envelope");
+        assertThat(cut.out()).startsWith("00000000  6b 38 73 00");
+        assertThat(cut.err()).contains("not well-formed protobuf");
+    }
+
+    private Run get(String... arguments) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        List<String> line = Stream.concat(Stream.of("get", "--snapshot=" + snapshot), Stream.of(arguments))
+                .toList();
+        int exit = Main.run(line, RunningConsole.console(out, err));
+        return new Run(exit, out.toString(UTF_8), err.toString(UTF_8));
+    }
+}
