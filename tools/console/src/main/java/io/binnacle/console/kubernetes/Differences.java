@@ -1,0 +1,94 @@
+package io.binnacle.console.kubernetes;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.command.RawText;
+import io.binnacle.base.json.JsonWriter;
+import io.binnacle.console.source.Keys;
+import io.binnacle.kubernetes.Decoder;
+import io.binnacle.kubernetes.KubernetesKey;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Counts differing keys by namespace and kind, and lists the first of a chosen group. Confined to one request. */
+final class Differences {
+    private static final int KEYS_MAX = 1000;
+    private static final int GROUPS_MAX = 5000;
+    private static final int NAME_BYTES_MAX = 256;
+    private static final Group REST = new Group("", "(all others)");
+
+    enum Kind {
+        ADDED,
+        CHANGED,
+        REMOVED;
+
+        String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private record Group(String namespace, String kind) {}
+
+    private record Listed(Group group, Kind kind) {}
+
+    private final Decoder decoder;
+    private final Group chosen;
+    private final long[] total = new long[Kind.values().length];
+    private final Map<Group, long[]> groups =
+            new TreeMap<>(Comparator.comparing(Group::namespace).thenComparing(Group::kind));
+    private final TreeMap<Bytes, Listed> keys = new TreeMap<>();
+    private boolean more;
+
+    /** An empty namespace or kind chooses any. */
+    Differences(Decoder decoder, String namespace, String kind) {
+        this.decoder = decoder;
+        chosen = new Group(namespace, kind);
+    }
+
+    void add(Bytes key, Kind kind) {
+        Group group = group(key);
+        if (groups.size() >= GROUPS_MAX && !groups.containsKey(group)) group = REST;
+        total[kind.ordinal()]++;
+        groups.computeIfAbsent(group, _ -> new long[total.length])[kind.ordinal()]++;
+        if (!chosen.namespace().isEmpty() && !chosen.namespace().equals(group.namespace())) return;
+        if (!chosen.kind().isEmpty() && !chosen.kind().equals(group.kind())) return;
+        keys.put(key, new Listed(group, kind));
+        if (keys.size() > KEYS_MAX) {
+            keys.pollLastEntry();
+            more = true;
+        }
+    }
+
+    private Group group(Bytes key) {
+        KubernetesKey object = decoder.key(key);
+        if (object == null) return new Group("", name(Keys.child(key, 1)));
+        return new Group(
+                name(Bytes.of(RawText.bytes(object.namespace()))), name(Bytes.of(RawText.bytes(object.kind()))));
+    }
+
+    private static String name(Bytes part) {
+        return Keys.text(part.slice(0, Math.min(part.length(), NAME_BYTES_MAX)));
+    }
+
+    /** Writes the fields of a comparison, but for its moments. */
+    void write(JsonWriter json) {
+        counts(total, json).name("groups").open('[');
+        groups.forEach((group, counts) -> counts(counts, open(group, json)).close('}'));
+        json.close(']').name("keys").open('[');
+        keys.forEach((key, listed) -> open(listed.group(), json)
+                .field("key", Keys.text(key))
+                .field("change", listed.kind().word())
+                .close('}'));
+        json.close(']').field("more", more);
+    }
+
+    private static JsonWriter open(Group group, JsonWriter json) {
+        return json.open('{').field("namespace", group.namespace()).field("kind", group.kind());
+    }
+
+    private static JsonWriter counts(long[] counts, JsonWriter json) {
+        for (Kind kind : Kind.values()) json.field(kind.word(), counts[kind.ordinal()]);
+        return json;
+    }
+}

@@ -1,0 +1,59 @@
+package io.binnacle.console.kubernetes;
+
+import io.binnacle.api.kv.KeyValue;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.json.JsonWriter;
+import io.binnacle.console.source.Change;
+import io.binnacle.console.source.Keys;
+import io.binnacle.console.source.Source;
+import io.binnacle.kubernetes.KubernetesKey;
+import io.binnacle.kubernetes.Metadata;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows {@code ownerReferences} upwards.
+ *
+ * @param written when the owned object was last written: its owners most likely existed then
+ * @param at the moment shown, which may be all that is left of an owner after a compaction
+ */
+record Owners(Source source, long written, long at) {
+    /** References may form a cycle. */
+    private static final int OWNERS_MAX = 8;
+
+    /** Writes them as an array, the nearest first. */
+    void write(Metadata owned, JsonWriter json) throws IOException {
+        List<Metadata.Owner> owners = new ArrayList<>(owned.owners());
+        json.open('[');
+        for (int i = 0; i < Math.min(owners.size(), OWNERS_MAX); i++) {
+            Metadata.Owner owner = owners.get(i);
+            KeyValue found = find(owner, owned.namespace());
+            json.open('{').field("kind", owner.kind()).field("name", owner.name());
+            json.field("key", found == null ? null : Keys.text(found.key())).close('}');
+            if (found == null) continue;
+            metadata(found).owners().stream()
+                    .limit(OWNERS_MAX)
+                    .filter(above -> !owners.contains(above))
+                    .forEach(owners::add);
+        }
+        json.close(']');
+    }
+
+    private @Nullable KeyValue find(Metadata.Owner owner, String namespace) throws IOException {
+        for (long revision : written == at ? List.of(at) : List.of(written, at)) {
+            for (KubernetesKey guess : KubernetesKey.guesses(owner, namespace)) {
+                Bytes key = source.decoder().key(guess);
+                for (Change change : source.history(key, revision, 2)) {
+                    if (!change.deleted() && metadata(change.pair()).uid().equals(owner.uid())) return change.pair();
+                }
+            }
+        }
+        return null;
+    }
+
+    private Metadata metadata(KeyValue pair) {
+        return Metadata.of(source.decoder().decode(pair).tree());
+    }
+}
