@@ -53,6 +53,11 @@ public final class Writer implements AutoCloseable {
         }
     }
 
+    /** Its connection, which stays this object's. */
+    public Connection connection() {
+        return connection;
+    }
+
     /** Makes any call. */
     public <Q extends MessageLite, R extends MessageLite> R call(Method<Q, R> method, Q request) {
         try {

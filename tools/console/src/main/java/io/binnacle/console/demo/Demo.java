@@ -113,7 +113,19 @@ public final class Demo implements Closeable {
 
     /** Writes the invented data until the thread is interrupted. */
     private void live(Connection connection) {
-        connection.close();
+        try (connection) {
+            DemoCluster story = new DemoCluster(connection);
+            story.seed();
+            while (true) {
+                story.step();
+                Thread.sleep(DemoCluster.STEP);
+            }
+        } catch (IOException failure) {
+            if (!Thread.currentThread().isInterrupted())
+                log.warn("the demo's data has stopped: " + Log.describe(failure));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     @Override
