@@ -19,7 +19,7 @@ public interface MemberListener {
     /** Called when a newer state becomes readable without events for the changes that led to it. */
     default void replaced() {}
 
-    /** Called when clients should go to another member (a stalled disk, a damaged database), and when they may return. */
+    /** Called when clients should go to another member, for the disk or the database, and when they may return. */
     default void sheds(boolean now) {}
 
     /** Called before each turn that other agents get within a large entry. The simulator lets time pass here. */
