@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 final class DemoTest {
     private static final String STAGING = "/registry/namespaces/staging";
+    private static final String SECRET = "/registry/secrets/shop/database";
     private static final String WEB = "/registry/deployments/shop/web";
 
     @Test
@@ -58,6 +59,8 @@ final class DemoTest {
                         .contains("helm", "argocd-controller", "kubectl", "kube-controller-manager");
                 assertThat(get(console, "life", "key", crashing).findValuesAsText("title"))
                         .containsSubsequence("Scheduled", "Running", "OOMKilled", "CrashLoopBackOff", "Running");
+                assertThat(get(console, "history", "key", SECRET).findValuesAsText("summary"))
+                        .containsExactly("data.password changed", "");
                 assertThat(get(console, "usage").at("/rewritten/0/key").asText())
                         .contains("/inventories/");
                 assertThat(get(console, "history", "key", "/registry/namespaces/preview")
