@@ -3,6 +3,7 @@ package io.binnacle.cli.recover;
 import static io.binnacle.base.status.Words.forShell;
 import static io.binnacle.base.status.Words.printable;
 
+import io.binnacle.base.Bytes;
 import io.binnacle.base.FileFault;
 import io.binnacle.base.command.Command;
 import io.binnacle.base.command.CommandFailure;
@@ -10,6 +11,8 @@ import io.binnacle.base.command.Flag;
 import io.binnacle.base.command.FlagType;
 import io.binnacle.base.command.FlagValues;
 import io.binnacle.base.command.Invocation;
+import io.binnacle.base.json.BadJson;
+import io.binnacle.base.json.Json;
 import io.binnacle.base.url.UrlCheck;
 import io.binnacle.cli.status.Examination;
 import io.binnacle.client.status.Surveyor;
@@ -110,6 +113,7 @@ public final class RecoverCommand {
         if (Files.notExists(database)) throw CommandFailure.of(1, database + " does not exist: check --data-dir");
         if (Files.notExists(wal)) throw CommandFailure.of(1, wal + " does not exist: check --wal-dir");
         new DataDirectory(dataDir).checkStopped();
+        checkNoVerdict(dataDir.resolve(DataLayout.MEMBER).resolve("guard.json"));
         try {
             return Survivor.read(dataDir, wal);
         } catch (IOException unusable) {
@@ -119,6 +123,23 @@ public final class RecoverCommand {
                             + " its log: etcdutl snapshot restore --skip-hash-check --bump-revision=1000000000"
                             + " --mark-compacted --data-dir=NEW_DIRECTORY " + database);
         }
+    }
+
+    /** Alone in a new cluster, a member that knew its data to be wrong would never be corrected again. */
+    private static void checkNoVerdict(Path guard) throws CommandFailure, IOException {
+        if (Files.notExists(guard)) return;
+        String verdict;
+        try {
+            Json json = Json.parse(Bytes.of(Files.readAllBytes(guard)));
+            verdict = json.get("damage").text() + json.get("amnesia").text();
+        } catch (BadJson unreadable) {
+            verdict = unreadable.getMessage();
+        }
+        if ("".equals(verdict)) return;
+        throw CommandFailure.of(
+                1,
+                printable("this member distrusts its data (" + verdict
+                        + "). Choose another survivor or a backup. To use it all the same, delete " + guard));
     }
 
     private static String describe(IOException failed) {

@@ -27,6 +27,7 @@ import io.binnacle.wal.WalConfig;
 import io.binnacle.wal.WalReading;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,15 +72,33 @@ class RecoveryTest {
         }
     }
 
-    private String recover(Path data, Path wal) {
+    private String recover(int expected, Path data, Path wal) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         Output output = new Output(said);
         int exit = Binnacle.run(
                 List.of("recover", "--data-dir=" + data, "--wal-dir=" + wal, "--lost=q,r", "--bump-revision=1000"),
                 new Console(Map.of(), temp, InputStream.nullInputStream(), output, output, false));
         String text = said.toString(StandardCharsets.UTF_8);
-        assertThat(exit).as(text).isZero();
+        assertThat(exit).as(text).isEqualTo(expected);
         return text;
+    }
+
+    @Test
+    void aSurvivorThatWasOutvotedOrWhoseLogIsDamagedIsLeftAsItIs() throws Exception {
+        Path data = temp.resolve("data");
+        Path wal = data.resolve(DataLayout.WAL);
+        makeSurvivor(data, wal);
+        Path guard = Files.writeString(data.resolve("member/guard.json"), "{\"damage\":\"outvoted\"}");
+        assertThat(recover(1, data, wal)).contains("distrusts its data (outvoted)");
+
+        Files.writeString(guard, "{}");
+        try (RandomAccessFile log =
+                new RandomAccessFile(wal.resolve(DISK.list(wal).getFirst()).toFile(), "rw")) {
+            log.seek(200);
+            log.writeLong(-1);
+        }
+        assertThat(recover(1, data, wal)).contains("Choose another survivor or a backup");
+        assertThat(DISK.list(data)).containsExactly(DataLayout.MEMBER);
     }
 
     @ParameterizedTest
@@ -96,8 +116,8 @@ class RecoveryTest {
             Files.move(temp.resolve("log.restore.part"), wal);
         }
 
-        assertThat(recover(data, wal)).contains("Recovered, at revision 1002.");
-        assertThat(recover(data, wal)).contains("needs no recovery");
+        assertThat(recover(0, data, wal)).contains("Recovered, at revision 1002.");
+        assertThat(recover(0, data, wal)).contains("needs no recovery");
 
         Survivor now = Survivor.read(data, wal);
         assertThat(now.others()).isEmpty();
