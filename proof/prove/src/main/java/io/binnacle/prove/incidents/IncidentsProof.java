@@ -96,13 +96,14 @@ public final class IncidentsProof {
             try (Scene scene = new Scene(run.incident(), run.server(), tools, Files.createDirectory(place))) {
                 Outcome outcome = Play.of(run.incident(), scene);
                 String line = outcome.line(run.title(), run.server().name());
-                System.out.println(line);
+                System.out.println(outcome.cured() ? line : line + "\n" + outcome.flaw());
                 lines.put(run, line);
                 if (run.isOurs()) breaches.put(run, outcome.breach(run.incident()));
             }
             Directories.delete(place);
         } catch (Exception failed) {
             breaches.put(run, "it could not be played: " + failed);
+            System.out.println(run.title() + ", " + run.server().name() + ": " + breaches.get(run));
         }
     }
 }

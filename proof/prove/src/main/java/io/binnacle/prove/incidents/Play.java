@@ -1,6 +1,7 @@
 package io.binnacle.prove.incidents;
 
 import io.binnacle.prove.incidents.Load.Result;
+import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.Waiting;
 import java.time.Duration;
 import java.util.List;
@@ -41,8 +42,9 @@ final class Play {
         boolean cured = flaw.isEmpty();
         if (!cured) {
             flaw += scene.cluster().logs();
-            incident.cure().on(scene);
-            cured = awaitEnd().isEmpty();
+            String left = cure();
+            cured = left.isEmpty();
+            if (!cured) flaw += "\nafter the cure: " + left;
         }
         load.stop();
         scene.stopRogues();
@@ -59,6 +61,16 @@ final class Play {
                 load.p99(began),
                 scene.steps(),
                 load.lost(serving.stream().map(scene::client).toList()));
+    }
+
+    /** Returns what is wrong after the cure by hand, or why it stopped; nothing if all is well. */
+    private String cure() throws Exception {
+        try {
+            incident.cure().on(scene);
+        } catch (IllegalStateException | StartFailure failed) {
+            return "step " + scene.steps() + " failed: " + failed.getMessage();
+        }
+        return awaitEnd();
     }
 
     /** Returns what is still wrong when the time is up, or nothing as soon as all is well. */

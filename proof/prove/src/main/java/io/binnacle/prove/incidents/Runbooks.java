@@ -16,7 +16,9 @@ final class Runbooks {
     private Runbooks() {}
 
     static void etcdctl(Scene scene, int member, String... words) throws Exception {
-        scene.step(_ -> scene.membership().ctl(member, words).output());
+        String[] line = Stream.concat(Stream.of("--command-timeout=1m"), Stream.of(words))
+                .toArray(String[]::new);
+        scene.step(_ -> scene.membership().ctl(member, line).output());
     }
 
     static void defragment(Scene scene) throws Exception {
@@ -37,6 +39,7 @@ final class Runbooks {
         int through = (member + 1) % Scene.MEMBERS;
         scene.step(_ -> scene.cluster().kill(member));
         scene.step(_ -> scene.cluster().wipe(member));
+        scene.cluster().awaitLeader(); // a change that is sent to a dead leader is lost
         scene.step(_ -> scene.membership().remove(through, member));
         add(scene, through, member);
     }
