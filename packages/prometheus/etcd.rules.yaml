@@ -81,8 +81,15 @@ groups:
         for: 10m
         labels: {severity: critical}
         annotations:
-          summary: "the database of {{ $labels.instance }} is near its quota; compact and defragment before writes are rejected"
+          summary: "the database of {{ $labels.instance }} is near its quota; run binnacle doctor to see what fills it"
+      - alert: EtcdPrefixRefused
+        expr: binnacle_prefix_refused{job="etcd"} == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} refuses new keys under '{{ $labels.prefix }}'; stop their writer, delete them and compact"
       - alert: EtcdWorthDefragmenting
+        # The autopilot does this after its patience, so it fires for etcd members and with the autopilot off.
         expr: >-
           etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd"} / etcd_mvcc_db_total_size_in_bytes{job="etcd"} < 0.5
           and etcd_mvcc_db_total_size_in_use_in_bytes{job="etcd"} > 104857600
@@ -91,7 +98,8 @@ groups:
         annotations:
           summary: "less than half of the database of {{ $labels.instance }} is in use"
       - alert: EtcdAlarmRaised
-        expr: etcd_debugging_server_alarms{job="etcd"} > 0
+        # The first series stays above 0 if an alarm was raised twice before it was cleared.
+        expr: etcd_debugging_server_alarms{job="etcd"} > 0 unless on (instance) binnacle_alarms{job="etcd"} == 0
         for: 1m
         labels: {severity: critical}
         annotations:

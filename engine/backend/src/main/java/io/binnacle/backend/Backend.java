@@ -140,6 +140,11 @@ public interface Backend extends AutoCloseable {
         return 1;
     }
 
+    /** The number of checkpoints that are open, each of which pins a state of the file. Thread-safe. */
+    default int openCheckpoints() {
+        return 0;
+    }
+
     /** Whether defragmentation is in progress. Thread-safe. */
     default boolean defragmenting() {
         return false;

@@ -332,6 +332,11 @@ public final class BoltBackend implements Backend {
     }
 
     @Override
+    public int openCheckpoints() {
+        return queue.openCheckpoints();
+    }
+
+    @Override
     public boolean defragmenting() {
         return committer.defragmenting();
     }

@@ -136,6 +136,10 @@ final class BufferQueue {
         return new LayeredView(at == layers.length ? layers : Arrays.copyOf(layers, at), pin);
     }
 
+    int openCheckpoints() {
+        return openCheckpoints.get();
+    }
+
     BoltCheckpoint checkpoint() {
         boolean tooMany = openCheckpoints.incrementAndGet() > Checkpoint.OPEN_MAX;
         BoltCheckpoint checkpoint;

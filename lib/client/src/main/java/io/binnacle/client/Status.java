@@ -10,8 +10,9 @@ import java.util.Map;
  * @param code the status code
  * @param description the server's message, or Go's wording for errors the client detects; may be empty
  * @param untouched whether the server has definitely not started processing the call
+ * @param explanation what a Binnacle member adds where the description must stay etcd's; usually empty
  */
-public record Status(Code code, String description, boolean untouched) {
+public record Status(Code code, String description, boolean untouched, String explanation) {
     static final Status DEADLINE = new Status(Code.DEADLINE_EXCEEDED, "context deadline exceeded");
     static final Status CANCELED = new Status(Code.CANCELLED, "context canceled");
 
@@ -22,6 +23,11 @@ public record Status(Code code, String description, boolean untouched) {
         "REFUSED_STREAM", "CANCEL", "COMPRESSION_ERROR", "CONNECT_ERROR", "ENHANCE_YOUR_CALM", "INADEQUATE_SECURITY",
                 "HTTP_1_1_REQUIRED",
     };
+
+    /** Creates a status without an explanation. */
+    public Status(Code code, String description, boolean untouched) {
+        this(code, description, untouched, "");
+    }
 
     /** Creates a status for a call that the server may have started processing. */
     public Status(Code code, String description) {
@@ -37,7 +43,11 @@ public record Status(Code code, String description, boolean untouched) {
     static Status of(Map<String, String> trailers) {
         String number = trailers.get("grpc-status");
         if (number == null) return ofHttp(trailers.getOrDefault(":status", ""));
-        return new Status(Code.of(number), decoded(trailers.getOrDefault("grpc-message", "")));
+        return new Status(
+                Code.of(number),
+                decoded(trailers.getOrDefault("grpc-message", "")),
+                false,
+                decoded(trailers.getOrDefault("binnacle-explanation", "")));
     }
 
     /** The status for a non-gRPC response. */

@@ -9,6 +9,15 @@ public interface Loop {
      */
     void execute(Runnable task);
 
+    /**
+     * Runs a step of long work, such as a large response, so that it cannot keep the loop from other requests. Such
+     * steps run in order, and only a few between two looks at the sockets. Call only on the loop. A loop that has no
+     * sockets runs the step at once.
+     */
+    default void giveWay(Runnable step) {
+        step.run();
+    }
+
     /** Whether the caller runs on this loop. */
     boolean inLoop();
 

@@ -3,7 +3,10 @@ package io.binnacle.prove;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.LongTest;
+import io.binnacle.base.command.Console;
+import io.binnacle.base.command.Output;
 import io.binnacle.etcd.flags.OwnFlags;
+import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.Repository;
@@ -11,10 +14,14 @@ import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +65,29 @@ final class OwnSettingsIT {
                     assertThat(member.log().lines()).noneMatch(line -> line.contains("BINNACLE_"));
                 }
             }
+        }
+    }
+
+    @Test
+    void aFullPrefixIsNamedToPeopleAndKeepsItsTextForGoClients(@TempDir Path temp) throws Exception {
+        ServerSetup setup = ServerSetup.recorded(temp, List.of("--prefix-limits=/logs+%/=1kB"));
+        List<String> put = List.of(
+                "--endpoints=" + setup.clientAddress(),
+                "--dial-timeout=1m",
+                "--command-timeout=1m",
+                "put",
+                "/logs+%/a",
+                "x".repeat(1_000));
+        String noSpace = "Error: etcdserver: mvcc: database space exceeded";
+        try (ServerProcess _ = ServerProcess.start(Needs.ourServer(), setup)) {
+            ByteArrayOutputStream said = new ByteArrayOutputStream();
+            Output output = new Output(said);
+            Etcdctl.run(put, new Console(Map.of(), temp, InputStream.nullInputStream(), output, output, false));
+
+            assertThat(said.toString(StandardCharsets.UTF_8)).endsWith(noSpace + ": the prefix /logs+%/ is full\n");
+            ToolRun theirs = ToolRun.of(
+                    Stream.concat(Stream.of(Needs.etcd37().ctl()), put.stream()).toList());
+            assertThat(theirs.stderr()).endsWith(noSpace + "\n");
         }
     }
 

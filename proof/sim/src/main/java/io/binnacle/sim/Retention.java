@@ -35,17 +35,24 @@ final class Retention {
     private final Records records;
     /** 0 if auto-compaction is off. */
     private final long periodNanos;
+    /** Whether the autopilot may compact, at any age. */
+    private final boolean discards;
     /** When each revision was first seen on a member. Those in between appeared with the next one. */
     private final TreeMap<Long, Long> bornNanos = new TreeMap<>(Map.of(1L, 0L));
 
     private final Map<Long, EventBatch> applied = new HashMap<>();
     private long compacted;
 
-    Retention(World world, Records records) {
+    Retention(World world, Records records, boolean discards) {
+        this.discards = discards;
         this.world = world;
         this.records = records;
         SplittableRandom random = world.stream("auto-compaction");
         this.periodNanos = random.nextInt(4) == 0 ? random.nextLong(SECOND, 8 * SECOND) : 0;
+    }
+
+    private boolean onlyClientsCompact() {
+        return periodNanos == 0 && !discards;
     }
 
     CompactionPolicy policy() {
@@ -59,7 +66,7 @@ final class Retention {
     }
 
     void changed(List<EventBatch> batches) {
-        if (periodNanos == 0) return;
+        if (onlyClientsCompact()) return;
         for (EventBatch batch : batches) {
             if (!batch.isEmpty()) applied.putIfAbsent(batch.revision(), batch);
         }
@@ -67,7 +74,7 @@ final class Retention {
 
     /** Records a compaction that no client has asked for as a request, made at the first moment that is allowed. */
     void look(Life life) {
-        if (periodNanos == 0) return;
+        if (onlyClientsCompact()) return;
         MvccView now = life.member().published().kv();
         if (now.revision() > bornNanos.lastKey()) bornNanos.put(now.revision(), world.now());
         if (now.compactRevision() <= compacted) return;
@@ -78,7 +85,7 @@ final class Retention {
             if (operation.request() instanceof CompactionRequest asked && asked.getRevision() == compacted) return;
         }
         long born = Check.present(bornNanos.ceilingEntry(compacted)).getValue();
-        long allowedNanos = born + (long) (periodNanos / (1 + Faults.driftMax()));
+        long allowedNanos = born + (discards ? 0 : (long) (periodNanos / (1 + Faults.driftMax())));
         if (world.now() < allowedNanos) {
             throw new Violation(
                     "compaction",
@@ -90,7 +97,7 @@ final class Retention {
 
     /** The auditor's log, with whatever compactions took from it: whole revisions, and previous values. */
     WatchLog completed(WatchLog auditor) {
-        if (periodNanos == 0) return auditor;
+        if (onlyClientsCompact()) return auditor;
         List<Event> events = new ArrayList<>();
         for (WatchLog.Heard heard : auditor.heard()) {
             if (heard instanceof WatchLog.Events some) events.addAll(some.events());

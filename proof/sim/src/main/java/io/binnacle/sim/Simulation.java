@@ -2,7 +2,9 @@ package io.binnacle.sim;
 
 import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.base.Check;
+import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.autopilot.AutopilotSettings;
+import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.consensus.MemberSetup;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.raft.Message;
@@ -98,11 +100,11 @@ final class Simulation implements Cluster, LifeWatcher {
         this.setups = new Setups(random, members);
         this.leavers = new Leavers(world, links, net, hosts);
         this.workload = new Workload(world, leavers);
-        this.retention = new Retention(world, workload.records());
         if (workload.fillsUp()) setups.quotaBytes(QUOTA_BYTES);
         this.faults = new Faults(world, this, net);
-        this.restraint = new Restraint(faults.counts().keySet());
+        this.restraint = new Restraint(faults.counts().keySet(), workload.fillsUp());
         this.autopilot = new AutopilotSettings(Seeds.mode(seed), PATIENCE_NANOS);
+        this.retention = new Retention(world, workload.records(), workload.fillsUp() && autopilot.mode() == Mode.FULL);
     }
 
     /** Runs the simulation. Any violation is returned in the report. */
@@ -452,6 +454,8 @@ final class Simulation implements Cluster, LifeWatcher {
     public void turned(Life life) {
         retention.look(life);
         if (!endToEnd) restraint.look(life);
+        if (life.member().autopilot().count(Action.DISARM) > 0)
+            workload.records().spaces().doubt();
         if (!invariants.look(life, !endToEnd)) return;
         leaderChanges++;
         if (!endToEnd) Leavers.judge(life);

@@ -73,6 +73,9 @@ final class Script implements LifeWatcher {
     /** The {@code --initial-cluster-token} of later starts. */
     String token = "sim";
 
+    /** The quota of the members that start from now on. */
+    long quotaBytes = -1;
+
     private final Links links;
     private final Invariants invariants = new Invariants();
     private final WireInvariants wire = new WireInvariants();
@@ -157,7 +160,7 @@ final class Script implements LifeWatcher {
                         forced),
                 new MemberSetup.Timing(TimeUnit.MILLISECONDS.toNanos(100), true, 10, true, TimeUnit.SECONDS.toNanos(7)),
                 new MemberSetup.Log(DATA.resolve("member/wal"), snapshotCount, 2, 5, 2, 64 << 10),
-                new MemberSetup.Storage(DATA, -1, 50, 1_000_000)));
+                new MemberSetup.Storage(DATA, quotaBytes, 50, 1_000_000)));
     }
 
     void awaitReady() {

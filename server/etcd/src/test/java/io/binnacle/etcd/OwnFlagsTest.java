@@ -126,10 +126,21 @@ class OwnFlagsTest {
     }
 
     @Test
+    void prefixLimitsHaveUnitsAndEachFlawIsNamed(@TempDir Path directory) throws Exception {
+        assertThat(autopilot(directory, "prefix-limits: /a=b/=5MB, c=2KiB,d=7").prefixLimits())
+                .isEqualTo(Map.of("/a=b/", 5_000_000L, "c", 2_048L, "d", 7L));
+        for (String wrong : List.of("/a/", "=1", "/a/=0", "/a/=1.5GB", "/a/=1TB", "/a/=99999999999GiB", "/a/=1,")) {
+            assertThatThrownBy(() -> autopilot(directory, "prefix-limits: '" + wrong + "'"))
+                    .hasMessageContaining("is not PREFIX=SIZE");
+        }
+        assertThatThrownBy(() -> autopilot(directory, "prefix-limits: a=1,a=2")).hasMessageEndingWith("\"a\" twice");
+    }
+
+    @Test
     void theManualListsExactlyTheTable() throws IOException {
         List<String> rows = new ArrayList<>();
         for (OwnFlags.Setting each : OwnFlags.MEMBER) {
-            rows.add(each.definition().variable() + " | " + each.name() + " | " + each.initial());
+            rows.add((each.definition().variable() + " | " + each.name() + " | " + each.initial()).strip());
         }
         for (OwnFlags.LauncherVariable each : OwnFlags.LAUNCHER) {
             rows.add((each.name() + " | " + each.initial()).strip());

@@ -67,6 +67,11 @@ public final class IndexCursor {
         return true;
     }
 
+    /** Moves {@link #revision} to the current key's previous one, perhaps a tombstone; false if there is none. */
+    public boolean earlier() {
+        return leaf.read(slot, revision.main() - 1, revision);
+    }
+
     /** The current key. It shares memory with its neighbours in the index, so copy it before retaining it for long. */
     public Bytes key() {
         return leaf.key(slot);

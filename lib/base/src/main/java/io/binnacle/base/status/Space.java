@@ -19,6 +19,7 @@ public record Space(long liveBytes, long growthBytesPerHour, Duration trend, Lis
     /**
      * The current keys under a prefix.
      *
+     * @param name empty for all keys, while the store waits for a compaction
      * @param limitBytes what the operator allows it; 0 for no limit
      * @param refused whether the member refuses writes that would make it grow
      */

@@ -10,12 +10,14 @@ public final class RpcFailure extends Exception {
     private final Code code;
     private final String description;
     private final boolean untouched;
+    private final String explanation;
 
     private RpcFailure(Status status) {
         super(status.description(), null, false, false);
         this.code = status.code();
         this.description = status.description();
         this.untouched = status.untouched();
+        this.explanation = status.explanation();
     }
 
     public RpcFailure(Code code, String description) {
@@ -49,7 +51,7 @@ public final class RpcFailure extends Exception {
         if (code == Code.DEADLINE_EXCEEDED) return "context deadline exceeded";
         boolean known =
                 description.startsWith("etcdserver: ") && !description.equals("etcdserver: permission not given");
-        return known ? description : raw();
+        return (known ? description : raw()) + (explanation.isEmpty() ? "" : ": " + explanation);
     }
 
     /** The message in gRPC's format. */

@@ -42,6 +42,11 @@ record CallLoop(NettyLoop whole, Owner owner) implements Loop {
     }
 
     @Override
+    public void giveWay(Runnable step) {
+        whole.giveWay(new Task(step, owner));
+    }
+
+    @Override
     public Runnable elsewhere(Runnable work) {
         owner.asideBegins();
         Runnable reported = Loop.super.elsewhere(work);

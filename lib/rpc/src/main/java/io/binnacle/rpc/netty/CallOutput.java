@@ -142,7 +142,12 @@ final class CallOutput {
         connection.holds(-bytes);
         if (refill && queuedBytes <= connection.config().queueBytesLow() && !call.gone()) {
             refill = false;
-            call.loop().execute(call::resume); // not from within a write
+            // not from within a write
+            if (pulls()) {
+                call.loop().giveWay(call::resume);
+            } else {
+                call.loop().execute(call::resume);
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package io.binnacle.rpc.netty;
 
 import io.binnacle.rpc.Loop;
 import io.netty.channel.EventLoop;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +21,8 @@ final class NettyLoop implements Loop {
     private static final int CHUNK = 1024;
     private static final int TASKS_PER_TURN = 4096; // then yield to socket I/O
 
+    private static final long STEPS_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
+
     private final int index;
     private final int count;
     private final EventLoop eventLoop;
@@ -27,6 +30,10 @@ final class NettyLoop implements Loop {
     private final MpscUnboundedVarHandleArrayQueue<Runnable> tasks = new MpscUnboundedVarHandleArrayQueue<>(CHUNK);
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final Runnable drain = this::drain;
+    /** Steps that give way. A run of them is scheduled whenever there are any. */
+    private final ArrayDeque<Runnable> steps = new ArrayDeque<>();
+
+    private final Runnable runSteps = this::runSteps;
     private final Runnable turn = this::turnWheel;
     private final ArrayList<Flushable> dirty = new ArrayList<>();
     private final DeadlineWheel wheel = new DeadlineWheel(System.nanoTime(), this::failed);
@@ -70,6 +77,26 @@ final class NettyLoop implements Loop {
     public void execute(Runnable task) {
         tasks.offer(task);
         wake();
+    }
+
+    @Override
+    public void giveWay(Runnable step) {
+        if (steps.isEmpty()) scheduleSteps();
+        steps.add(step);
+    }
+
+    /** Netty runs queued tasks until there are none, but takes scheduled ones only after a look at the sockets. */
+    private void scheduleSteps() {
+        var unused = eventLoop.schedule(runSteps, 0, TimeUnit.NANOSECONDS);
+    }
+
+    private void runSteps() {
+        long began = nanoTime();
+        do {
+            run(steps.element()); // removed afterwards, so that a step that adds one schedules no second run
+            steps.remove();
+        } while (!steps.isEmpty() && nanoTime() - began < STEPS_NANOS);
+        if (!steps.isEmpty()) scheduleSteps();
     }
 
     private void wake() {

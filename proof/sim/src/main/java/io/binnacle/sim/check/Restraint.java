@@ -16,6 +16,9 @@ import java.util.Set;
 public final class Restraint {
 
     private static final Action[] ACTIONS = Action.values();
+    /** The quota of a run is too small for a reserve, so no prefix is ever refused. */
+    private static final Set<Action> FOR_SPACE = EnumSet.of(Action.DISARM, Action.DEFRAGMENT, Action.COMPACT);
+
     private static final Set<FaultKind> LOSSES = EnumSet.of(
             FaultKind.WIPE, FaultKind.STALE_COPY, FaultKind.ROLLBACK, FaultKind.BIT_FLIP, FaultKind.SUCCESSOR);
     private static final Set<FaultKind> LEARNERS =
@@ -26,9 +29,11 @@ public final class Restraint {
     }
 
     private final Set<FaultKind> struck;
+    private final boolean fillsUp;
 
-    /** Takes a live view of the kinds of fault that have happened so far. */
-    public Restraint(Set<FaultKind> struck) {
+    /** Takes a live view of the kinds of fault that have happened so far, and whether a client fills the quota. */
+    public Restraint(Set<FaultKind> struck, boolean fillsUp) {
+        this.fillsUp = fillsUp;
         this.struck = struck;
     }
 
@@ -39,7 +44,8 @@ public final class Restraint {
             if (autopilot.count(action) == 0) continue;
             boolean allowed = autopilot.settings().mode().compareTo(action.mode()) >= 0;
             if (action == Action.FENCE && !life.member().soundness().standsIn()) allowed = false; // no value rots
-            if (allowed && !Collections.disjoint(causes(action), struck)) continue;
+            boolean forSpace = fillsUp && FOR_SPACE.contains(action);
+            if (allowed && (forSpace || !Collections.disjoint(causes(action), struck))) continue;
             throw new Violation(
                     "autopilot",
                     "host " + life.host().number() + " in mode "
@@ -51,6 +57,7 @@ public final class Restraint {
     private static Set<FaultKind> causes(Action action) {
         return switch (action) {
             case FENCE, FETCH_DATABASE, REPLACE_DATABASE, DISARM_CORRUPT, UNFENCE -> EnumSet.of(FaultKind.ROT);
+            case REFUSE_PREFIX, ADMIT_PREFIX, LIMIT_PREFIX, DISARM, DEFRAGMENT, COMPACT -> Set.of();
             case HAND_OVER, SHED_CLIENTS ->
                 EnumSet.of(
                         FaultKind.SLOW_DISK,

@@ -11,6 +11,7 @@ public final class SpaceLog {
 
     private final List<Full> times = new ArrayList<>();
     private boolean full;
+    private boolean doubted;
 
     /** Whether a client is still freeing space. */
     public boolean isFull() {
@@ -21,9 +22,14 @@ public final class SpaceLog {
         full = now;
     }
 
+    /** Says that a member has asked to disarm. Its request may arrive at any time, so no later period is certain. */
+    public void doubt() {
+        doubted = true;
+    }
+
     /** Adds a finished period. */
     public void add(Full time) {
-        times.add(time);
+        if (!doubted) times.add(time);
     }
 
     /** All finished periods, in order. */

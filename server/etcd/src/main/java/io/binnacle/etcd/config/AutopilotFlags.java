@@ -6,10 +6,37 @@ import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads the autopilot's settings. */
 final class AutopilotFlags {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AutopilotFlags.class);
+
+    private static final Pattern LIMIT = Pattern.compile("(.+)=([1-9]\\d{0,17})([a-zA-Z]*)");
+    private static final Map<String, Long> UNITS = Map.of(
+            "",
+            1L,
+            "kB",
+            1_000L,
+            "MB",
+            1_000_000L,
+            "GB",
+            1_000_000_000L,
+            "KiB",
+            1L << 10,
+            "MiB",
+            1L << 20,
+            "GiB",
+            1L << 30);
+    /** Each put is compared with each prefix. */
+    private static final int LIMITS_MAX = 64;
 
     /** Less is surely a mistake, such as a number of seconds in a file, which counts as nanoseconds. */
     private static final long PATIENCE_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
@@ -22,8 +49,29 @@ final class AutopilotFlags {
             throw new ConfigError(
                     "--autopilot-patience must be at least 1s (set to " + GoDuration.format(patience) + ")");
         }
-        return new AutopilotSettings(
-                mode(flags.text("autopilot", AutopilotSettings.DEFAULT.mode().label())), patience);
+        Mode mode =
+                mode(flags.text("autopilot", AutopilotSettings.DEFAULT.mode().label()));
+        Map<String, Long> limits = limits(flags.text("prefix-limits", ""));
+        if (mode == Mode.OFF && !limits.isEmpty()) LOG.warn("--prefix-limits has no effect with --autopilot=off");
+        return new AutopilotSettings(mode, patience, limits);
+    }
+
+    private static Map<String, Long> limits(String text) throws ConfigError {
+        Map<String, Long> limits = new HashMap<>();
+        for (String item : text.isEmpty() ? new String[0] : text.split(",", -1)) {
+            Matcher limit = LIMIT.matcher(item.strip());
+            Long unit = limit.matches() ? UNITS.get(limit.group(3)) : null;
+            if (unit == null || Long.parseLong(limit.group(2)) > Long.MAX_VALUE / unit) {
+                throw new ConfigError("--prefix-limits: " + GoQuote.quote(item)
+                        + " is not PREFIX=SIZE, with a whole size above 0 in bytes, kB, MB, GB, KiB, MiB or GiB");
+            }
+            if (limits.put(limit.group(1), Long.parseLong(limit.group(2)) * unit) != null) {
+                throw new ConfigError("--prefix-limits names " + GoQuote.quote(limit.group(1)) + " twice");
+            }
+        }
+        if (limits.size() > LIMITS_MAX)
+            throw new ConfigError("--prefix-limits takes at most " + LIMITS_MAX + " prefixes");
+        return limits;
     }
 
     private static Mode mode(String word) throws ConfigError {

@@ -44,6 +44,11 @@ public final class OwnFlags {
                     "5m",
                     "How long another member must be silent, or a foreign learner wait, before the autopilot acts."),
             new Setting(
+                    "prefix-limits",
+                    FlagValue.TEXT,
+                    "",
+                    "What the keys and values under a prefix may take, such as '/registry/events/=500MB,/logs/=1GiB'."),
+            new Setting(
                     "keep-compiler-priority",
                     FlagValue.BOOL,
                     "false",

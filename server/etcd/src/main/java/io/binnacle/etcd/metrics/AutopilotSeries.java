@@ -1,11 +1,15 @@
 package io.binnacle.etcd.metrics;
 
 import io.binnacle.base.metrics.Series;
+import io.binnacle.base.status.Space.Prefix;
+import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.autopilot.Autopilot;
 import io.binnacle.member.wiring.WiredMember;
+import java.util.List;
+import java.util.function.ToLongFunction;
 
-/** Metrics for what the autopilot may do and has done. */
+/** Metrics for what the autopilot may do, has done and sees. */
 final class AutopilotSeries {
 
     private static final String ACTIONS = "binnacle_autopilot_actions_total";
@@ -25,7 +29,7 @@ final class AutopilotSeries {
                 () -> wired.repair().seesMismatch() ? 1 : 0);
     }
 
-    static void add(Series series, Autopilot autopilot) {
+    static void add(Series series, Autopilot autopilot, MemberCounts counts) {
         series.constant(
                 "binnacle_autopilot_mode",
                 "How much the member may do by itself. 1 for the 'mode' label with the current mode.",
@@ -37,5 +41,45 @@ final class AutopilotSeries {
                 Series.line(out, ACTIONS, "action=\"" + action.label() + "\"", (double) autopilot.count(action));
             }
         });
+        series.read(
+                "binnacle_writes_held_total",
+                "counter",
+                "Writes that waited before they were proposed, so that others could pass.",
+                counts.heldWrites::sum);
+        series.read(
+                "binnacle_prefix_refusals_total",
+                "counter",
+                "Writes that were refused because of their prefix.",
+                counts.prefixRefusals::sum);
+        series.family(out -> prefixes(out, autopilot.status().space().prefixes()));
+    }
+
+    private static void prefixes(StringBuilder out, List<Prefix> all) {
+        gauge(
+                out,
+                "binnacle_prefix_bytes",
+                "What the current keys and values under a prefix take.",
+                all,
+                Prefix::bytes);
+        gauge(
+                out,
+                "binnacle_prefix_limit_bytes",
+                "What they may take.",
+                all.stream().filter(prefix -> prefix.limitBytes() > 0).toList(),
+                Prefix::limitBytes);
+        gauge(
+                out,
+                "binnacle_prefix_refused",
+                "1 while writes that would make a prefix grow are refused.",
+                all.stream().filter(Prefix::refused).toList(),
+                prefix -> 1);
+    }
+
+    private static void gauge(
+            StringBuilder out, String name, String help, List<Prefix> prefixes, ToLongFunction<Prefix> value) {
+        if (!prefixes.isEmpty()) Series.head(out, name, "gauge", help);
+        for (Prefix each : prefixes) {
+            Series.line(out, name, "prefix=\"" + Series.escaped(each.name()) + "\"", (double) value.applyAsLong(each));
+        }
     }
 }

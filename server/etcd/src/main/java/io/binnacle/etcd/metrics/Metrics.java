@@ -69,8 +69,13 @@ public final class Metrics {
                 "Number of WAL syncs required by entries, terms or votes.",
                 member.agents()::logSyncs);
         disk(member);
-        AutopilotSeries.add(series, member.autopilot());
         AutopilotSeries.damage(series, wired);
+        AutopilotSeries.add(series, member.autopilot(), member.counts());
+        series.read(
+                "binnacle_alarms",
+                "gauge",
+                "Current number of alarms in the cluster.",
+                () -> member.alarms().active().raised().size());
         series.read(
                 "binnacle_leases",
                 "gauge",

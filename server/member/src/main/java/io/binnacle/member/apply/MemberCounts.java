@@ -51,6 +51,10 @@ public final class MemberCounts {
     public final LongAdder lateHeartbeats = new LongAdder();
     /** Transfers of leadership that this member began because of its disk. */
     public final LongAdder slowDiskTransfers = new LongAdder();
+    /** Writes that waited before they were proposed. */
+    public final LongAdder heldWrites = new LongAdder();
+    /** Writes that were refused because of their prefix. */
+    public final LongAdder prefixRefusals = new LongAdder();
     /** Watch streams that ended because an incoming message could not be read. */
     public final LongAdder watchReceiveFailures = new LongAdder();
     /** Keep-alive streams that ended for the same reason. */

@@ -5,6 +5,18 @@ import java.util.concurrent.TimeUnit;
 
 /** The kinds of action, each with the least mode that allows it and the seconds that must pass between two. */
 public enum Action {
+    /** Writes that would make a prefix grow into the last tenth of the quota are refused. */
+    REFUSE_PREFIX(Mode.SELF, 0),
+    /** Those refusals end. */
+    ADMIT_PREFIX(Mode.SELF, 5),
+    /** A prefix reaches the limit that the operator gave it. */
+    LIMIT_PREFIX(Mode.SELF, 10),
+    /** A NOSPACE alarm is cleared. */
+    DISARM(Mode.SELF, 5),
+    /** Free pages are given back to the file system. */
+    DEFRAGMENT(Mode.SELF, 10),
+    /** History that has filled the quota is discarded. */
+    COMPACT(Mode.FULL, 1),
     /** A leader whose disk is slow or has stalled transfers leadership. */
     HAND_OVER(Mode.SELF, 1),
     /** A member whose database is damaged refuses its clients. */

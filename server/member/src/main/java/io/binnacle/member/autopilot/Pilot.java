@@ -19,4 +19,12 @@ public interface Pilot<O, D extends Decision> {
 
     /** Begins an action that was allowed and recorded. If it fails, a later observation will show that. */
     void act(D decision);
+
+    /** Whether the next look cannot wait for its period. Asked in every turn of the core, so it must be cheap. */
+    default boolean isUrgent() {
+        return false;
+    }
+
+    /** Called at the end of each look, whether it led to an action or not. */
+    default void looked() {}
 }

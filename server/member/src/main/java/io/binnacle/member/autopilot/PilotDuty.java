@@ -3,7 +3,7 @@ package io.binnacle.member.autopilot;
 import io.binnacle.io.Agent;
 
 /**
- * The core agent that lets a pilot take at most one action per period.
+ * The core agent that lets a pilot look once per period, and take at most one action.
  *
  * @param <O> what the pilot observes
  * @param <D> what it decides
@@ -34,11 +34,11 @@ public final class PilotDuty<O, D extends Decision> implements Agent {
     @Override
     public int doWork() {
         long now = autopilot.clock().nanoTime();
-        if (now - dueNanos < 0) return 0;
+        if (now - dueNanos < 0 && !pilot.isUrgent()) return 0;
         dueNanos = now + periodNanos;
         D decision = pilot.decide(pilot.observe());
-        if (decision == null || !autopilot.take(decision.action(), decision.reason())) return 0;
-        pilot.act(decision);
+        if (decision != null && autopilot.take(decision.action(), decision.reason())) pilot.act(decision);
+        pilot.looked();
         return 1;
     }
 

@@ -157,6 +157,11 @@ public final class Consensus implements Agent {
         return pending.size();
     }
 
+    /** The bytes of those proposals. */
+    public long pendingBytes() {
+        return pending.reservedBytes();
+    }
+
     /** Whether apply is so far behind the commit index that new requests are refused. */
     public boolean overloaded() {
         return overloaded(false);

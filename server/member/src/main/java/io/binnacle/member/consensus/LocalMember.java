@@ -50,6 +50,7 @@ public final class LocalMember {
     private final MemberDatabase database;
     private final CountDownLatch ready = new CountDownLatch(1);
     private volatile boolean closed;
+    private volatile boolean lackedSpace;
 
     /** Builds the parts of a member, which they may keep but cannot use until its agents run. */
     @FunctionalInterface
@@ -259,6 +260,7 @@ public final class LocalMember {
                 .addKeyValue("cluster-id", Member.hex(clusterId))
                 .addKeyValue("publish-timeout", GoDuration.format(setup.timing().requestTimeoutNanos()))
                 .log("published local member to cluster through raft");
+        if (alarms().active().noSpace()) lackedSpace = true;
         ready.countDown();
     }
 
@@ -274,8 +276,14 @@ public final class LocalMember {
         parts.backend().close();
     }
 
+    /** Whether it has raised NOSPACE, or started under one. If not, an alarm in its name was raised by hand. */
+    public boolean hasLackedSpace() {
+        return lackedSpace;
+    }
+
     /** Raises this member's NOSPACE alarm. */
     public void raiseNoSpace(Consumer<Outcome> then) {
+        lackedSpace = true;
         Bytes request = Bytes.of(AlarmRequest.newBuilder()
                 .setAction(AlarmRequest.AlarmAction.ACTIVATE)
                 .setMemberID(id)

@@ -57,6 +57,11 @@ final class PendingCalls {
         return false;
     }
 
+    /** The bytes of all reservations. Thread-safe. */
+    long reservedBytes() {
+        return bytes.get();
+    }
+
     /** Releases the reservation of an entry whose call will not be added. Thread-safe. */
     void free(Bytes entry) {
         bytes.addAndGet(-entry.length());

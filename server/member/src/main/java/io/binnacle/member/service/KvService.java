@@ -54,12 +54,17 @@ public final class KvService {
     /** Reading this many keys blocks an event loop for about a millisecond. */
     public static final int LOOP_KEYS_MAX = 10_000;
 
+    /** A read of more keys is a list, and gives way to other requests. */
+    private static final int PROMPT_KEYS_MAX = 16;
+
     private final Services services;
     private final LongReads longReads;
+    private final Writes writes;
 
     /** Creates the service for a member. Reads of more than {@code loopKeysMax} keys run off the event loops. */
     public KvService(Services services, Offload offload, int loopKeysMax) {
         this.services = services;
+        this.writes = new Writes(services);
         this.longReads = new LongReads(offload, loopKeysMax);
     }
 
@@ -90,9 +95,17 @@ public final class KvService {
         call.reads(UnaryCall.Reading.RANGE);
         call.trace().begins("RANGE", message);
         if (request.serializable()) {
+            readInTurn(call, request);
+        } else {
+            services.afterBarrier(call, () -> readInTurn(call, request));
+        }
+    }
+
+    private void readInTurn(UnaryCall call, Range request) {
+        if (KvExecutor.keysToVisit(services.member().published().kv(), request) <= PROMPT_KEYS_MAX) {
             readRange(call, request);
         } else {
-            services.afterBarrier(call, () -> readRange(call, request));
+            call.loop().giveWay(() -> readRange(call, request));
         }
     }
 
@@ -158,31 +171,27 @@ public final class KvService {
 
     private void put(UnaryCall call, Bytes message) {
         Put request = Put.decode(message);
-        if (!services.hasRoom(call, Quota.costOf(request)) || refused(call, RequestCheck.put(request))) return;
-        log(call, Kind.PUT, request::encoded);
+        long cost = Quota.costOf(request);
+        writes.inTurn(call, request, cost, () -> {
+            if (!writes.fits(call, request, cost) || refused(call, RequestCheck.put(request))) return;
+            log(call, Kind.PUT, request::encoded);
+        });
     }
 
     private void deleteRange(UnaryCall call, Bytes message) {
         DeleteRange request = DeleteRange.decode(message);
         if (refused(call, RequestCheck.deleteRange(request))) return;
-        log(call, Kind.DELETE_RANGE, request::encoded);
+        writes.inTurn(call, request, 0, () -> log(call, Kind.DELETE_RANGE, request::encoded));
     }
 
     private void txn(UnaryCall call, Bytes message) {
         Txn request = Txn.decode(message);
-        if (!services.hasRoom(call, Quota.costOf(request))
-                || refused(call, RequestCheck.txn(request, services.maxTxnOps()))) {
-            return;
-        }
         if (!RequestCheck.readOnly(request)) {
-            boolean guarded = TxnGuard.isNeeded(services.member().membership().clusterVersion(), request);
-            if (guarded) {
-                logGuarded(call, request);
-            } else {
-                log(call, Kind.TXN, request::encoded);
-            }
+            long cost = Quota.costOf(request);
+            writes.inTurn(call, request, cost, () -> writeTxn(call, request, cost));
             return;
         }
+        if (refused(call, RequestCheck.txn(request, services.maxTxnOps()))) return;
         call.reads(UnaryCall.Reading.TXN);
         call.trace().begins("TXN", message);
         services.member()
@@ -190,9 +199,26 @@ public final class KvService {
                 .store
                 .ended(request.compares().size() + request.success().size(), 0, 0, 0);
         if (RequestCheck.serializable(request)) {
+            readInTurn(call, request);
+        } else {
+            services.afterBarrier(call, () -> readInTurn(call, request));
+        }
+    }
+
+    private void readInTurn(UnaryCall call, Txn request) {
+        if (KvExecutor.keysToVisit(services.member().published().kv(), request) <= PROMPT_KEYS_MAX) {
             readTxn(call, request);
         } else {
-            services.afterBarrier(call, () -> readTxn(call, request));
+            call.loop().giveWay(() -> readTxn(call, request));
+        }
+    }
+
+    private void writeTxn(UnaryCall call, Txn request, long cost) {
+        if (!writes.fits(call, request, cost) || refused(call, RequestCheck.txn(request, services.maxTxnOps()))) return;
+        if (TxnGuard.isNeeded(services.member().membership().clusterVersion(), request)) {
+            logGuarded(call, request);
+        } else {
+            log(call, Kind.TXN, request::encoded);
         }
     }
 

@@ -92,6 +92,10 @@ final class RangeStreamCall implements CallReceiver {
 
     @Override
     public void writable() {
+        call.loop().giveWay(this::fill);
+    }
+
+    private void fill() {
         while (stream != null && !aside && !call.ended() && call.writable()) step(Check.present(stream));
     }
 

@@ -14,6 +14,7 @@ import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.consensus.LinearizableRead;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.Published;
+import io.binnacle.member.space.SpaceGuard;
 import io.binnacle.mvcc.ResponseBody;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallReceiver;
@@ -39,6 +40,7 @@ public final class Services {
     private final Identities identities;
     private final AnonymousCalls anonymous;
     private final CallEnds ends;
+    private final SpaceGuard space;
     private final Traffic traffic;
     private final ClientRequests clients = new ClientRequests();
     /** The cached result of {@link #isLearner}, valid until the membership changes. */
@@ -54,6 +56,7 @@ public final class Services {
         this.maxTxnOps = maxTxnOps;
         this.lastCheck = new LearnerCheck(null, false);
         this.anonymous = new AnonymousCalls(member);
+        this.space = new SpaceGuard(member);
         this.ends = new CallEnds(member.clock(), slowNanos);
         this.traffic = new Traffic(identities);
     }
@@ -70,6 +73,11 @@ public final class Services {
     /** Request counts by client version. */
     public ClientRequests clients() {
         return clients;
+    }
+
+    /** What judges writes by their prefix. */
+    public SpaceGuard space() {
+        return space;
     }
 
     LocalMember member() {

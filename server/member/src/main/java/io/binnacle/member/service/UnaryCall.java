@@ -12,6 +12,7 @@ import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Wraps the transport's unary call: validates the message, passes it to the handler, and observes completion so that
@@ -34,6 +35,7 @@ final class UnaryCall implements ForwardingCall {
     private long responseBytes;
     private Reading reading = Reading.NOTHING;
     private boolean over;
+    private @Nullable Ending ending;
     private volatile boolean left;
 
     /** The kind of read a call performs without going through the Raft log. */
@@ -43,6 +45,12 @@ final class UnaryCall implements ForwardingCall {
         TXN
     }
 
+    /** Hears how a call has ended. */
+    @FunctionalInterface
+    interface Ending {
+        void ended(boolean succeeded);
+    }
+
     UnaryCall(Services services, Call call, StrictWalk walk, Predicate<Bytes> onLearner, Services.Unary then) {
         this.services = services;
         this.call = call;
@@ -50,6 +58,23 @@ final class UnaryCall implements ForwardingCall {
         this.onLearner = onLearner;
         this.then = then;
         this.beganNanos = call.loop().nanoTime();
+    }
+
+    /** When the call arrived, by its loop's clock. */
+    long beganNanos() {
+        return beganNanos;
+    }
+
+    /** Sets who hears, once, that the call has finished or was cancelled. */
+    void onEnd(Ending listener) {
+        ending = listener;
+    }
+
+    /** Tells that listener now. */
+    void tellEnd(boolean succeeded) {
+        Ending listener = ending;
+        ending = null;
+        if (listener != null) listener.ended(succeeded);
     }
 
     /** The client's message. */
@@ -98,6 +123,7 @@ final class UnaryCall implements ForwardingCall {
         public void cancelled(Status why) {
             // a proposal cannot be withdrawn; the ended call ignores its outcome
             call.left = true;
+            call.tellEnd(false);
         }
     }
 
@@ -141,6 +167,7 @@ final class UnaryCall implements ForwardingCall {
 
     @Override
     public void finish(Status status, Metadata trailers) {
+        tellEnd(status.ok());
         call.finish(status, trailers);
         if (over) return;
         over = true;

@@ -49,6 +49,7 @@ import io.binnacle.member.service.MaintenanceService;
 import io.binnacle.member.service.Services;
 import io.binnacle.member.service.TrafficPage;
 import io.binnacle.member.service.WatchService;
+import io.binnacle.member.space.SpacePilot;
 import io.binnacle.member.start.Place;
 import io.binnacle.member.start.RejoinFile;
 import io.binnacle.member.start.RepairingStart;
@@ -171,6 +172,7 @@ public final class WiredMember {
         all.add(new MembershipLog(member));
         all.add(new VersionMonitor(member, others, wanted.downgradeCheckNanos()));
         all.add(new HashMonitor(member, others, offload, wanted.keysCheckNanos(), wanted.compactionsCheckNanos()));
+        all.add(SpacePilot.duty(member, services.space(), offload));
         AutoCompactor.duty(member, wanted.compaction()).ifPresent(all::add);
         RejoinFile rejoin = new RejoinFile(host.world().disk(), member.setup());
         if (rejoin.exists()) all.add(new RejoinEnd(member, rejoin));

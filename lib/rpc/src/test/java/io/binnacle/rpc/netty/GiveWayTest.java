@@ -1,0 +1,42 @@
+package io.binnacle.rpc.netty;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.rpc.Loop;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class GiveWayTest {
+
+    @Test
+    void longStepsRunInOrderLetOtherWorkPassAndSurviveAFailure() throws Exception {
+        List<Integer> done = new ArrayList<>();
+        CompletableFuture<Integer> passedAfter = new CompletableFuture<>();
+        CompletableFuture<List<Integer>> all = new CompletableFuture<>();
+        CompletableFuture<Throwable> failure = new CompletableFuture<>();
+        try (RpcLoops loops = RpcLoops.start(1, "steps-loop", failure::complete)) {
+            Loop loop = loops.loops().getFirst();
+            loop.execute(() -> {
+                loop.giveWay(() -> {
+                    loop.execute(() -> passedAfter.complete(done.size()));
+                    throw new IllegalStateException("one step fails");
+                });
+                IntStream.range(0, 20)
+                        .forEach(step -> loop.giveWay(() -> {
+                            long began = loop.nanoTime();
+                            while (loop.nanoTime() - began < 200_000) Thread.onSpinWait();
+                            done.add(step);
+                        }));
+                loop.giveWay(() -> loop.giveWay(() -> all.complete(List.copyOf(done))));
+            });
+
+            assertThat(all.get(1, TimeUnit.MINUTES)).hasSize(20).isSorted();
+            assertThat(passedAfter.get(1, TimeUnit.MINUTES)).isLessThanOrEqualTo(1);
+            assertThat(failure.get(1, TimeUnit.MINUTES)).hasMessage("one step fails");
+        }
+    }
+}

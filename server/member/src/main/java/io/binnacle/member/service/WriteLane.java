@@ -1,0 +1,152 @@
+package io.binnacle.member.service;
+
+import io.binnacle.api.kv.Op;
+import io.binnacle.api.kv.Put;
+import io.binnacle.api.kv.Txn;
+import io.binnacle.base.HeapShares;
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.autopilot.Mode;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.space.Keys;
+import io.binnacle.member.space.SpaceGuard;
+import java.util.ArrayDeque;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Where ordinary writes wait, in order, before they are proposed: for room in the {@link WriteWindow}, or for the
+ * {@link SpaceGuard}. Writes to vital keys pass them. The window applies only while the store has leases that a flood
+ * could starve. Owned by one event loop.
+ */
+final class WriteLane {
+
+    private static final int VITAL_BYTES_MAX = 16 << 10;
+    /** What a waiting call holds beside its message. */
+    private static final int CALL_BYTES = 512;
+
+    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
+    private record Write(UnaryCall call, Op op, long costBytes, Runnable propose) {
+        int bytes() {
+            return call.requestMessage().length();
+        }
+    }
+
+    private final LocalMember member;
+    private final SpaceGuard space;
+    private final WriteWindow window;
+    private final ArrayDeque<Write> waiting = new ArrayDeque<>();
+    private long waitingBytes;
+    private boolean paces;
+    private long nextLookNanos;
+    private boolean advancing;
+    private boolean retryScheduled;
+
+    WriteLane(LocalMember member, SpaceGuard space, long nowNanos) {
+        this.member = member;
+        this.space = space;
+        this.window = new WriteWindow(nowNanos);
+        this.nextLookNanos = nowNanos;
+    }
+
+    /** Runs {@code propose} when it is the write's turn, usually at once, or else ends the call. */
+    void enter(UnaryCall call, Op op, long costBytes, Runnable propose) {
+        if (call.beganNanos() - nextLookNanos >= 0) look(call.beganNanos());
+        boolean free = !paces && waiting.isEmpty() && !space.holds(op, costBytes);
+        if (free || (call.requestMessage().length() <= VITAL_BYTES_MAX && isVital(op))) {
+            propose.run();
+            return;
+        }
+        Write write = new Write(call, op, costBytes, propose);
+        if (waiting.isEmpty() && mayBegin(write)) {
+            begin(write);
+            return;
+        }
+        long room = HeapShares.PROCESS.proposalBytes() - member.consensus().pendingBytes();
+        if (!waiting.isEmpty()
+                && waitingBytes + write.bytes() > room / call.loop().count()) {
+            Services.refuse(call, Refusal.TOO_MANY_REQUESTS);
+            return;
+        }
+        waiting.add(write);
+        waitingBytes += CALL_BYTES + write.bytes();
+        member.counts().heldWrites.increment();
+    }
+
+    private void look(long nowNanos) {
+        nextLookNanos = nowNanos + LOOK_NANOS;
+        paces = member.autopilot().settings().mode() != Mode.OFF
+                && (!member.leases().all().isEmpty()
+                        || Keys.hasLeases(member.published().kv().index()));
+    }
+
+    /** Kubernetes writes one key in each transaction. */
+    private static boolean isVital(Op op) {
+        Op only = op instanceof Txn txn && txn.success().size() == 1
+                ? txn.success().getFirst()
+                : op;
+        return only instanceof Put put && Keys.isVital(put.key());
+    }
+
+    /** If not, something will advance the lane: the end of a write in the window, or a timer. */
+    private boolean mayBegin(Write write) {
+        if (paces && !window.hasRoom()) return false;
+        if (!space.holds(write.op(), write.costBytes())) return true;
+        if (!retryScheduled) {
+            retryScheduled = true;
+            write.call().loop().schedule(this::retry, RETRY_NANOS);
+        }
+        return false;
+    }
+
+    private void retry() {
+        retryScheduled = false;
+        advance();
+    }
+
+    private void begin(Write write) {
+        int bytes = write.bytes();
+        long began = write.call().loop().nanoTime();
+        window.began(bytes);
+        write.call().onEnd(succeeded -> {
+            if (succeeded) {
+                long now = write.call().loop().nanoTime();
+                window.ended(bytes, now - began, !waiting.isEmpty(), now);
+            } else {
+                window.dropped(bytes);
+            }
+            advance();
+        });
+        try {
+            write.propose().run();
+        } catch (RuntimeException | Error thrown) { // fails this call, and not the one whose end let it begin
+            write.call().loop().execute(() -> {
+                throw thrown;
+            });
+            write.call().tellEnd(false);
+        }
+    }
+
+    private void advance() {
+        if (advancing) return; // a write that is refused ends within this loop
+        advancing = true;
+        try {
+            for (Write next = waiting.peek(); next != null; next = waiting.peek()) {
+                UnaryCall call = next.call();
+                long waitedNanos = call.loop().nanoTime() - call.beganNanos();
+                boolean over =
+                        call.ended() || waitedNanos >= member.setup().timing().requestTimeoutNanos();
+                if (!over && !mayBegin(next)) return;
+                waiting.remove();
+                waitingBytes -= CALL_BYTES + next.bytes();
+                if (!over) {
+                    begin(next);
+                } else if (!call.ended()) {
+                    Services.refuse(call, Refusal.TIMEOUT);
+                }
+            }
+        } finally {
+            advancing = false;
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.binnacle.member.service;
+
+import io.binnacle.api.kv.Op;
+import io.binnacle.api.kv.Put;
+import io.binnacle.api.kv.Txn;
+import io.binnacle.member.apply.Identity;
+import io.binnacle.member.apply.Permissions;
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.rpc.Metadata;
+import io.binnacle.rpc.Status;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Decides when a client's write is proposed, and whether there is space for it. Runs on the call's event loop. */
+final class Writes {
+
+    /** The trailer that explains a refusal, percent-encoded like the status message. */
+    private static final String EXPLANATION = "binnacle-explanation";
+
+    private final Services services;
+    private final LocalMember member;
+    /** By the index of their loops. */
+    private final Map<Integer, WriteLane> lanes = new ConcurrentHashMap<>();
+
+    Writes(Services services) {
+        this.services = services;
+        this.member = services.member();
+    }
+
+    /** Runs {@code propose} when it is the write's turn, usually at once, or else ends the call. */
+    void inTurn(UnaryCall call, Op write, long costBytes, Runnable propose) {
+        WriteLane lane = lanes.get(call.loop().index());
+        if (lane == null) {
+            lane = new WriteLane(member, services.space(), call.beganNanos());
+            lanes.put(call.loop().index(), lane);
+        }
+        lane.enter(call, write, costBytes, propose);
+    }
+
+    /** Rejects the call unless its prefix and the database have space. A full prefix raises no alarm. */
+    boolean fits(UnaryCall call, Op write, long costBytes) {
+        if (costBytes > 0 && services.space().isAlert() && isPermitted(call, write)) {
+            String prefix = services.space().refusal(write);
+            if (prefix != null) {
+                refuse(call, prefix);
+                return false;
+            }
+        }
+        return services.hasRoom(call, costBytes);
+    }
+
+    /** A write that apply will deny must neither use up a limit nor learn of one. */
+    private boolean isPermitted(UnaryCall call, Op write) {
+        Identity who = services.identities().of(call);
+        if (who == null) return false;
+        Permissions permissions = new Permissions(member.published().auth(), member.leases());
+        return (write instanceof Put put ? permissions.put(who, put) : permissions.txn(who, (Txn) write)) == null;
+    }
+
+    /** etcd's Go client, which sends its version, knows the error only by its exact text. */
+    private void refuse(UnaryCall call, String prefix) {
+        member.counts().prefixRefusals.increment();
+        String why = prefix.isEmpty() ? "the store waits for a compaction" : "the prefix " + prefix + " is full";
+        Status plain = RefusalStatus.of(Refusal.NO_SPACE);
+        boolean exact = call.headers().raw("client-api-version") != null;
+        String encoded =
+                URLEncoder.encode(why, StandardCharsets.UTF_8).replace('+', ' ').replace("%2F", "/");
+        call.finish(
+                exact ? plain : new Status(plain.code(), plain.message() + ": " + why),
+                Metadata.of(EXPLANATION, encoded));
+    }
+}

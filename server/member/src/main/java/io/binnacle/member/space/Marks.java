@@ -1,0 +1,56 @@
+package io.binnacle.member.space;
+
+/**
+ * The levels of use at which something changes.
+ *
+ * @param quotaBytes negative for none, and then no level is ever reached
+ */
+record Marks(long quotaBytes) {
+
+    /** A tenth of less would not hold the requests that are under way. Such a quota fills up as etcd's does. */
+    private static final long RESERVE_FROM_BYTES = 8_000_000;
+
+    private static final int STEPS = 40;
+
+    /** Whether the last tenth is kept from a prefix that grows without end. */
+    boolean hasReserve() {
+        return quotaBytes >= RESERVE_FROM_BYTES;
+    }
+
+    /** Below this, nothing is near. */
+    long calm() {
+        return steps(28);
+    }
+
+    /** Below this, a refusal is lifted. */
+    long relieved() {
+        return steps(32);
+    }
+
+    /** Where the reserve begins. */
+    long reserve() {
+        return steps(36);
+    }
+
+    /** Where half of the reserve is gone. */
+    long critical() {
+        return steps(38);
+    }
+
+    /** The next level in the reserve, at which writes wait for the pilot's judgement. */
+    long nextAbove(long bytes) {
+        for (int step = 36; step < STEPS && hasReserve(); step++) {
+            if (bytes < steps(step)) return steps(step);
+        }
+        return Long.MAX_VALUE;
+    }
+
+    /** The quota divided by this. */
+    long part(int divisor) {
+        return quotaBytes < 0 ? Long.MAX_VALUE : quotaBytes / divisor;
+    }
+
+    private long steps(int count) {
+        return quotaBytes < 0 ? Long.MAX_VALUE : quotaBytes / STEPS * count;
+    }
+}

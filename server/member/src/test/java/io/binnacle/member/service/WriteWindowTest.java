@@ -1,0 +1,37 @@
+package io.binnacle.member.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.IntSummaryStatistics;
+import java.util.function.IntToLongFunction;
+import org.junit.jupiter.api.Test;
+
+class WriteWindowTest {
+    private static final long MICRO = 1_000;
+
+    /** The sizes of the batches in a minute of flood, where a batch takes the given time. */
+    private static IntSummaryStatistics batches(IntToLongFunction nanosOf) {
+        WriteWindow window = new WriteWindow(0);
+        IntSummaryStatistics sizes = new IntSummaryStatistics();
+        for (long now = 0; now < 60_000_000 * MICRO; ) {
+            int size = 0;
+            for (; window.hasRoom(); size++) window.began(0);
+            long took = nanosOf.applyAsLong(size);
+            now += took;
+            for (int at = 0; at < size; at++) window.ended(0, took, true, now);
+            sizes.accept(size);
+        }
+        return sizes;
+    }
+
+    @Test
+    void onAFastDiskTheWindowStaysNarrowHoweverLongTheFloodLasts() {
+        assertThat(batches(size -> 300 * MICRO + size * 50 * MICRO).getMax()).isLessThan(250);
+    }
+
+    @Test
+    void onASlowDiskItOpensWide() {
+        assertThat(batches(size -> 10_000 * MICRO + size * 10 * MICRO).getAverage())
+                .isGreaterThan(700);
+    }
+}
