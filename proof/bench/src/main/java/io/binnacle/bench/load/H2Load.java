@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.HdrHistogram.Histogram;
@@ -41,6 +42,16 @@ public final class H2Load implements Load {
 
     @Override
     public LoadResult run(ServerProcess server, long requests) throws IOException, InterruptedException {
+        return run(server, "--requests=" + requests, ended -> requests);
+    }
+
+    /** Sends requests for this long. Those that are open at the end do not count. */
+    public LoadResult runFor(ServerProcess server, long millis) throws IOException, InterruptedException {
+        return run(server, "--duration=" + millis + "ms", ended -> ended);
+    }
+
+    private LoadResult run(ServerProcess server, String extent, LongUnaryOperator requests)
+            throws IOException, InterruptedException {
         Path body = Files.createTempFile("bench-body", ".bin");
         Path log = Files.createTempFile("bench-h2load", ".tsv");
         try {
@@ -48,8 +59,7 @@ public final class H2Load implements Load {
             String output = Tool.run(
                     List.of(
                             "h2load",
-                            "-n",
-                            Long.toString(requests),
+                            extent,
                             "-c",
                             Integer.toString(connections),
                             "-m",
@@ -68,7 +78,8 @@ public final class H2Load implements Load {
                             "http://127.0.0.1:" + server.clientPort() + "/"
                                     + request.method().path()),
                     SECONDS_MAX);
-            return result(output, latencies(log), requests);
+            Histogram latencies = latencies(log);
+            return result(output, latencies, requests.applyAsLong(latencies.getTotalCount()));
         } finally {
             Files.delete(body);
             Files.delete(log);

@@ -18,6 +18,10 @@ public enum Method {
     TXN("etcdserverpb.KV/Txn", MethodDescriptor.MethodType.UNARY),
     /** KV.Compact. */
     COMPACT("etcdserverpb.KV/Compact", MethodDescriptor.MethodType.UNARY),
+    /** Lease.LeaseGrant. */
+    LEASE_GRANT("etcdserverpb.Lease/LeaseGrant", MethodDescriptor.MethodType.UNARY),
+    /** Lease.LeaseKeepAlive. */
+    KEEP_ALIVE("etcdserverpb.Lease/LeaseKeepAlive", MethodDescriptor.MethodType.BIDI_STREAMING),
     /** Maintenance.Status. */
     STATUS("etcdserverpb.Maintenance/Status", MethodDescriptor.MethodType.UNARY),
     /** Maintenance.HashKV. */

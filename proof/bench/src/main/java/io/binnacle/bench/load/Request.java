@@ -86,6 +86,13 @@ public final class Request {
         return new Request(Method.COMPACT, writer.take());
     }
 
+    /** A request whose first fields are numbers, such as a lease's time to live and its id. */
+    public static Request ofNumbers(Method method, long... numbers) {
+        ProtoWriter writer = new ProtoWriter(32);
+        for (int at = 0; at < numbers.length; at++) writer.varintField(at + 1, numbers[at]);
+        return new Request(method, writer.take(), -1);
+    }
+
     /** A request without fields. */
     public static Request empty(Method method) {
         return new Request(method, Bytes.EMPTY);

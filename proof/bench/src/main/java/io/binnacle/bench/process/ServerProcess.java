@@ -136,7 +136,7 @@ public final class ServerProcess implements AutoCloseable {
         while (System.nanoTime() - startNanos < TimeUnit.SECONDS.toNanos(START_SECONDS_MAX)) {
             if (!process.isAlive()) break;
             try {
-                if (LoopbackHttp.get(clientPort(), "/health").startsWith("HTTP/1.1 200")) {
+                if (isHealthy()) {
                     servingNanos = System.nanoTime() - startNanos;
                     return;
                 }
@@ -159,6 +159,11 @@ public final class ServerProcess implements AutoCloseable {
      */
     public long servingNanos() {
         return servingNanos;
+    }
+
+    /** Asks {@code /health}, on a new connection. */
+    public boolean isHealthy() throws IOException {
+        return LoopbackHttp.get(clientPort(), "/health").startsWith("HTTP/1.1 200");
     }
 
     /** The port that clients use. */

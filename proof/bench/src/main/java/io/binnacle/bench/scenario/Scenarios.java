@@ -115,6 +115,7 @@ public final class Scenarios {
                 new YoungMember("young-million", 500, KEY_SPACE),
                 new MillionKeys(),
                 new Lists(),
+                new Floods(),
                 new SlowReaders(),
                 new Logins(),
                 new ManyWatchers(),
