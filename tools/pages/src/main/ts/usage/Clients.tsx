@@ -20,7 +20,7 @@ const RANGE: Column<{ key: string; rangeEnd: string }> = {
   look: "wide",
   cell: ({ key, rangeEnd }) => (
     <span title={rangeEnd && `Up to ${rangeEnd}`}>
-      <KeyName name={key} />
+      {key === "\0" ? "All keys" : <KeyName name={key.replaceAll("\0", "\\x00")} />}
       {rangeEnd && "…"}
     </span>
   ),
