@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -145,7 +146,7 @@ public final class Database implements Closeable {
     public boolean authEnabled() throws IOException {
         return BoltAccess.get(path, () -> {
             BoltBucket auth = state.bucket(Bucket.AUTH.bucketName());
-            return auth != null && Bytes.of(new byte[] {1}).equals(auth.get(Bytes.utf8("authEnabled")));
+            return auth != null && Objects.equals(Bytes.of(new byte[] {1}), auth.get(Bytes.utf8("authEnabled")));
         });
     }
 

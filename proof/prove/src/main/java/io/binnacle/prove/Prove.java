@@ -118,7 +118,7 @@ public final class Prove {
         boolean proved = true;
         for (Proof proof : options.proofs) {
             boolean chosen = !options.server.isEmpty() || !options.rows.equals(IncidentsProof.rows());
-            proved &= proof == Proof.INCIDENTS && chosen
+            proved &= (proof == Proof.INCIDENTS && chosen)
                     ? playSome(server.orElseThrow(), options)
                     : run(proof, server.orElseThrow(), options);
         }

@@ -36,7 +36,10 @@ class RepairTest {
     private static final long MANY_ROUNDS = 20 * SECOND;
     private static final AutopilotSettings OFF = new AutopilotSettings(Mode.OFF, SECOND);
 
+    @SuppressWarnings("NullAway.Init") // each test starts its own
     private Rotten cluster;
+
+    @SuppressWarnings("NullAway.Init") // the same
     private Script script;
 
     @BeforeAll

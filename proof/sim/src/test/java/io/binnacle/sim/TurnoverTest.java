@@ -166,11 +166,9 @@ class TurnoverTest {
 
     @Test
     void anAddressIsKeptWhileTheMemberAnswersThereAndNotChangedToOneWhereItDoesNot() {
-        String move = """
+        String petition = """
             {"petition":"move","member":"%x","from":["%s"],"peerURLs":["%s"],"insists":true}\
-            """;
-
-        String petition = move.formatted(old, Setups.peerUrl(3), ELSEWHERE);
+            """.formatted(old, Setups.peerUrl(3), ELSEWHERE);
 
         assertThat(post(PeerGuard.headers(clusterId()), petition)).contains("its old address still answers");
         c.kill(false);

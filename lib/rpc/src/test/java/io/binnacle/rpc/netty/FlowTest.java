@@ -104,7 +104,10 @@ class FlowTest {
             public void close() {}
         };
         RpcMethod big = new RpcMethod(
-                "test.Test", "Big", CallKind.UNARY, TestServer.onMessage((call, unused) -> call.send(1 << 29, endless)));
+                "test.Test",
+                "Big",
+                CallKind.UNARY,
+                TestServer.onMessage((call, unused) -> call.send(1 << 29, endless)));
         try (TestServer server = new TestServer(big);
                 RawClient client = RawClient.open(server.port())) {
             byte[] headers = RawClient.grpcHeaders("/test.Test/Big", "grpc-timeout", "1S");

@@ -93,7 +93,12 @@ final class Floods implements Scenario {
             throws IOException, InterruptedException {
         List<Request> renewals = new CopyOnWriteArrayList<>();
         try (Connection connection = Connection.to(server.clientPort());
-                Probe _ = new Probe(server.clientPort(), 1, holder -> renewals.forEach(holder::ended))) {
+                Probe _ = new Probe(
+                        server.clientPort(),
+                        1,
+                        holder -> renewals.forEach(renewal -> {
+                            var _ = holder.ended(renewal); // a failure shows as a lapsed lease
+                        }))) {
             for (long id = 1; id <= LEASES; id++) {
                 connection.await(Request.ofNumbers(Method.LEASE_GRANT, LEASE_SECONDS, id), SECONDS_MAX);
                 renewals.add(Request.ofNumbers(Method.KEEP_ALIVE, id));
@@ -128,7 +133,7 @@ final class Floods implements Scenario {
             figures.less(phase.getKey() + " p99 ms", result.millis(99));
             failed += result.failed();
         }
-        figures.less("probes failed", failed);
+        figures.less("probes failed", (double) failed);
         return figures;
     }
 

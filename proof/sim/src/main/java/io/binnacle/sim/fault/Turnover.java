@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 final class Turnover {
 
     private static final int OPERATIONS_BEFORE_CRASH_MAX = 30;
-    private static final long SECOND = 1_000_000_000L;
 
     private final World world;
     private final Cluster cluster;

@@ -7,7 +7,9 @@ import io.binnacle.io.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,8 +22,8 @@ public final class Autopilot {
 
     private final AutopilotSettings settings;
     private final Clock clock;
-    private final long[] counts = new long[Action.values().length];
-    private final long[] takenNanos = new long[counts.length];
+    private final Map<Action, Long> counts = new EnumMap<>(Action.class);
+    private final Map<Action, Long> takenNanos = new EnumMap<>(Action.class);
     private final ArrayDeque<Taken> recent = new ArrayDeque<>();
     private volatile Space space = Space.UNKNOWN;
 
@@ -47,15 +49,15 @@ public final class Autopilot {
 
     /** Whether {@link #take} would succeed now: the mode allows it, and the last of its kind was long enough ago. */
     public synchronized boolean mayTake(Action action) {
-        return allows(action)
-                && (count(action) == 0 || clock.nanoTime() - takenNanos[action.ordinal()] >= action.restNanos());
+        Long last = takenNanos.get(action);
+        return allows(action) && (last == null || clock.nanoTime() - last >= action.restNanos());
     }
 
     /** Logs, counts and lists an action, which the caller must then carry out. Returns false if it may not. */
     public synchronized boolean take(Action action, String reason) {
         if (!mayTake(action)) return false;
-        counts[action.ordinal()]++;
-        takenNanos[action.ordinal()] = clock.nanoTime();
+        counts.merge(action, 1L, Long::sum);
+        takenNanos.put(action, clock.nanoTime());
         if (recent.size() == RECENT_MAX) recent.removeFirst();
         recent.addLast(new Taken(Instant.ofEpochMilli(clock.wallMillis()), action.label(), reason));
         LOG.atWarn()
@@ -67,7 +69,7 @@ public final class Autopilot {
 
     /** How often this kind of action was taken. */
     public synchronized long count(Action action) {
-        return counts[action.ordinal()];
+        return counts.getOrDefault(action, 0L);
     }
 
     /** The last actions, oldest first. */

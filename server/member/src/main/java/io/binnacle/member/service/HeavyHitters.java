@@ -62,7 +62,9 @@ final class HeavyHitters<K, V> {
         for (Map.Entry<K, Slot<V>> entry : slots.entrySet()) {
             if (lightest == null || entry.getValue().rank < lightest.getValue().rank) lightest = entry;
         }
-        return slots.remove(Check.present(lightest).getKey()).rank;
+        long rank = Check.present(lightest).getValue().rank;
+        slots.remove(Check.present(lightest).getKey());
+        return rank;
     }
 
     /** The keys in the table, with what was counted since they entered it. */

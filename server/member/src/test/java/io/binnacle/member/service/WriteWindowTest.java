@@ -26,12 +26,12 @@ class WriteWindowTest {
 
     @Test
     void onAFastDiskTheWindowStaysNarrowHoweverLongTheFloodLasts() {
-        assertThat(batches(size -> 300 * MICRO + size * 50 * MICRO).getMax()).isLessThan(250);
+        assertThat(batches(size -> 300 * MICRO + size * 50L * MICRO).getMax()).isLessThan(250);
     }
 
     @Test
     void onASlowDiskItOpensWide() {
-        assertThat(batches(size -> 10_000 * MICRO + size * 10 * MICRO).getAverage())
+        assertThat(batches(size -> 10_000 * MICRO + size * 10L * MICRO).getAverage())
                 .isGreaterThan(700);
     }
 }

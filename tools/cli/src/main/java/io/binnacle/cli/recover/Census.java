@@ -4,6 +4,7 @@ import static io.binnacle.base.status.Words.forShell;
 import static io.binnacle.base.status.Words.printable;
 import static io.binnacle.cli.recover.Survivor.label;
 
+import io.binnacle.base.Check;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.TextTable;
 import io.binnacle.member.apply.Member;
@@ -85,7 +86,7 @@ record Census(Survivor survivor, SignsOfLife life, Map<Long, Position> stopped, 
                 .filter(each -> stopped.containsKey(each.id()))
                 .max(Comparator.comparing(each -> stopped.get(each.id())))
                 .orElse(null);
-        if (best != null && stopped.get(best.id()).compareTo(survivor.position()) > 0) {
+        if (best != null && Check.present(stopped.get(best.id())).compareTo(survivor.position()) > 0) {
             return label(best) + " has a newer log. Recover there, with " + ownFlag();
         }
         String unknown = names(each -> !survives(each) && !lost.contains(each.id()));

@@ -30,7 +30,7 @@ class ReplacementTest {
         for (String word : words) {
             String[] parts = (word + ":").split("[@:]", -1);
             String traits = parts[2];
-            long id = members.size() + 1;
+            long id = members.size() + 1L;
             State state = parts[0].isEmpty()
                     ? State.UNSTARTED
                     : traits.matches(".*[dh].*")

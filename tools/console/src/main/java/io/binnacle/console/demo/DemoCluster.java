@@ -122,8 +122,9 @@ final class DemoCluster {
     /** As Kubernetes does it: marked, emptied, removed. */
     private void deleteNamespace(String name) throws IOException {
         deployments.removeIf(deployment -> deployment.namespace().equals(name));
-        String mark = "{'metadata':{'deletionTimestamp':'%s'},'status':{'phase':'Terminating'}}";
-        registry.patch("namespaces/" + name, "", mark.formatted(Registry.now()));
+        String mark =
+                "{'metadata':{'deletionTimestamp':'%s'},'status':{'phase':'Terminating'}}".formatted(Registry.now());
+        registry.patch("namespaces/" + name, "", mark);
         registry.empty(name);
         registry.delete("namespaces/" + name);
     }

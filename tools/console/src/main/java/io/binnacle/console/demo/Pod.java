@@ -107,8 +107,9 @@ final class Pod {
     }
 
     private void grace(int seconds) throws IOException {
-        String patch = "{'metadata':{'deletionTimestamp':'%s','deletionGracePeriodSeconds':%s}}";
-        registry.patch(path, "", patch.formatted(Registry.now().plusSeconds(seconds), seconds));
+        String patch = "{'metadata':{'deletionTimestamp':'%s','deletionGracePeriodSeconds':%s}}"
+                .formatted(Registry.now().plusSeconds(seconds), seconds);
+        registry.patch(path, "", patch);
     }
 
     private static String terminated(int exitCode, String reason) {

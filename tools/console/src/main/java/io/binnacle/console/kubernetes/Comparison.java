@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,7 @@ public record Comparison(Source source) {
         Map<Bytes, Bytes> before = values(from, doubtful);
         Map<Bytes, Bytes> after = values(to, doubtful);
         for (Bytes key : doubtful) {
-            if (!before.getOrDefault(key, Bytes.EMPTY).equals(after.get(key))) {
+            if (!Objects.equals(before.getOrDefault(key, Bytes.EMPTY), after.get(key))) {
                 differences.add(key, Differences.Kind.CHANGED);
             }
         }

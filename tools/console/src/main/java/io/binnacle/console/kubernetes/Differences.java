@@ -7,6 +7,7 @@ import io.binnacle.console.source.Keys;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.KubernetesKey;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,8 +35,8 @@ final class Differences {
 
     private final Decoder decoder;
     private final Group chosen;
-    private final long[] total = new long[Kind.values().length];
-    private final Map<Group, long[]> groups =
+    private final Map<Kind, Long> total = new EnumMap<>(Kind.class);
+    private final Map<Group, Map<Kind, Long>> groups =
             new TreeMap<>(Comparator.comparing(Group::namespace).thenComparing(Group::kind));
     private final TreeMap<Bytes, Listed> keys = new TreeMap<>();
     private boolean more;
@@ -49,8 +50,8 @@ final class Differences {
     void add(Bytes key, Kind kind) {
         Group group = group(key);
         if (groups.size() >= GROUPS_MAX && !groups.containsKey(group)) group = REST;
-        total[kind.ordinal()]++;
-        groups.computeIfAbsent(group, _ -> new long[total.length])[kind.ordinal()]++;
+        total.merge(kind, 1L, Long::sum);
+        groups.computeIfAbsent(group, _ -> new EnumMap<>(Kind.class)).merge(kind, 1L, Long::sum);
         if (!chosen.namespace().isEmpty() && !chosen.namespace().equals(group.namespace())) return;
         if (!chosen.kind().isEmpty() && !chosen.kind().equals(group.kind())) return;
         keys.put(key, new Listed(group, kind));
@@ -87,8 +88,8 @@ final class Differences {
         return json.open('{').field("namespace", group.namespace()).field("kind", group.kind());
     }
 
-    private static JsonWriter counts(long[] counts, JsonWriter json) {
-        for (Kind kind : Kind.values()) json.field(kind.word(), counts[kind.ordinal()]);
+    private static JsonWriter counts(Map<Kind, Long> counts, JsonWriter json) {
+        for (Kind kind : Kind.values()) json.field(kind.word(), counts.getOrDefault(kind, 0L));
         return json;
     }
 }
