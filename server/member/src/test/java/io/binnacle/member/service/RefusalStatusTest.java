@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 /** Error codes and messages must match the table, because clients compare them. */
 class RefusalStatusTest {
 
-    /** Rejections for cases in which etcd, or its underlying library, runs out of memory or also reports the length. */
-    private static final Set<Refusal> OURS = EnumSet.of(Refusal.ANSWER_TOO_LONG, Refusal.NO_SORT_MEMORY);
+    /** Cases in which etcd runs out of memory, also reports the length, hangs, or serves wrong data. */
+    private static final Set<Refusal> OURS = EnumSet.of(Refusal.ANSWER_TOO_LONG, Refusal.NO_SORT_MEMORY, Refusal.DISK_STALLED, Refusal.DAMAGED);
 
     @Test
     void everyRefusalHasTheCodeThatTheTableGivesItsText() throws IOException {
