@@ -80,6 +80,22 @@ class AmnesiaTest {
     }
 
     @Test
+    void aWipedFounderThatCrashesBeforeItsFirstCommitListensAgain() throws IOException {
+        script.isolate(a, true);
+        wipe(a);
+        startAlone(a);
+        script.run(SECOND / 50);
+        a.kill(false);
+        script.isolate(a, false);
+
+        startAlone(a);
+        var member = script.member(a);
+
+        assertThat(end(a)).contains("calls it as a peer");
+        assertThat(member.consensus().leaderChanges()).isZero();
+    }
+
+    @Test
     void aLoneMemberThatInheritedAnAddressServesOnWhenStrangersCallIt() throws IOException {
         script.damaged.add(b);
         script.isolate(b, true);

@@ -74,7 +74,9 @@ public final class AmnesiaGuard implements Agent, Admission.Policy {
         this.quarantine = new Quarantine(member, file, questions, witnesses);
         this.replayIndex = member.consensus().committed();
         this.forced = member.setup().cluster().forceNewCluster() && !admission.isEmpty();
-        boolean alone = admission.isSoleVoter() && !forced;
+        // After a crash in its first moments, a founder knows its voters only once it has replayed its log.
+        boolean founds = admission.isEmpty() && admission.peers().isEmpty();
+        boolean alone = (admission.isSoleVoter() || founds) && !forced;
         this.listens = alone && listening.nanos() > 0 && (admission.isBlank() || file.isCopy());
         if (alone && admission.isEmpty()) file.foundedAlone(true);
         this.dueNanos = member.clock().nanoTime();
