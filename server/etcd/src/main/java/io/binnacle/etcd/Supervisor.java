@@ -90,6 +90,7 @@ final class Supervisor {
     }
 
     private void failed(String what, Throwable why) {
+        served.completeExceptionally(new StartError(what + ": " + why, why));
         if (ended) return;
         LOG.atError().addMarker(Markers.FATAL).setCause(why).log(what + ": " + why.getMessage());
         fatal.accept(what + ": " + why);

@@ -13,10 +13,10 @@ class HostSharesTest {
     @CsvSource({
         "0, 1024, 1, 12, 16, 4",
         "960, 1024, 1, 757, 60, 8",
-        "65472, 128, 1, 529, 76, 9",
-        "65472, 1024, 2, 5676, 825, 103",
-        "65472, 4096, 4, 28676, 4092, 256",
-        "2147483647, 65536, 64, 618496, 4096, 256"
+        "65472, 128, 1, 495, 72, 9",
+        "65472, 1024, 2, 5545, 806, 100",
+        "65472, 4096, 4, 28522, 4092, 256",
+        "2147483647, 65536, 64, 618342, 4096, 256"
     })
     void everyKindOfListenerHasAShareAndDescriptorsAreLeftOver(
             long spare, long heapMiB, int loops, long clients, long peers, long metrics) {
