@@ -1,6 +1,8 @@
 package io.binnacle.io;
 
+import io.binnacle.base.Bytes;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -34,6 +36,15 @@ public interface Disk {
      * @throws java.nio.file.FileAlreadyExistsException if it must not exist and does
      */
     DiskFile open(Path path, Open how) throws IOException;
+
+    /** The content of a small file, or its first {@code bytesMax} bytes. */
+    default Bytes read(Path path, int bytesMax) throws IOException {
+        try (DiskFile file = open(path, Open.READ)) {
+            ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(file.size(), bytesMax));
+            file.read(0, buffer);
+            return Bytes.copyOf(buffer.flip());
+        }
+    }
 
     /** Whether a file or directory of that name exists. */
     boolean exists(Path path) throws IOException;

@@ -31,7 +31,9 @@ public final class InProcessMember implements AutoCloseable {
 
     private final Supervisor server;
     private final CompletableFuture<Void> ready;
+    /** Runs the callbacks of {@link #ready}. They may close the member, which interrupts the supervisor's threads. */
     private final Thread waiter;
+
     private boolean closed; // guarded by this
 
     private InProcessMember(Supervisor server, CompletableFuture<Void> ready) {

@@ -1,6 +1,8 @@
 package io.binnacle.member.apply;
 
 import io.binnacle.api.etcdserverpb.AlarmMember;
+import io.binnacle.api.etcdserverpb.AlarmRequest;
+import io.binnacle.api.etcdserverpb.AlarmRequest.AlarmAction;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.backend.Backend;
 import io.binnacle.backend.Bucket;
@@ -55,6 +57,16 @@ public final class Alarms {
             int byType = Integer.compare(type, other.type);
             return byType != 0 ? byType : Long.compareUnsigned(member, other.member);
         }
+    }
+
+    /** The body of an entry that raises or clears a member's alarm. */
+    public static Bytes request(AlarmAction action, AlarmType type, long member) {
+        return Bytes.of(AlarmRequest.newBuilder()
+                .setAction(action)
+                .setMemberID(member)
+                .setAlarm(type)
+                .build()
+                .toByteArray());
     }
 
     private final Backend backend;

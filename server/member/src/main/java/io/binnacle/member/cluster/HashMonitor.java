@@ -1,11 +1,11 @@
 package io.binnacle.member.cluster;
 
-import io.binnacle.api.etcdserverpb.AlarmRequest;
+import io.binnacle.api.etcdserverpb.AlarmRequest.AlarmAction;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.kv.RaftRequest.Kind;
-import io.binnacle.base.Bytes;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Offload;
+import io.binnacle.member.apply.Alarms;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.cluster.HashSurvey.PeerHash;
@@ -192,12 +192,7 @@ public final class HashMonitor implements Agent {
 
     private static void raise(Round round, List<Long> damaged) {
         for (long id : damaged) {
-            AlarmRequest request = AlarmRequest.newBuilder()
-                    .setAction(AlarmRequest.AlarmAction.ACTIVATE)
-                    .setMemberID(id)
-                    .setAlarm(AlarmType.CORRUPT)
-                    .build();
-            round.propose(Kind.ALARM, Bytes.of(request.toByteArray()), outcome -> {});
+            round.propose(Kind.ALARM, Alarms.request(AlarmAction.ACTIVATE, AlarmType.CORRUPT, id), outcome -> {});
         }
     }
 }

@@ -5,7 +5,6 @@ import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -41,12 +40,7 @@ public final class DatabaseMark {
 
     /** The text, which a crash may have cut short; null if the mark is not set. */
     public @Nullable String read() throws IOException {
-        if (!disk.exists(path)) return null;
-        try (DiskFile file = disk.open(path, Disk.Open.READ)) {
-            ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(file.size(), BYTES_MAX));
-            file.read(0, buffer);
-            return Bytes.copyOf(buffer.flip()).toUtf8();
-        }
+        return disk.exists(path) ? disk.read(path, BYTES_MAX).toUtf8() : null;
     }
 
     /** Sets the mark durably. */

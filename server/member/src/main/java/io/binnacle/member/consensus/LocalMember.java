@@ -1,6 +1,6 @@
 package io.binnacle.member.consensus;
 
-import io.binnacle.api.etcdserverpb.AlarmRequest;
+import io.binnacle.api.etcdserverpb.AlarmRequest.AlarmAction;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.kv.ResponseHeader;
@@ -284,12 +284,7 @@ public final class LocalMember {
     /** Raises this member's NOSPACE alarm. */
     public void raiseNoSpace(Consumer<Outcome> then) {
         lackedSpace = true;
-        Bytes request = Bytes.of(AlarmRequest.newBuilder()
-                .setAction(AlarmRequest.AlarmAction.ACTIVATE)
-                .setMemberID(id)
-                .setAlarm(AlarmType.NOSPACE)
-                .build()
-                .toByteArray());
+        Bytes request = Alarms.request(AlarmAction.ACTIVATE, AlarmType.NOSPACE, id);
         proposals.propose(Kind.ALARM, request, Identity.NONE, then::accept);
     }
 }

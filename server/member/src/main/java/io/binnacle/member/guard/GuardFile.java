@@ -11,7 +11,6 @@ import io.binnacle.member.apply.Member;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.start.Loss;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,7 +56,7 @@ public final class GuardFile {
     }
 
     private void load(LocalMember member) throws IOException {
-        Bytes content = read();
+        Bytes content = disk.read(path, BYTES_MAX);
         long created = disk.createdNanos(path);
         try {
             Json json = Json.parse(content);
@@ -80,14 +79,6 @@ public final class GuardFile {
                     .addKeyValue("error", malformed.getMessage())
                     .log("failed to parse the guard file; treating the directory as a copy");
             copied = true;
-        }
-    }
-
-    private Bytes read() throws IOException {
-        try (DiskFile file = disk.open(path, Disk.Open.READ)) {
-            ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(file.size(), BYTES_MAX));
-            file.read(0, buffer);
-            return Bytes.copyOf(buffer.flip());
         }
     }
 

@@ -1,9 +1,10 @@
 package io.binnacle.member.repair;
 
-import io.binnacle.api.etcdserverpb.AlarmRequest;
+import io.binnacle.api.etcdserverpb.AlarmRequest.AlarmAction;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
+import io.binnacle.member.apply.Alarms;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.autopilot.Pilot;
 import io.binnacle.member.consensus.LocalMember;
@@ -64,11 +65,7 @@ final class RepairPilot implements Pilot<Seen, Step> {
     }
 
     private void disarm() {
-        AlarmRequest request = AlarmRequest.newBuilder()
-                .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
-                .setMemberID(member.id())
-                .setAlarm(AlarmType.CORRUPT)
-                .build();
-        member.proposals().propose(Kind.ALARM, Bytes.of(request.toByteArray()), Identity.NONE, outcome -> {});
+        Bytes request = Alarms.request(AlarmAction.DEACTIVATE, AlarmType.CORRUPT, member.id());
+        member.proposals().propose(Kind.ALARM, request, Identity.NONE, outcome -> {});
     }
 }

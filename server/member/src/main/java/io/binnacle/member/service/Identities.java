@@ -46,7 +46,7 @@ public final class Identities {
      */
     @Nullable
     Identity of(Call call) {
-        return of(call.headers(), call.peerCertificates());
+        return member.published().auth().enabled() ? of(call.headers(), call.peerCertificates()) : Identity.NONE;
     }
 
     /** The same for a request with these headers and this chain of certificates. */

@@ -1,7 +1,7 @@
 package io.binnacle.member.space;
 
 import io.binnacle.api.etcdserverpb.AlarmMember;
-import io.binnacle.api.etcdserverpb.AlarmRequest;
+import io.binnacle.api.etcdserverpb.AlarmRequest.AlarmAction;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.kv.Compaction;
 import io.binnacle.api.kv.RaftRequest.Kind;
@@ -11,6 +11,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.status.Space;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Offload;
+import io.binnacle.member.apply.Alarms;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.autopilot.Pilot;
@@ -184,12 +185,7 @@ public final class SpacePilot implements Pilot<Seen, Step> {
 
     private void disarm(long of) {
         roomy.end();
-        AlarmRequest request = AlarmRequest.newBuilder()
-                .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
-                .setMemberID(of)
-                .setAlarm(AlarmType.NOSPACE)
-                .build();
-        propose(Kind.ALARM, Bytes.of(request.toByteArray()));
+        propose(Kind.ALARM, Alarms.request(AlarmAction.DEACTIVATE, AlarmType.NOSPACE, of));
     }
 
     /** If it is lost, the same observation leads to it again. */

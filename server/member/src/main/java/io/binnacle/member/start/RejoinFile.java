@@ -8,7 +8,6 @@ import io.binnacle.io.DiskFile;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.consensus.MemberSetup;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -48,13 +47,9 @@ public final class RejoinFile {
     /** Null if no rejoin is under way. */
     public @Nullable Note read() throws IOException {
         if (!exists()) return null;
-        ByteBuffer content;
-        try (DiskFile file = disk.open(path, Disk.Open.READ)) {
-            content = ByteBuffer.allocate((int) Math.min(file.size(), BYTES_MAX));
-            file.read(0, content);
-        }
+        Bytes content = disk.read(path, BYTES_MAX);
         try {
-            Json json = Json.parse(Bytes.copyOf(content.flip()));
+            Json json = Json.parse(content);
             return new Note(
                     Loss.of(json.get("loss")), Member.ofHex(json.get("replaces").text()));
         } catch (IOException malformed) {
