@@ -3,7 +3,10 @@ package io.binnacle.etcd;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.AppenderBase;
 import ch.qos.logback.core.spi.FilterReply;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -22,10 +25,21 @@ public final class ThreadDeaths extends TurboFilter implements AutoCloseable {
     private final LoggerContext logs = (LoggerContext) LoggerFactory.getILoggerFactory();
     private final CompletableFuture<Throwable> reported = new CompletableFuture<>();
     private final String thread;
+    private final AppenderBase<ILoggingEvent> reports = new AppenderBase<>() {
+        @Override
+        protected void append(ILoggingEvent event) {
+            if (event.getMessage().startsWith("thread " + thread + " failed")
+                    && event.getThrowableProxy() instanceof ThrowableProxy cause) {
+                reported.complete(cause.getThrowable());
+            }
+        }
+    };
 
     /** Takes effect until closed. */
     public ThreadDeaths(String thread) {
         this.thread = thread;
+        reports.start();
+        logs.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(reports);
         logs.addTurboFilter(this);
     }
 
@@ -34,8 +48,7 @@ public final class ThreadDeaths extends TurboFilter implements AutoCloseable {
             Marker marker, Logger logger, Level level, String message, Object[] values, Throwable cause) {
         if (!Thread.currentThread().getName().equals(thread)) return FilterReply.NEUTRAL;
         if (!level.equals(Level.ERROR)) throw new InternalError(FAULT);
-        if (("thread " + thread + " failed").equals(message)) reported.complete(cause);
-        return FilterReply.NEUTRAL;
+        return FilterReply.ACCEPT;
     }
 
     /** Waits for the error that the log gives as the cause of the thread's death. */
@@ -46,5 +59,6 @@ public final class ThreadDeaths extends TurboFilter implements AutoCloseable {
     @Override
     public void close() {
         logs.getTurboFilterList().remove(this);
+        logs.getLogger(Logger.ROOT_LOGGER_NAME).detachAppender(reports);
     }
 }

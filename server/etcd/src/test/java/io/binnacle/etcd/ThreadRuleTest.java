@@ -81,10 +81,10 @@ class ThreadRuleTest {
 
     @Test
     void anEmbeddedMemberWhoseStartDiesFailsItsReadiness(@TempDir Path directory) throws Exception {
-        ThreadDeaths deaths = new ThreadDeaths("usher");
-        try (deaths;
+        try (ThreadDeaths deaths = new ThreadDeaths("usher");
                 EmbeddedMember member = MemberUnderTest.begin(directory, 0, 0)) {
             assertThatThrownBy(() -> member.ready().get()).hasMessageContaining(ThreadDeaths.FAULT);
+            assertThat(deaths.reported()).hasMessage(ThreadDeaths.FAULT);
         }
     }
 
