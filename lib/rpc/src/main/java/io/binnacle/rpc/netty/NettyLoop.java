@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 final class NettyLoop implements Loop {
 
     private static final int CHUNK = 1024;
-    private static final int TASKS_PER_TURN = 4096; // then yield to socket I/O
+    private static final int TASKS_PER_TURN = 4096; // then flush
+
+    /** A backlog of writes keeps the queue filled, since each response lets another write begin. */
+    private static final long DRAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(4);
 
     private static final long STEPS_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
@@ -81,13 +84,13 @@ final class NettyLoop implements Loop {
 
     @Override
     public void giveWay(Runnable step) {
-        if (steps.isEmpty()) scheduleSteps();
+        if (steps.isEmpty()) afterSockets(runSteps);
         steps.add(step);
     }
 
     /** Netty runs queued tasks until there are none, but takes scheduled ones only after a look at the sockets. */
-    private void scheduleSteps() {
-        var unused = eventLoop.schedule(runSteps, 0, TimeUnit.NANOSECONDS);
+    private void afterSockets(Runnable task) {
+        var unused = eventLoop.schedule(task, 0, TimeUnit.NANOSECONDS);
     }
 
     private void runSteps() {
@@ -96,7 +99,7 @@ final class NettyLoop implements Loop {
             run(steps.element()); // removed afterwards, so that a step that adds one schedules no second run
             steps.remove();
         } while (!steps.isEmpty() && nanoTime() - began < STEPS_NANOS);
-        if (!steps.isEmpty()) scheduleSteps();
+        if (!steps.isEmpty()) afterSockets(runSteps);
     }
 
     private void wake() {
@@ -110,7 +113,18 @@ final class NettyLoop implements Loop {
     }
 
     private void drain() {
-        scheduled.set(false); // clear first, so that a later offer schedules another drain
+        long began = nanoTime();
+        try {
+            do {
+                runTasks();
+            } while (!tasks.isEmpty() && nanoTime() - began < DRAIN_NANOS);
+        } finally {
+            scheduled.set(false); // before the last look, so that a later offer schedules another drain
+        }
+        if (!tasks.isEmpty() && scheduled.compareAndSet(false, true)) afterSockets(drain);
+    }
+
+    private void runTasks() {
         for (int run = 0; run < TASKS_PER_TURN; run++) {
             Runnable task = tasks.poll();
             if (task == null) break;
@@ -118,7 +132,6 @@ final class NettyLoop implements Loop {
         }
         for (int at = 0; at < dirty.size(); at++) flush(dirty.get(at));
         dirty.clear();
-        if (!tasks.isEmpty()) wake();
     }
 
     private void run(Runnable task) {

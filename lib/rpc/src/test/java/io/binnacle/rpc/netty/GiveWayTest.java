@@ -39,4 +39,25 @@ class GiveWayTest {
             assertThat(failure.get(1, TimeUnit.MINUTES)).hasMessage("one step fails");
         }
     }
+
+    @Test
+    void tasksThatKeepComingLetSocketsAndTimersPass() throws Exception {
+        CompletableFuture<Integer> passedAfter = new CompletableFuture<>();
+        try (RpcLoops loops = RpcLoops.start(1, "tasks-loop", passedAfter::completeExceptionally)) {
+            Loop loop = loops.loops().getFirst();
+            loop.execute(new Runnable() {
+                int runs;
+
+                @Override
+                public void run() {
+                    if (runs++ == 0) loop.schedule(() -> passedAfter.complete(runs), 0);
+                    long began = loop.nanoTime();
+                    while (loop.nanoTime() - began < 10_000) Thread.onSpinWait();
+                    if (!passedAfter.isDone()) loop.execute(this);
+                }
+            });
+
+            assertThat(passedAfter.get(1, TimeUnit.MINUTES)).isLessThan(10_000);
+        }
+    }
 }
