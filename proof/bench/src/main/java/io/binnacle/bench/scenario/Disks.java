@@ -2,6 +2,8 @@ package io.binnacle.bench.scenario;
 
 import io.binnacle.bench.load.ClosedLoop;
 import io.binnacle.bench.load.Connections;
+import io.binnacle.bench.load.H2Load;
+import io.binnacle.bench.load.Load;
 import io.binnacle.bench.load.LoadResult;
 import io.binnacle.bench.load.PacedLoop;
 import io.binnacle.bench.load.Request;
@@ -20,11 +22,13 @@ final class Disks implements Scenario {
     private static final int VALUE_BYTES = 2048;
     private static final Request PUT = Request.put(PREFIX, VALUE_BYTES);
     private static final Request UPDATE = Request.guardedUpdate(PREFIX, VALUE_BYTES);
+    private static final Request GET = Request.get(PREFIX, false);
     private static final int PER_SECOND = 100;
     private static final long USUAL_MILLIS = 2;
     private static final long SETTLE_MILLIS = 1_000;
-    private static final long PHASE_MILLIS = 15_000;
+    private static final long PHASE_MILLIS = 10_000;
     private static final long WRITES = 60_000;
+    private static final long WARM_UP = 4_000;
     private static final long PROBE_MILLIS = 33;
 
     @Override
@@ -34,9 +38,10 @@ final class Disks implements Scenario {
 
     @Override
     public String about() {
-        return "three members whose syncs are delayed by 2 ms, or as each figure says; 100 guarded updates of 2 KB and"
-                + " 100 linearizable gets a second, spread over all, and a watch on each; 15 s from a second after each"
-                + " change. A client \"waits\" if it has no response or error after a second; 15 s means to the end";
+        return "three members whose syncs are delayed by 2 ms, or as each figure says. First h2load, 10 × 20, puts 2"
+            + " KB. Then, after a warm-up, 100 guarded updates of 2 KB and 100 linearizable gets a second, spread over"
+            + " all, and a watch on each; 10 s from a second after each change. A client \"waits\" if it has no"
+            + " response or error after a second; 10 s means to the end";
     }
 
     @Override
@@ -45,7 +50,7 @@ final class Disks implements Scenario {
         try (SlowDisks disks = new SlowDisks(bed)) {
             disks.delayAll(USUAL_MILLIS);
             saturate(bed, disks, figures);
-            paced(bed, disks, figures);
+            watched(bed, disks, figures);
             disks.delayAll(USUAL_MILLIS);
             disks.delay(true, TimeUnit.HOURS.toMillis(1));
             figures.less("leader stalls: until no client waits s", secondsOfWaiting(bed, disks));
@@ -53,23 +58,40 @@ final class Disks implements Scenario {
         return figures;
     }
 
-    /** Also warms the members up. */
     private static void saturate(Bed bed, SlowDisks disks, Figures figures) throws IOException, InterruptedException {
         ServerProcess leader = ThreeMembers.member(disks.members(), true);
-        try (ClosedLoop writers = ClosedLoop.random(leader.clientPort(), 10, 20, PUT, 1)) {
-            writers.run(leader, bed.scale().count(WRITES));
-            LoadResult result = writers.run(leader, bed.scale().count(WRITES));
-            figures.check(result.failed() == 0, result.failed() + " puts failed, " + result.firstFailure());
-            figures.more("200 writers: requests/s", result.perSecond());
+        Load writers = new H2Load(PUT, 10, 20); // a client in Java would take a third of two cores
+        long count = bed.scale().count(WRITES);
+        writers.run(leader, count);
+        figures.add("200 writers: ", Throughput.measure(disks.members(), leader, writers, count, true));
+    }
+
+    private static void watched(Bed bed, SlowDisks disks, Figures figures) throws IOException, InterruptedException {
+        List<WatchCrowd> watches = new ArrayList<>();
+        try {
+            for (int port : disks.ports()) watches.add(new WatchCrowd(port, Request.watch(PREFIX, true), 1, 1, 60));
+            warmUp(bed, disks);
+            paced(bed, disks, figures);
+        } finally {
+            watches.forEach(WatchCrowd::close);
+        }
+    }
+
+    /** At the paced rate, the JVMs of the members and of the client would need minutes to compile these paths. */
+    private static void warmUp(Bed bed, SlowDisks disks) throws InterruptedException {
+        for (Request request : List.of(GET, UPDATE)) {
+            for (ServerProcess member : disks.members()) {
+                try (ClosedLoop few = ClosedLoop.random(member.clientPort(), 1, 3, request, 1)) {
+                    few.run(member, bed.scale().count(WARM_UP));
+                }
+            }
         }
     }
 
     private static void paced(Bed bed, SlowDisks disks, Figures figures) throws IOException, InterruptedException {
-        List<WatchCrowd> watches = new ArrayList<>();
         int rate = bed.scale().rate(PER_SECOND);
         try (PacedLoop writes = new PacedLoop(disks.ports(), UPDATE, rate);
-                PacedLoop reads = new PacedLoop(disks.ports(), Request.get(PREFIX, false), rate)) {
-            for (int port : disks.ports()) watches.add(new WatchCrowd(port, Request.watch(PREFIX, true), 1, 1, 60));
+                PacedLoop reads = new PacedLoop(disks.ports(), GET, rate)) {
             Phases phases = new Phases(bed.scale(), writes, reads, figures);
             disks.delayAll(10);
             phases.measure("all 10 ms");
@@ -79,8 +101,6 @@ final class Disks implements Scenario {
             disks.delayAll(USUAL_MILLIS);
             disks.delay(true, 100);
             phases.measure("the leader's 100 ms");
-        } finally {
-            watches.forEach(WatchCrowd::close);
         }
     }
 

@@ -23,6 +23,14 @@ public final class Figures {
         figures.add(new Figure(name, true, value));
     }
 
+    /** Adds the measurements and failures of one part of a run, with a prefix before each name. */
+    void add(String prefix, Figures part) {
+        for (Figure figure : part.figures) {
+            figures.add(new Figure(prefix + figure.name(), figure.moreIsBetter(), figure.value()));
+        }
+        failures.addAll(part.failures);
+    }
+
     /** Records a failure unless the condition holds. */
     void check(boolean claim, String failure) {
         if (!claim) failures.add(failure);
