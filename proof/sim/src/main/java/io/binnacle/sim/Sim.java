@@ -25,12 +25,13 @@ public final class Sim {
 
     private static final String USAGE = """
         usage: bin/sim [SEED] [--count N] [--from SEED] [--soak MINUTES] [--seconds N] [--members N] [--threads N]
-                       [--keep-going] [--stormy] [--full] [--quiet] [--trace] [--traces] [--logs] [--end-to-end]
+                       [--keep-going] [--stormy] [--autopilot] [--full] [--quiet] [--trace] [--traces] [--logs]
+                       [--end-to-end]
           SEED: runs one seed verbosely; otherwise runs --count seeds starting at --from (both default to 1)
           --soak runs consecutive seeds until a violation, for at most MINUTES
           --threads: how many seeds run at a time (default: 1); --keep-going: a violation does not end the run
           --stormy: only long seeds with frequent faults, which find the most in a given time
-          --full: only seeds whose autopilot is in mode full
+          --autopilot: only seeds whose autopilot is on; --full: only those in that mode
           --end-to-end: checks only responses, watches, leases and hashes, not internal state or liveness
           --trace prints the events, --traces only their hash, --logs the members' logs
           --seconds: virtual seconds per seed (25 to 110); --members: 1, 3 or 5; by default the seed picks both
@@ -49,7 +50,7 @@ public final class Sim {
     private int threads = 1;
     private boolean keepGoing;
     private boolean stormy;
-    private boolean full;
+    private Mode leastMode = Mode.OFF;
     private boolean quiet;
     private boolean trace;
     private boolean logs;
@@ -104,7 +105,8 @@ public final class Sim {
                     case "--threads" -> threads = Integer.parseInt(words.pop());
                     case "--keep-going" -> keepGoing = true;
                     case "--stormy" -> stormy = true;
-                    case "--full" -> full = true;
+                    case "--autopilot" -> leastMode = Mode.SELF;
+                    case "--full" -> leastMode = Mode.FULL;
                     case "--quiet" -> quiet = true;
                     case "--trace" -> trace = true;
                     case "--traces" -> traces = true;
@@ -146,7 +148,7 @@ public final class Sim {
         if (stopped || begun == count || System.nanoTime() >= deadlineNanos) return null;
         begun++;
         if (stormy) from = Seeds.stormy(from);
-        while (full && Seeds.mode(from) != Mode.FULL) from = stormy ? Seeds.stormy(from + 1) : from + 1;
+        while (Seeds.mode(from).compareTo(leastMode) < 0) from = stormy ? Seeds.stormy(from + 1) : from + 1;
         return from++;
     }
 

@@ -40,6 +40,7 @@ public final class Restraint {
     /** Judges all that a process has done so far. */
     public void look(Life life) {
         Autopilot autopilot = life.member().autopilot();
+        if (autopilot.recent().isEmpty()) return;
         for (Action action : ACTIONS) {
             if (autopilot.count(action) == 0) continue;
             boolean allowed = autopilot.settings().mode().compareTo(action.mode()) >= 0;
