@@ -170,7 +170,7 @@ final class SpaceTest {
     /** As in etcd's own test of the alarm. */
     @Test
     void aTinyQuotaRaisesTheAlarmAndLeavesTheOperatorTime() throws Exception {
-        restart(Mode.FULL, 1_000_000);
+        restart(Mode.FULL, 4_000_000);
         assertThat(fill(number -> "/a/" + number % 8)).as("the plain refusal").isEqualTo(NO_SPACE);
         script.run(4 * SECOND);
         assertThat(put("other", 64)).isEqualTo(NO_SPACE);
