@@ -28,7 +28,9 @@ class BoltBackendThreadsTest {
     private final BlockedSyncDisk disk = new BlockedSyncDisk(new SystemDisk());
     private final Path directory;
     private final AtomicBoolean stop = new AtomicBoolean();
-    private final List<CompletableFuture<Long>> threads = new ArrayList<>();
+    private final List<Worker> threads = new ArrayList<>();
+
+    private record Worker(CompletableFuture<Void> worked, CompletableFuture<Void> done) {}
 
     BoltBackendThreadsTest(@TempDir Path directory) {
         this.directory = directory;
@@ -41,23 +43,23 @@ class BoltBackendThreadsTest {
         return BoltBackend.open(disk, Stores.database(directory), config, new SystemClock(), () -> {});
     }
 
-    /** Starts a thread that runs until stopped. Its future yields the number of iterations that did work. */
+    /** Starts a thread that runs until stopped. */
     private void start(IntSupplier work) {
-        CompletableFuture<Long> done = new CompletableFuture<>();
-        threads.add(done);
+        Worker worker = new Worker(new CompletableFuture<>(), new CompletableFuture<>());
+        threads.add(worker);
         Thread.ofPlatform().start(() -> {
-            long turns = 0;
             try {
                 while (!stop.get()) {
                     if (work.getAsInt() > 0) {
-                        turns++;
+                        worker.worked().complete(null);
                     } else {
                         LockSupport.parkNanos(100_000);
                     }
                 }
-                done.complete(turns);
+                worker.done().complete(null);
             } catch (RuntimeException | AssertionError e) { // passed to the test thread
-                done.completeExceptionally(e);
+                worker.worked().completeExceptionally(e);
+                worker.done().completeExceptionally(e);
             }
         });
     }
@@ -72,11 +74,14 @@ class BoltBackendThreadsTest {
         });
     }
 
+    /** On a busy machine, a thread may not have had a turn yet. */
     private void joinAll() throws Exception {
-        stop.set(true);
-        for (CompletableFuture<Long> thread : threads) {
-            assertThat(thread.get(30, TimeUnit.SECONDS)).isPositive();
+        try {
+            for (Worker worker : threads) worker.worked().get(30, TimeUnit.SECONDS);
+        } finally {
+            stop.set(true);
         }
+        for (Worker worker : threads) worker.done().get(30, TimeUnit.SECONDS);
     }
 
     /** Entry n puts revision n+1, sets a counter in a small bucket to n, and deletes revision n-100. */
