@@ -81,11 +81,14 @@ final class Retention {
         compacted = now.compactRevision();
         CompactionRequest request =
                 CompactionRequest.newBuilder().setRevision(compacted).build();
-        for (Operation operation : records.operations().reversed()) {
-            if (operation.request() instanceof CompactionRequest asked && asked.getRevision() == compacted) return;
-        }
         long born = Check.present(bornNanos.ceilingEntry(compacted)).getValue();
         long allowedNanos = born + (discards ? 0 : (long) (periodNanos / (1 + Faults.driftMax())));
+        for (Operation operation : records.operations().reversed()) {
+            if (!(operation.request() instanceof CompactionRequest asked) || asked.getRevision() != compacted) continue;
+            // A member may have chosen the same revision, and then the client is refused.
+            if (world.now() >= allowedNanos) records.add(new Operation(0, request, operation.calledNanos()));
+            return;
+        }
         if (world.now() < allowedNanos) {
             throw new Violation(
                     "compaction",
