@@ -1,6 +1,8 @@
 package io.binnacle.cloud;
 
+import io.binnacle.cloud.http.Retries;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,10 +36,19 @@ final class SeaweedServerTest extends S3ServerTest {
     void plant(List<String> keys) throws IOException {
         S3Client admin = admin();
         try (var pool = new ForkJoinPool(8)) {
-            pool.submit(() -> keys.parallelStream()
-                            .forEach(key -> admin.putObject(
-                                    request -> request.bucket(setup.container).key(key), RequestBody.empty())))
+            pool.submit(() -> keys.parallelStream().forEach(key -> plant(admin, key)))
                     .join();
+        }
+    }
+
+    /** Among thousands of requests, one may lose its connection. */
+    private void plant(S3Client admin, String key) {
+        try {
+            new Retries(unused -> {})
+                    .run(() -> admin.putObject(
+                            request -> request.bucket(setup.container).key(key), RequestBody.empty()));
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
         }
     }
 }
