@@ -133,6 +133,12 @@ class RepairTest {
         script.run(MANY_ROUNDS);
 
         assertThat(script.net.snapshots()).as("snapshots sent").isZero();
+
+        script.start(sound);
+        script.run(SECOND / 100);
+        script.net.cut(victim, sound, false); // now the member that is behind has been connected longest
+        script.until("the victim hands over to a member that needs none", () -> script.net.snapshots() > 0);
+        assertThat(script.leader()).isSameAs(sound);
     }
 
     @Test

@@ -40,7 +40,7 @@ class JsonApiFuzzTest {
 
     private static final long SEED = Seed.value();
     private static final int REQUESTS = Seed.count(4_000);
-    private static final int TURNS_MAX = 4_000;
+    private static final int PATIENT_TURNS = 4_000;
     /** Requests to these paths may wait indefinitely. */
     private static final Set<String> PATIENT = Set.of(
             "/v3/watch", "/v3/lease/keepalive", "/v3/election/observe", "/v3/lock/lock", "/v3/election/campaign");
@@ -222,11 +222,11 @@ class JsonApiFuzzTest {
                 if (!exchange.ended()) socket.chunk(Bytes.of(new byte[] {each}));
             }
         }
-        int[] turns = {TURNS_MAX};
-        sim.run(() -> exchange.ended() || --turns[0] == 0);
-        boolean answered = exchange.ended();
         String path = String.valueOf(HttpPaths.decoded(exchange.path())).replace("/v3beta/", "/v3/");
-        if (!answered && socket == null) assertThat(PATIENT).contains(path);
+        boolean mayWait = socket != null || PATIENT.contains(path);
+        int[] turns = {PATIENT_TURNS};
+        sim.run(() -> exchange.ended() || (mayWait && --turns[0] == 0)); // fails if any other is never answered
+        boolean answered = exchange.ended();
         if (!answered) exchange.leave();
         if (socket != null) socket.end();
         return answered;

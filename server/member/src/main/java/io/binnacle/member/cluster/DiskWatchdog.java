@@ -9,6 +9,7 @@ import io.binnacle.member.consensus.DiskHealth;
 import io.binnacle.member.consensus.Leadership;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.MemberListener;
+import io.binnacle.raft.NodeId;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +32,7 @@ public final class DiskWatchdog implements Agent {
     /** What the listener was last told. A damaged database sends the clients away too. */
     private boolean shedding;
     /** Once in a stall, or members whose disks all stall would pass leadership around for ever. */
-    private boolean transferred;
+    private volatile boolean transferred;
 
     /** Watches a member's disk, and tells the listener when it begins and ceases to shed clients. */
     public DiskWatchdog(LocalMember member, WatchedDisk disk, MemberListener listener) {
@@ -72,11 +73,13 @@ public final class DiskWatchdog implements Agent {
 
     private void transfer() {
         Leadership now = member.consensus().leadership();
-        Member heir = now.local() ? LeadershipHandover.successor(member) : null;
-        if (heir == null || !member.autopilot().take(Action.HAND_OVER, reason())) return;
-        transferred = true;
-        member.counts().slowDiskTransfers.increment();
-        member.raft().transferLeadership(heir.id(), now.term());
+        if (!now.local()) return;
+        LeadershipHandover.successor(member, heir -> {
+            if (heir == NodeId.NONE || transferred || !member.autopilot().take(Action.HAND_OVER, reason())) return;
+            transferred = true;
+            member.counts().slowDiskTransfers.increment();
+            member.raft().transferLeadership(heir, now.term());
+        });
     }
 
     private String reason() {

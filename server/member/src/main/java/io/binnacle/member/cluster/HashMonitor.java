@@ -16,6 +16,7 @@ import io.binnacle.member.consensus.LinearizableRead;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.mvcc.CompactionHashes;
 import io.binnacle.mvcc.HashAnswer;
+import io.binnacle.raft.NodeId;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -136,8 +137,9 @@ public final class HashMonitor implements Agent {
         long now = member.clock().nanoTime();
         if (now - handOverNanos < 0) return;
         handOverNanos = now + 2 * member.setup().timing().electionNanos();
-        Member successor = LeadershipHandover.successor(member);
-        if (successor != null) member.raft().transferLeadership(successor.id(), term);
+        LeadershipHandover.successor(member, heir -> {
+            if (heir != NodeId.NONE) member.raft().transferLeadership(heir, term);
+        });
     }
 
     /** Hashes all local keys at the current revision. Scans the whole store, so do not call from an agent. */

@@ -4,13 +4,14 @@ import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.consensus.Leadership;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.transport.Transport;
+import io.binnacle.raft.NodeId;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** On shutdown, transfers leadership to the voter that has been connected longest. */
+/** On shutdown, transfers leadership to the voter with the longest log. */
 public final class LeadershipHandover {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipHandover.class);
@@ -38,26 +39,30 @@ public final class LeadershipHandover {
             log("skipped leadership transfer for single voting member cluster", leader);
             return;
         }
-        Member heir = successor(member);
-        if (heir == null) {
+        CompletableFuture<Long> chosen = new CompletableFuture<>();
+        successor(member, chosen::complete);
+        long heir = chosen.completeOnTimeout(
+                        NodeId.NONE, member.setup().timing().requestTimeoutNanos(), TimeUnit.NANOSECONDS)
+                .join();
+        if (heir == NodeId.NONE) {
             logFailure(Refusal.UNHEALTHY);
             return;
         }
         LOG.atInfo()
                 .addKeyValue("local-member-id", Member.hex(member.id()))
                 .addKeyValue("current-leader-member-id", Member.hex(leader))
-                .addKeyValue("transferee-member-id", Member.hex(heir.id()))
+                .addKeyValue("transferee-member-id", Member.hex(heir))
                 .log("leadership transfer starting");
         long began = member.clock().nanoTime();
-        member.raft().transferLeadership(heir.id(), now.term());
-        if (!awaitLeader(heir.id())) {
+        member.raft().transferLeadership(heir, now.term());
+        if (!awaitLeader(heir)) {
             logFailure(Refusal.TIMEOUT_LEADER_TRANSFER);
             return;
         }
         LOG.atInfo()
                 .addKeyValue("local-member-id", Member.hex(member.id()))
                 .addKeyValue("old-leader-member-id", Member.hex(leader))
-                .addKeyValue("new-leader-member-id", Member.hex(heir.id()))
+                .addKeyValue("new-leader-member-id", Member.hex(heir))
                 .addKeyValue(
                         "took", TimeUnit.NANOSECONDS.toMillis(member.clock().nanoTime() - began) + "ms")
                 .log("leadership transfer finished");
@@ -77,22 +82,9 @@ public final class LeadershipHandover {
                 .log("leadership transfer failed");
     }
 
-    /** The sound voter that has been connected longest; null if there is none. */
-    static @Nullable Member successor(LocalMember member) {
-        Member longest = null;
-        long since = Transport.INACTIVE;
-        for (Member each : member.membership().members()) {
-            if (each.learner()
-                    || each.id() == member.id()
-                    || member.alarms().active().blames(each.id())) {
-                continue;
-            }
-            long theirs = member.raft().activeSince(each.id());
-            if (theirs == Transport.INACTIVE || (longest != null && theirs - since >= 0)) continue;
-            longest = each;
-            since = theirs;
-        }
-        return longest;
+    /** Reports the best voter that no alarm blames, or {@link NodeId#NONE}. Calls back on any thread. */
+    static void successor(LocalMember member, LongConsumer then) {
+        member.raft().heir(voter -> !member.alarms().active().blames(voter), then);
     }
 
     private boolean awaitLeader(long id) {

@@ -15,6 +15,8 @@ import io.binnacle.raft.core.Status;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Leadership, membership changes and the state of the other members, as seen by Raft. Thread-safe. */
@@ -69,6 +71,18 @@ public final class RaftControl {
             if (Leadership.stands(term, consensus.raft())) consensus.raft().transferLeader(to);
         });
         if (taken) waker.wake();
+    }
+
+    /**
+     * Reports which eligible voter should lead in place of this member: {@link NodeId#NONE} if there is none, or the
+     * consensus inbox is full. Calls back on this thread or an agent's.
+     */
+    public void heir(LongPredicate eligible, LongConsumer then) {
+        if (consensus.execute(() -> then.accept(Succession.heir(consensus.raft(), transport, eligible)))) {
+            waker.wake();
+        } else {
+            then.accept(NodeId.NONE);
+        }
     }
 
     /** Starts an election without waiting for the timeout, unless there is a leader or votes are being counted. */

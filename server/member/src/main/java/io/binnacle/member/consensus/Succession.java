@@ -7,6 +7,7 @@ import io.binnacle.raft.confchange.ConfChangeSingle;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.confchange.MembershipChange;
 import io.binnacle.raft.core.RaftNode;
+import java.util.function.LongPredicate;
 
 /**
  * Makes a leader transfer leadership before its own removal is appended to the log. The new leader then knows that the
@@ -35,7 +36,7 @@ final class Succession {
      */
     boolean comesBefore(MembershipChange change, long nowNanos) {
         if (raft.role() != Role.LEADER || !removesThis(change) || isRecent(nowNanos)) return false;
-        long heir = heir();
+        long heir = heir(raft, transport, voter -> true);
         if (heir == NodeId.NONE) return false;
         begun = true;
         begunNanos = nowNanos;
@@ -55,12 +56,21 @@ final class Succession {
         return false;
     }
 
-    /** The reachable voter with the longest log. */
-    private long heir() {
+    /**
+     * The reachable voter with the longest log; {@link NodeId#NONE} if none is eligible. A transfer to one that lags
+     * takes long, and may never end if it needs a snapshot. Among equals, the one that has been connected longest wins.
+     */
+    static long heir(RaftNode raft, Transport transport, LongPredicate eligible) {
         long heir = NodeId.NONE;
+        long heirSince = 0;
         for (long voter : raft.confState().voters()) {
-            if (voter == raft.id() || transport.activeSince(voter) == Transport.INACTIVE) continue;
-            if (heir == NodeId.NONE || raft.match(voter) > raft.match(heir)) heir = voter;
+            long since = voter == raft.id() ? Transport.INACTIVE : transport.activeSince(voter);
+            if (since == Transport.INACTIVE || !eligible.test(voter)) continue;
+            long lead = heir == NodeId.NONE ? 1 : raft.match(voter) - raft.match(heir);
+            if (lead > 0 || (lead == 0 && since - heirSince < 0)) {
+                heir = voter;
+                heirSince = since;
+            }
         }
         return heir;
     }
