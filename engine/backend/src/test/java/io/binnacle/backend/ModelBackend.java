@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,7 @@ public final class ModelBackend implements Backend {
     private final ModelContents durable;
     private final Deque<Pending> pending = new ArrayDeque<>();
     private final Map<Path, ModelContents> files = new HashMap<>();
+    private final LongAdder scanned = new LongAdder();
     private long uncommittedBytes;
     private long appliedIndex;
     private long appliedTerm;
@@ -117,7 +119,12 @@ public final class ModelBackend implements Backend {
 
     @Override
     public synchronized BackendView view() {
-        return new ModelView(live.copy());
+        return new ModelView(live.copy(), scanned);
+    }
+
+    /** The number of pairs that scans of its views have visited. */
+    public long scanned() {
+        return scanned.sum();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.binnacle.backend;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,9 +12,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ModelView implements BackendView {
     private final ModelContents contents;
+    private final LongAdder scanned;
     private final AtomicInteger holds = new AtomicInteger(1);
 
-    ModelView(ModelContents contents) {
+    ModelView(ModelContents contents, LongAdder scanned) {
+        this.scanned = scanned;
         this.contents = contents;
     }
 
@@ -36,7 +39,10 @@ final class ModelView implements BackendView {
     @Override
     public void scan(Bucket bucket, Bytes from, @Nullable Bytes to, ScanVisitor visitor) {
         checkHeld();
-        contents.scan(bucket, from, to, visitor);
+        contents.scan(bucket, from, to, (key, value) -> {
+            scanned.increment();
+            return visitor.accept(key, value);
+        });
     }
 
     @Override

@@ -18,8 +18,9 @@ record CatchUpRound(List<Entry> entries, Consumer<Result> then) {
      * A watcher's requirements at the time the round was created.
      *
      * @param watcher only passed back, since it is owned by its shard's loop
+     * @param until the watcher has no use for this revision or later ones yet
      */
-    record Entry(Watcher watcher, KeyRange range, int flavor, long next) {}
+    record Entry(Watcher watcher, KeyRange range, int flavor, long next, long until) {}
 
     /**
      * The result of a round.

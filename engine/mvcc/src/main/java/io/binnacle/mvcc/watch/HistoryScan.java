@@ -60,12 +60,14 @@ final class HistoryScan {
 
     CatchUpRound.Result run(CatchUpRound round) {
         long lowest = Long.MAX_VALUE;
+        long until = 0;
         for (CatchUpRound.Entry entry : round.entries()) {
             if (compacted(entry)) continue;
             lowest = Math.min(lowest, entry.next());
+            until = Math.max(until, entry.until());
             if (index.get(entry.range()) == null) index.put(entry.range(), new Matched());
         }
-        reached = view.revision() + 1;
+        reached = Math.min(until, view.revision() + 1);
         if (lowest <= view.revision()) {
             view.backend().scan(Bucket.KEY, RevisionKey.put(lowest, 0), RevisionKey.put(reached, 0), this::record);
         }

@@ -67,7 +67,8 @@ final class LateWatchers {
             if (watcher.next < from || watcher.next - from > limits.roundRecords()) continue;
             watcher.become(State.SCANNED);
             each.remove();
-            entries.add(new CatchUpRound.Entry(watcher, watcher.group.range, watcher.flavor, watcher.next));
+            entries.add(new CatchUpRound.Entry(
+                    watcher, watcher.group.range, watcher.flavor, watcher.next, watcher.next + watcher.stride));
         }
         count = waiting.size() + entries.size();
         if (entries.isEmpty()) return;
@@ -91,8 +92,10 @@ final class LateWatchers {
     }
 
     private void give(Watcher watcher, CatchUpRound.Found found, long revision) {
+        long from = watcher.next;
         for (Payload payload : found.payloads()) {
             if (!watcher.stream.room()) {
+                watcher.stride = Math.max(payload.firstRevision - from, limits.responseRevisions());
                 watcher.next = payload.firstRevision;
                 watcher.stream.lags(watcher);
                 return;
@@ -101,6 +104,7 @@ final class LateWatchers {
             watcher.stream.send(watcher, payload);
             if (!watcher.is(State.SCANNED)) return; // the client disconnected
         }
+        watcher.stride = Math.min(2 * watcher.stride, Integer.MAX_VALUE);
         watcher.next = Math.max(watcher.next, found.reached());
         if (found.longer() != null && !watcher.stream.room()) {
             watcher.stream.lags(watcher);
