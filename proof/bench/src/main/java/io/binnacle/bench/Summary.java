@@ -12,8 +12,12 @@ final class Summary {
     /** A figure of a scenario, with the load in a few words. */
     record Row(String scenario, String load, String figure) {}
 
-    /** Ordinary loads come first, then the best cases, then the costs. */
+    /** Slow disks and ordinary loads come first, then the best cases, then the costs. */
     static final List<Row> ROWS = List.of(
+            new Row("disks", "three members on slow disks", "all 10 ms: write p50 ms"),
+            new Row("disks", "three members on slow disks", "all 10 ms: read p50 ms"),
+            new Row("disks", "three members on slow disks", "the leader's 100 ms: write p50 ms"),
+            new Row("disks", "three members on slow disks", "a follower's 100 ms: write p99 ms"),
             new Row("tool-put", "etcd's tool, 1,000 clients, puts to random keys", "requests/s"),
             new Row("tool-range", "etcd's tool, 1,000 clients, gets of one key", "requests/s"),
             new Row("put-random", "1,000 in flight, puts to random keys", "requests/s"),

@@ -16,6 +16,7 @@ public final class ThreadTimes {
         CORE("core", "core"),
         WAL("wal", "wal$"),
         COMMITTER("committer", "committer"),
+        CATCH_UP("watch catch-up", "watch$"),
         QUICK_COMPILER("C1", "C1 "),
         OPTIMIZING_COMPILER("C2", "C2 "),
         COLLECTOR("collector", "G1 |GC "),
