@@ -188,6 +188,8 @@ final class CuresIT {
         assertThat(binnacle(0, recover + " --lost=m1,m2")).contains("Recovered", "binnacle member replace m1");
         cluster.launch(1, server); // it was not lost after all, and must not disturb the new cluster
         cluster.start(0, server);
+        // etcd never answers a token from a later entry than its last
+        if (at.contains("--user") && server.name().startsWith("etcd")) cluster.logIn("root", "a");
         RangeResponse read = EtcdClient.await(
                 "a read", () -> cluster.client(0).range(Kv.get("acknowledged").build()));
         assertThat(read.getKvs(0).getModRevision()).isEqualTo(revision);

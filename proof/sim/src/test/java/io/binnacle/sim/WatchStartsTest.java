@@ -85,9 +85,12 @@ class WatchStartsTest {
         throw new AssertionError(kind + ": " + outcome[0]);
     }
 
-    /** A client that logs in at one member and immediately calls another must not get an invalid-token error. */
+    /**
+     * A client that logs in at one member and immediately calls another must not get an invalid-token error. One whose
+     * entry will never come must get it soon.
+     */
     @Test
-    void aStreamWhoseTokenItsMemberHasNotHeardOfYetIsServed() throws Exception {
+    void aStreamWhoseTokenItsMemberHasNotHeardOfYetWaitsOnlyUntilItHasCaughtUp() throws Exception {
         Script script = new Script(63, 3, 10_000);
         propose(
                 script,
@@ -126,5 +129,12 @@ class WatchStartsTest {
         assertThat(behind).as("entries that the member has still to apply").isPositive();
         assertThat(watching.end).isNull();
         assertThat(watching.cancelled()).isEmpty();
+
+        long began = script.world.now();
+        Watching stale = new Watching(script, follower, 2, Metadata.of("token", "before-a-restore.1000000"), from(0));
+        assertThat(stale.cancelled())
+                .singleElement()
+                .matches(refused -> refused.getCancelReason().contains("invalid auth token"));
+        assertThat(script.world.now() - began).isLessThan(Script.SECOND);
     }
 }

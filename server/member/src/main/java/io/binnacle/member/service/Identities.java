@@ -3,7 +3,9 @@ package io.binnacle.member.service;
 import io.binnacle.base.pem.HostNames;
 import io.binnacle.member.apply.AuthView;
 import io.binnacle.member.apply.Identity;
+import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.auth.TokenScheme;
+import io.binnacle.member.consensus.LinearizableRead;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.Published;
 import io.binnacle.rpc.Call;
@@ -83,13 +85,28 @@ public final class Identities {
     /**
      * Runs the callback once this member can validate the call's token, which may come from an entry that other members
      * have applied but this one has not. Almost always immediate; waits at most the request timeout.
+     * A token from before a restore can name an entry that is far ahead. A read barrier shows that there is none, so
+     * the client is told to log in again before its deadline.
      */
     void whenKnown(Call call, Runnable then) {
         if (isKnown(call)) {
             then.run();
-        } else {
-            lookAgain(call, call.loop().nanoTime() + member.setup().timing().requestTimeoutNanos(), then);
+            return;
         }
+        long giveUpNanos = call.loop().nanoTime() + member.setup().timing().requestTimeoutNanos();
+        member.readBarrier(new LinearizableRead() {
+            @Override
+            public void ready() {
+                call.loop().execute(() -> {
+                    if (!call.ended()) then.run();
+                });
+            }
+
+            @Override
+            public void refused(Refusal why) {
+                call.loop().execute(() -> lookAgain(call, giveUpNanos, then));
+            }
+        });
     }
 
     private boolean isKnown(Call call) {
