@@ -88,9 +88,9 @@ final class SpaceTest {
 
     @Test
     void aBurstCannotJumpTheReserve() throws Exception {
-        restart(Mode.SELF, QUOTA);
+        restart(Mode.SELF, 2 * QUOTA); // or the pages that a few commits replace can make the file too long
         List<Script.Pending<PutResponse>> burst = new ArrayList<>();
-        for (int number = 0; number < 250; number++) burst.add(send("/jobs/one/" + number, LARGE));
+        for (int number = 0; number < 400; number++) burst.add(send("/jobs/one/" + number, LARGE));
         script.until("all are answered", () -> burst.stream().allMatch(each -> each.answer != null));
 
         assertThat(member().alarms().active().raised()).isEmpty();
