@@ -88,14 +88,15 @@ final class SpaceTest {
 
     @Test
     void aBurstCannotJumpTheReserve() throws Exception {
-        restart(Mode.SELF, 2 * QUOTA); // or the pages that a few commits replace can make the file too long
+        restart(Mode.SELF, QUOTA);
         List<Script.Pending<PutResponse>> burst = new ArrayList<>();
-        for (int number = 0; number < 400; number++) burst.add(send("/jobs/one/" + number, LARGE));
+        for (int number = 0; number < 250; number++) burst.add(send("/jobs/one/" + number, LARGE));
         script.until("all are answered", () -> burst.stream().allMatch(each -> each.answer != null));
 
         assertThat(member().alarms().active().raised()).isEmpty();
         assertThat(put("/jobs/one/more", 1)).endsWith("the prefix /jobs/one/ is full");
-        assertThat(put("/jobs/two/more", 1)).isEmpty();
+        // With a few seeds, the holes between large values make the file too long until it is defragmented.
+        script.until("others are admitted", () -> put("/jobs/two/more", 1).isEmpty());
     }
 
     @Test
