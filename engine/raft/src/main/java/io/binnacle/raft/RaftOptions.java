@@ -7,9 +7,10 @@ package io.binnacle.raft;
  * @param checkQuorum a leader steps down after an election timeout without contact from a quorum, and members with an
  *     active leader ignore candidates
  * @param preVote candidates run a pre-vote before incrementing the term, thesis §9.6
- * @param swiftElections when two members request pre-votes at the same time, the one with the lower ID backs off. This
- *     avoids a split vote, which would leave the cluster leaderless for another election timeout. Since collisions are
- *     then harmless, members wait at most 1.5 election timeouts for a leader instead of two. etcd does neither
+ * @param swiftElections when two members request pre-votes at the same time, the one with the lower ID backs off,
+ *     and one that refuses a shorter log repeats its own request. Either saves another election timeout without a
+ *     leader. Since collisions are then harmless, members wait at most 1.5 election timeouts for a leader instead of
+ *     two. etcd does none of this
  * @param readOnly how read indexes are confirmed
  * @param disableProposalForwarding followers drop proposals
  * @param disableConfChangeValidation leaders accept every membership change into the log

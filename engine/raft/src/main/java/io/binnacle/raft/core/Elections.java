@@ -68,31 +68,37 @@ final class Elections {
     }
 
     void campaign(Campaign campaign) {
-        boolean pre = campaign == Campaign.PRE_ELECTION;
-        if (pre) {
+        if (campaign == Campaign.PRE_ELECTION) {
             core.becomePreCandidate();
         } else {
             core.becomeCandidate();
         }
+        IdSet voters = core.tracker.configuration().voters().all();
+        for (int at = 0; at < voters.size(); at++) requestVote(voters.at(at), campaign);
+    }
+
+    private void requestVote(long to, Campaign campaign) {
+        boolean pre = campaign == Campaign.PRE_ELECTION;
         MessageType type = pre ? MessageType.PRE_VOTE : MessageType.VOTE;
         long voteTerm = pre ? core.term() + 1 : core.term(); // a pre-vote uses the next term
-        IdSet voters = core.tracker.configuration().voters().all();
-        for (int at = 0; at < voters.size(); at++) {
-            long to = voters.at(at);
-            if (to == core.id) { // our own vote counts once it is durable
-                core.outbox.sendAfterAppend(Message.bare(type.voteResponse(), to, core.id, voteTerm));
-                continue;
-            }
-            core.info(core.describeLast() + "] sent " + type.label() + " request to " + Core.hex(to) + " at term "
-                    + core.term());
-            core.outbox.send(Message.voteRequest(
-                    type,
-                    to,
-                    core.id,
-                    voteTerm,
-                    core.log.lastTerm(),
-                    core.log.lastIndex(),
-                    campaign == Campaign.TRANSFER ? Message.CAMPAIGN_TRANSFER : null));
+        if (to == core.id) { // our own vote counts once it is durable
+            core.outbox.sendAfterAppend(Message.bare(type.voteResponse(), to, core.id, voteTerm));
+            return;
+        }
+        core.info(core.describeLast() + "] sent " + type.label() + " request to " + Core.hex(to) + " at term "
+                + core.term());
+        Message request = Message.voteRequest(
+                type,
+                to,
+                core.id,
+                voteTerm,
+                core.log.lastTerm(),
+                core.log.lastIndex(),
+                campaign == Campaign.TRANSFER ? Message.CAMPAIGN_TRANSFER : null);
+        if (pre && core.options.swiftElections()) {
+            core.outbox.sendAfterAppend(request); // yielding relies on requests and responses keeping their order
+        } else {
+            core.outbox.send(request);
         }
     }
 
@@ -113,6 +119,14 @@ final class Elections {
             }
         } else {
             refuse(m);
+            if (pre && core.options.swiftElections()) askAgain(m);
+        }
+    }
+
+    /** A rival with a shorter log cannot win here, and may have ignored our request while it trusted the old leader. */
+    private void askAgain(Message m) {
+        if (core.role() == Role.PRE_CANDIDATE && !core.log.isUpToDate(m.logTerm(), m.index())) {
+            requestVote(m.from(), Campaign.PRE_ELECTION);
         }
     }
 

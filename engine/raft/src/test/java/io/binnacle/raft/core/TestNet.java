@@ -28,10 +28,12 @@ final class TestNet {
     private long isolated;
 
     TestNet(int size, boolean checkQuorum, boolean preVote) {
+        this(size, new RaftOptions(false, checkQuorum, preVote, false, ReadOnlyOption.SAFE, false, false, false));
+    }
+
+    TestNet(int size, RaftOptions options) {
         ConfState all = ConfState.of(LongStream.rangeClosed(1, size).boxed().toList(), List.of());
         Snapshot start = new Snapshot(new SnapshotMeta(all, 2, 1), null);
-        RaftOptions options =
-                new RaftOptions(false, checkQuorum, preVote, false, ReadOnlyOption.SAFE, false, false, false);
         RaftLimits limits = new RaftLimits(RaftLimits.UNLIMITED, RaftLimits.UNLIMITED, 1000, 256, RaftLimits.UNLIMITED);
         for (long id = 1; id <= size; id++) {
             members.add(new ScriptMember(new RaftConfig(id, 2, 10, 1, limits, options), start, RaftLogger.SILENT));

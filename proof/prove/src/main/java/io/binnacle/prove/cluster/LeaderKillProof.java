@@ -47,7 +47,7 @@ public final class LeaderKillProof {
                 Waiting.until("writes after the leader's death", RESUME_WAIT, () -> writers.resumedAfter() != null);
                 Duration gap = writers.resumedAfter();
                 if (gap == null || gap.compareTo(RESUME_MAX) > 0) {
-                    return Optional.of("kill " + round + ": writes resumed after " + gap);
+                    return Optional.of("kill " + round + ": writes resumed after " + gap + cluster.logs());
                 }
                 gaps.add(gap);
                 cluster.start(leader, command);
