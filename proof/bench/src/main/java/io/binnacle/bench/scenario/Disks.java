@@ -40,8 +40,9 @@ final class Disks implements Scenario {
     public String about() {
         return "three members whose syncs are delayed by 2 ms, or as each figure says. First h2load, 10 × 20, puts 2"
             + " KB. Then, after a warm-up, 100 guarded updates of 2 KB and 100 linearizable gets a second, spread over"
-            + " all, and a watch on each; 10 s from a second after each change. A client \"waits\" if it has no"
-            + " response or error after a second; 10 s means to the end";
+            + " all, and a watch on each; 10 s from a second after each change. \"All 10 ms\" is measured as this load"
+            + " begins, and again after 22 s. A client \"waits\" if it has no response or error after a second; 10 s"
+            + " means to the end";
     }
 
     @Override
@@ -94,6 +95,9 @@ final class Disks implements Scenario {
                 PacedLoop reads = new PacedLoop(disks.ports(), GET, rate)) {
             Phases phases = new Phases(bed.scale(), writes, reads, figures);
             disks.delayAll(10);
+            // Under a new load, the compilers of the client and of the members take up to a core for some seconds.
+            phases.measure("all 10 ms, at first");
+            TimeUnit.MILLISECONDS.sleep(bed.scale().millis(PHASE_MILLIS));
             phases.measure("all 10 ms");
             disks.delayAll(USUAL_MILLIS);
             disks.delay(false, 100);
