@@ -95,7 +95,7 @@ final class Disks implements Scenario {
                 PacedLoop reads = new PacedLoop(disks.ports(), GET, rate)) {
             Phases phases = new Phases(bed.scale(), writes, reads, figures);
             disks.delayAll(10);
-            // Under a new load, the compilers of the client and of the members take up to a core for some seconds.
+            // The JVMs still compile in the first window, and the members' hash comparison often falls into it.
             phases.measure("all 10 ms, at first");
             TimeUnit.MILLISECONDS.sleep(bed.scale().millis(PHASE_MILLIS));
             phases.measure("all 10 ms");
