@@ -119,6 +119,7 @@ final class Committer implements Agent {
         boolean written = false;
         try {
             writer.fillPercent(Bucket.KEY.bucketName(), KEY_FILL_PERCENT);
+            writer.shortenLastLeaf(Bucket.KEY.bucketName());
             for (WriteBuffer buffer : batch) write(writer, buffer.capture());
             WriteBuffer last = batch.getLast();
             saveCounter(writer, MetaKeys.CONSISTENT_INDEX, last.lastIndex());

@@ -124,6 +124,18 @@ public final class BoltWriter {
     }
 
     /**
+     * Splits the last leaf of an existing bucket until it is no longer than the others, in this transaction. It is for
+     * a bucket that grows at its end, where every commit writes that leaf anew. bbolt keeps three or four keys in it,
+     * and two in the others. With large values, the run that it frees then takes one other leaf, and the rest of the
+     * run is too short for a second: up to a third of the file stays unused.
+     */
+    public void shortenLastLeaf(Bytes bucket) {
+        checkOpen();
+        TxBucket found = bucket(bucket);
+        if (found != null) found.shortenLastLeaf();
+    }
+
+    /**
      * Runs one step of online defragmentation; call it before any other change in this transaction. Lowers the
      * high-water mark past trailing free pages, and marks live pages near the end to be rewritten into lower free
      * pages. {@link BoltFile#shrink} truncates the file itself once no meta page or snapshot needs the tail.

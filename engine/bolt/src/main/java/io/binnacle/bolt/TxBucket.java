@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A bucket within the open transaction: its committed pages, and the nodes loaded for modification. Owned by the
  * writer's thread. Everything that affects page numbers follows bbolt: which nodes are loaded, merged and split, and in
- * what order.
+ * what order. The one exception is {@link #shortenLastLeaf}.
  */
 final class TxBucket {
 
@@ -23,6 +23,7 @@ final class TxBucket {
 
     private final BoltWriter tx;
     private double fillPercent;
+    private boolean shortLastLeaf;
     /** Root page as committed, 0 for an inline bucket; the new one after {@link #spill()}. */
     private long root;
 
@@ -65,6 +66,11 @@ final class TxBucket {
         byte[] value = new byte[Page.BUCKET_HEADER_BYTES + Page.HEADER_BYTES];
         value[Page.BUCKET_HEADER_BYTES + 8] = Page.LEAF;
         return Bytes.of(value);
+    }
+
+    /** See {@link BoltWriter#shortenLastLeaf}. */
+    void shortenLastLeaf() {
+        shortLastLeaf = true;
     }
 
     void fillPercent(double percent) {
@@ -250,10 +256,10 @@ final class TxBucket {
     /** Allocates new pages for every loaded node, children first; afterwards {@link #root()} is the new root page. */
     void spill() {
         if (rootNode == null) return;
-        List<NodePage> pages = spill(rootNode);
+        List<NodePage> pages = spill(rootNode, shortLastLeaf);
         while (pages.size() > 1) {
             rootNode = Node.above(pages);
-            pages = spill(rootNode);
+            pages = spill(rootNode, shortLastLeaf);
         }
         root = pages.getFirst().id();
     }
@@ -388,12 +394,13 @@ final class TxBucket {
         tx.free(node);
     }
 
-    private List<NodePage> spill(Node node) {
+    /** With {@code shorten}, the last leaf below this node may be left with a single key. */
+    private List<NodePage> spill(Node node, boolean shorten) {
         if (!node.leaf) {
             for (int index = 0; index < node.count(); index++) {
                 Node child = node.child(index);
                 if (child == null) continue;
-                List<NodePage> pages = spill(child);
+                List<NodePage> pages = spill(child, shorten && index == node.count() - 1);
                 node.replace(index, pages);
                 index += pages.size() - 1;
             }
@@ -402,8 +409,9 @@ final class TxBucket {
         List<NodePage> pages = new ArrayList<>(1);
         int from = 0;
         long rest = node.bytes();
-        while (node.count() - from > SPLIT_KEYS_MIN * 2 && rest >= tx.pageSize()) {
-            int to = splitAt(node, from);
+        int lastKeysMin = shorten && node.leaf ? LEAF_KEYS_MIN : SPLIT_KEYS_MIN + 1;
+        while (node.count() - from >= SPLIT_KEYS_MIN + lastKeysMin && rest >= tx.pageSize()) {
+            int to = splitAt(node, from, node.count() - lastKeysMin);
             long size = node.sizeOf(from, to);
             pages.add(tx.place(node, from, to, size));
             rest -= size - Page.HEADER_BYTES;
@@ -413,11 +421,11 @@ final class TxBucket {
         return pages;
     }
 
-    private int splitAt(Node node, int from) {
+    private int splitAt(Node node, int from, int atMax) {
         int threshold = (int) (tx.pageSize() * Math.clamp(fillPercent, 0.1, 1.0));
         long size = Page.HEADER_BYTES;
         int at = from;
-        for (int index = from; index < node.count() - SPLIT_KEYS_MIN; index++) {
+        for (int index = from; index <= atMax; index++) {
             at = index;
             long element = node.elementBytes(index);
             if (index - from >= SPLIT_KEYS_MIN && size + element > threshold) break;

@@ -98,7 +98,10 @@ final class ModelTest {
                     bucket.remove(each);
                 }
             }
-            case 10 -> writer.fillPercent(name, 0.1 + random.nextDouble() * 0.9);
+            case 10 -> {
+                writer.fillPercent(name, 0.1 + random.nextDouble() * 0.9);
+                if (random.nextBoolean()) writer.shortenLastLeaf(name);
+            }
             default -> assertThat(writer.get(name, key)).isEqualTo(bucket.get(key));
         }
     }

@@ -95,8 +95,7 @@ final class SpaceTest {
 
         assertThat(member().alarms().active().raised()).isEmpty();
         assertThat(put("/jobs/one/more", 1)).endsWith("the prefix /jobs/one/ is full");
-        // With a few seeds, the holes between large values make the file too long until it is defragmented.
-        script.until("others are admitted", () -> put("/jobs/two/more", 1).isEmpty());
+        assertThat(put("/jobs/two/more", 1)).isEmpty();
     }
 
     @Test
