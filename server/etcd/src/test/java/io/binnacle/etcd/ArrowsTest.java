@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Enforces the allowed dependencies between modules, and the APIs that deterministic modules must not use. */
@@ -39,6 +38,10 @@ class ArrowsTest {
                     "io.binnacle.base.json",
                     "io.binnacle.raft",
                     "io.binnacle.mvcc");
+
+    private static final String MEMBER = "io.binnacle.member.";
+    private static final String MODULE = "<module>(?!packages/relocations/)(.+)</module>";
+    private static final Pattern NAME = Pattern.compile("`([^`]+)`");
 
     private static final String[] DETERMINISTIC = {
         "io.binnacle.raft..", "io.binnacle.mvcc..", "io.binnacle.member.apply..", "io.binnacle.member.logging.."
@@ -73,22 +76,7 @@ class ArrowsTest {
 
     @Test
     void thePackagesAreFound() {
-        for (String name : new String[] {
-            "raft.core",
-            "mvcc",
-            "member.apply",
-            "member.auth",
-            "member.logging",
-            "member.transport",
-            "member.consensus",
-            "member.start",
-            "member.peer",
-            "member.cluster",
-            "member.service",
-            "jsonapi",
-            "proxy.grpc",
-            "etcd"
-        }) {
+        for (String name : List.of("raft.core", "mvcc", "jsonapi", "proxy.grpc", "etcd")) {
             assertThat(CLASSES.containPackage("io.binnacle." + name)).as(name).isTrue();
         }
     }
@@ -104,7 +92,7 @@ class ArrowsTest {
                 "proof", Set.of("lib", "engine", "server", "tools", "proof"));
         Map<String, String> groupOfArtifact = new HashMap<>();
         Map<String, List<String>> uses = new HashMap<>();
-        for (String module : inPom(".", "<module>(?!packages/relocations/)(.+)</module>")) {
+        for (String module : inPom(".", MODULE)) {
             List<String> artifacts = inPom(module, "<artifactId>(binnacle-.+)</artifactId>"); // its own comes first
             groupOfArtifact.put(artifacts.getFirst(), module.substring(0, module.indexOf('/')));
             uses.put(artifacts.getFirst(), artifacts.subList(1, artifacts.size()));
@@ -141,29 +129,43 @@ class ArrowsTest {
     }
 
     @Test
-    void thePackagesOfAMemberDependOnlyOnThoseBelowThem() {
-        List<String> packages = Stream.of(
-                        "apply",
-                        "auth",
-                        "logging",
-                        "transport",
-                        "peer",
-                        "consensus",
-                        "start",
-                        "[cluster|guard]",
-                        "membership",
-                        "service",
-                        "wiring")
-                .map(name -> "io.binnacle.member." + name + "..")
-                .toList();
-        for (int floor = 0; floor < packages.size() - 1; floor++) {
-            String[] above = packages.subList(floor + 1, packages.size()).toArray(String[]::new);
+    void theArchitectureListsEveryModule() throws IOException {
+        assertThat(firstColumn("module")).containsAll(inPom(".", MODULE));
+    }
+
+    @Test
+    void theArchitectureListsEveryPackageOfAMember() throws IOException {
+        assertThat(firstColumn("package"))
+                .containsExactlyInAnyOrderElementsOf(CLASSES.stream()
+                        .map(type -> type.getPackageName() + ".")
+                        .filter(name -> name.startsWith(MEMBER))
+                        .map(name -> name.substring(MEMBER.length()).replaceFirst("\\.$", ""))
+                        .distinct()
+                        .toList());
+    }
+
+    @Test
+    void aPackageOfAMemberUsesOnlyThoseInLaterRowsOfTheArchitecture() throws IOException {
+        List<String> packages =
+                firstColumn("package").stream().map(MEMBER::concat).toList();
+        for (int row = 1; row < packages.size(); row++) {
             hold(noClasses()
                     .that()
-                    .resideInAPackage(packages.get(floor))
+                    .resideInAPackage(packages.get(row))
                     .should()
-                    .dependOnClassesThat(resideInAnyPackage(above)));
+                    .dependOnClassesThat(
+                            resideInAnyPackage(packages.subList(0, row).toArray(String[]::new))));
         }
+    }
+
+    /** The names in the first column of the table in ARCHITECTURE.md that has this heading. */
+    private static List<String> firstColumn(String heading) throws IOException {
+        return Files.readAllLines(SharedFolder.repository().resolve("ARCHITECTURE.md")).stream()
+                .dropWhile(line -> !line.equals("| " + heading + " | purpose |"))
+                .takeWhile(line -> line.startsWith("|"))
+                .flatMap(row -> NAME.matcher(row.split("\\|", -1)[1]).results())
+                .map(name -> name.group(1))
+                .toList();
     }
 
     @Test

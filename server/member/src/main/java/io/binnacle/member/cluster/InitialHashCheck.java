@@ -5,10 +5,6 @@ import io.binnacle.member.cluster.HashComparison.Verdict;
 import io.binnacle.member.cluster.HashSurvey.PeerHash;
 import io.binnacle.member.cluster.OtherMembers.KeysHash;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.guard.GuardFile;
-import io.binnacle.member.start.Remedy;
-import io.binnacle.member.start.RepairingStart;
-import io.binnacle.member.start.StartError;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -28,13 +24,11 @@ public final class InitialHashCheck {
     private InitialHashCheck() {}
 
     /**
-     * Runs the check. A refusal is stored, since a compaction soon leaves nothing to compare. It stands until a
-     * majority confirms this member's keys.
+     * Returns why this member's keys count as damaged, or an empty text if they do not.
      *
-     * @throws StartError if a peer's keys differ and no majority has this member's, now or at an earlier start
+     * @param before the result of the last check, which stands if the peers' answers decide nothing
      */
-    public static void run(LocalMember member, OtherMembers others, GuardFile file)
-            throws StartError, InterruptedException {
+    public static String damage(LocalMember member, OtherMembers others, String before) throws InterruptedException {
         String id = Member.hex(member.id());
         long limitNanos = member.setup().timing().requestTimeoutNanos();
         LOG.atInfo()
@@ -44,25 +38,15 @@ public final class InitialHashCheck {
         KeysHash own = HashMonitor.ownHash(member);
         CompletableFuture<List<PeerHash>> answers = new CompletableFuture<>();
         new HashSurvey(member, others).ask(own.revision(), answers::complete);
-        switch (HashComparison.of(member).atStart(own, await(answers, 2 * limitNanos))) {
-            case Verdict.Unclear() -> {}
+        return switch (HashComparison.of(member).atStart(own, await(answers, 2 * limitNanos))) {
+            case Verdict.Unclear() -> before;
             case Verdict.Damaged damaged
             when damaged.equals(Verdict.Damaged.UNIDENTIFIED)
                     || damaged.members().contains(member.id()) ->
-                file.damage(id + " found data inconsistency with peers at revision " + own.revision());
-            case Verdict.Consistent unused -> file.damage("");
-            case Verdict.Damaged unused -> file.damage("");
-        }
-        if (!file.damage().isEmpty()) {
-            String repair = RepairingStart.repairs(member.setup())
-                    ? "Started again, it fetches a database that the majority confirms, if there is one. "
-                    : "";
-            String why = file.damage() + ". " + repair + Remedy.replace(member.id(), member.setup())
-                    + ". If its keys are known to be right, delete " + file.path();
-            LOG.atError().addKeyValue("error", why).log("checkInitialHashKV failed");
-            throw new StartError(why);
-        }
-        LOG.atInfo().addKeyValue("local-member-id", id).log("initial corruption checking passed; no corruption");
+                id + " found data inconsistency with peers at revision " + own.revision();
+            case Verdict.Consistent unused -> "";
+            case Verdict.Damaged unused -> "";
+        };
     }
 
     /** Unresponsive members do not prevent startup. */

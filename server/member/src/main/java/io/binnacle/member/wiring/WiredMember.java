@@ -11,7 +11,6 @@ import io.binnacle.member.cluster.AutoCompactor;
 import io.binnacle.member.cluster.DiskWatchdog;
 import io.binnacle.member.cluster.HashMonitor;
 import io.binnacle.member.cluster.HttpMembers;
-import io.binnacle.member.cluster.InitialHashCheck;
 import io.binnacle.member.cluster.InitialPeerCheck;
 import io.binnacle.member.cluster.LeaderCalls;
 import io.binnacle.member.cluster.LeaderLeases;
@@ -27,6 +26,7 @@ import io.binnacle.member.consensus.MemberListener;
 import io.binnacle.member.consensus.MemberThread;
 import io.binnacle.member.consensus.MemberWorld;
 import io.binnacle.member.guard.AmnesiaGuard;
+import io.binnacle.member.guard.DamageGuard;
 import io.binnacle.member.guard.GuardFile;
 import io.binnacle.member.guard.ProgressRoute;
 import io.binnacle.member.membership.Arrival;
@@ -255,7 +255,7 @@ public final class WiredMember {
     public void checkWithPeers(boolean enableV2, boolean compareHashes) throws StartError, InterruptedException {
         InitialPeerCheck.run(member, others, enableV2);
         if (member.soundness().isDamaged()) return; // it serves nobody until the majority confirms its keys
-        if (compareHashes || !guardFile.damage().isEmpty()) InitialHashCheck.run(member, others, guardFile);
+        if (compareHashes || !guardFile.damage().isEmpty()) DamageGuard.check(member, others, guardFile);
     }
 
     /** Closes a member whose agents never ran. A failure is only logged, so that it cannot hide why they did not. */
