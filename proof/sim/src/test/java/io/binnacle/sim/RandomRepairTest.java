@@ -12,6 +12,7 @@ import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.io.sim.PowerLost;
 import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.fault.Rot;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,6 +24,16 @@ import org.junit.jupiter.api.Test;
 /**
  * A value or a page of any member goes bad, amid writes, compactions, crashes, power cuts, slow disks and partitions.
  * A flipped value is served until it is found, so it cannot be a fault of a whole simulation.
+ *
+ * <p>In every run, no acknowledged write is lost and no sound member is touched. The victim must also replace its
+ * database, with two exceptions:
+ *
+ * <ul>
+ *   <li>A leader's snapshot, or a power cut that undoes a commit, can remove the damage first. Nothing is left to
+ *       repair then, and the victim must have the right keys in a sound file.
+ *   <li>A member that gets a snapshot before the repair may share a flipped value, so it has no say. Then there may be
+ *       no majority, and no database is replaced on a guess.
+ * </ul>
  */
 class RandomRepairTest {
 
@@ -45,6 +56,12 @@ class RandomRepairTest {
         final Rotten cluster;
         final Script script;
         final Host victim;
+        /** Whether a value is flipped, not a page. */
+        final boolean value;
+        /** The other members, except those that may have received the damage. */
+        final List<Host> sound;
+
+        boolean mayBeOverwritten;
         final List<String> acknowledged = new ArrayList<>();
 
         Run(long seed) throws IOException {
@@ -53,10 +70,11 @@ class RandomRepairTest {
             cluster = new Rotten(seed, random.nextInt(3, 6), snapshotCount);
             script = cluster.script;
             victim = random.nextBoolean() ? script.leader() : script.follower();
+            value = random.nextBoolean();
+            sound = new ArrayList<>(cluster.others(victim));
         }
 
         void play() {
-            boolean value = random.nextBoolean();
             if (value) {
                 script.damaged.addAll(script.hosts); // its snapshot may pass the damage on
                 cluster.flipValues(victim, 0);
@@ -69,30 +87,40 @@ class RandomRepairTest {
                 if (random.nextInt(8) == 0) disturb(any());
                 script.run(random.nextLong(SECOND / 4));
                 judge();
-                if (value && isUndecidable()) return;
                 Host host = any();
                 if (host.life() == null) script.start(host);
             }
             heal();
-            if (value && isUndecidable()) return;
-            // The leader's snapshot, or a power cut that undoes a commit, may have removed the damage too.
-            script.until("the victim serves", () -> script.member(victim).isReady() && !Rotten.isFenced(victim));
-            cluster.assertKeys(victim);
-            script.converged();
-            cluster.assertUntouched(cluster.others(victim));
+            if (sound.equals(cluster.others(victim))) awaitCure();
+            cluster.assertUntouched(sound);
+            for (Host host : script.hosts) {
+                if (!Rotten.isFenced(host)) assertWrites(host);
+            }
+        }
+
+        void awaitCure() {
+            if (mayBeOverwritten) {
+                script.until("the victim serves", () -> script.member(victim).isReady() && !Rotten.isFenced(victim));
+                cluster.assertKeys(victim);
+                script.converged();
+            } else {
+                cluster.awaitRepair(victim);
+            }
+            assertThat(Rot.isWellFormed(victim))
+                    .as("the file on seed %d", script.world.seed())
+                    .isTrue();
+        }
+
+        void assertWrites(Host host) {
             for (String key : acknowledged) {
-                assertThat(script.get(victim, key).getCount())
-                        .as("%s on seed %d", key, script.world.seed())
+                assertThat(script.get(host, key).getCount())
+                        .as("%s at host %d on seed %d", key, host.number(), script.world.seed())
                         .isOne();
             }
         }
 
-        /** A member that gets a snapshot before the repair has no say, so there may be no majority. */
-        boolean isUndecidable() {
-            return !Rotten.exists(victim, Rotten.KEPT)
-                    && cluster.others(victim).stream()
-                            .filter(host -> host.life() != null)
-                            .anyMatch(host -> script.member(host).soundness().isSecondHand());
+        boolean isSecondHand(Host host) {
+            return host.life() != null && script.member(host).soundness().isSecondHand();
         }
 
         Host any() {
@@ -116,7 +144,7 @@ class RandomRepairTest {
         void disturb(Host host) {
             int[] left = {random.nextInt(60)};
             switch (random.nextInt(6)) {
-                case 0 -> host.kill(random.nextBoolean());
+                case 0 -> kill(host, random.nextBoolean());
                 case 1 -> host.pause(random.nextLong(3 * SECOND));
                 case 2 -> script.isolate(host, true);
                 case 3 ->
@@ -139,23 +167,35 @@ class RandomRepairTest {
                 assertThat(why)
                         .as("host %d on seed %d", host.number(), script.world.seed())
                         .hasStackTraceContaining(PowerLost.class.getName());
-                host.kill(true);
+                kill(host, true);
             });
             script.deaths.clear();
-            cluster.assertUntouched(cluster.others(victim).stream()
-                    .filter(host -> host.life() != null)
-                    .toList());
+            mayBeOverwritten |= isSecondHand(victim);
+            if (value && !Rotten.exists(victim, Rotten.KEPT)) sound.removeIf(this::isSecondHand);
+            cluster.assertUntouched(
+                    sound.stream().filter(host -> host.life() != null).toList());
+        }
+
+        void kill(Host host, boolean powerCut) {
+            mayBeOverwritten |= powerCut && host == victim;
+            host.kill(powerCut);
         }
 
         void heal() {
             for (Host host : script.hosts) host.disk().faults(operation -> null);
-            script.run(4 * SECOND);
-            judge();
+            watch(4 * SECOND);
             for (Host host : script.hosts) {
                 if (host.life() == null) script.start(host);
             }
-            script.run(20 * SECOND);
-            judge();
+            watch(20 * SECOND);
+        }
+
+        /** Looks often enough to see a member that has received a snapshot before a majority confirms it. */
+        void watch(long nanos) {
+            for (long left = nanos; left > 0; left -= SECOND / 10) {
+                script.run(SECOND / 10);
+                judge();
+            }
         }
     }
 }

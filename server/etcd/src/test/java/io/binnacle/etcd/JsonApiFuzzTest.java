@@ -40,7 +40,9 @@ class JsonApiFuzzTest {
 
     private static final long SEED = Seed.value();
     private static final int REQUESTS = Seed.count(4_000);
-    private static final int PATIENT_TURNS = 4_000;
+    private static final int TURNS_MAX = 4_000;
+    /** A defragmentation is answered when it has ended, and it pauses between its steps so that it delays no write. */
+    private static final int DEFRAGMENT_TURNS_MAX = 3 * TURNS_MAX;
     /** Requests to these paths may wait indefinitely. */
     private static final Set<String> PATIENT = Set.of(
             "/v3/watch", "/v3/lease/keepalive", "/v3/election/observe", "/v3/lock/lock", "/v3/election/campaign");
@@ -223,10 +225,10 @@ class JsonApiFuzzTest {
             }
         }
         String path = String.valueOf(HttpPaths.decoded(exchange.path())).replace("/v3beta/", "/v3/");
-        boolean mayWait = socket != null || PATIENT.contains(path);
-        int[] turns = {PATIENT_TURNS};
-        sim.run(() -> exchange.ended() || (mayWait && --turns[0] == 0)); // fails if any other is never answered
+        int[] turns = {path.equals("/v3/maintenance/defragment") ? DEFRAGMENT_TURNS_MAX : TURNS_MAX};
+        sim.run(() -> exchange.ended() || --turns[0] == 0);
         boolean answered = exchange.ended();
+        if (!answered && socket == null) assertThat(PATIENT).contains(path);
         if (!answered) exchange.leave();
         if (socket != null) socket.end();
         return answered;

@@ -64,6 +64,13 @@ public final class Rot {
                 && !life.member().soundness().isDamaged();
     }
 
+    /** Whether all pages of the host's database are in order. */
+    public static boolean isWellFormed(Host host) {
+        SimDisk copy = host.image();
+        copy.processCrash();
+        return isWellFormed(copy);
+    }
+
     private static boolean isWellFormed(SimDisk disk) {
         try (BoltFile file =
                         BoltFile.open(disk, DATABASE, BoltOptions.defaults().withReadOnly(true));
