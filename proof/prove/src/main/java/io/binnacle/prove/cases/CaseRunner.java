@@ -21,8 +21,10 @@ import org.jspecify.annotations.Nullable;
  * run in parallel.
  */
 public final class CaseRunner {
-    private static final Pattern OWN_BUILD =
-            Pattern.compile("(?<=API version: 3\\.7\n)Binnacle: \\S+ \\(commit \\w+\\)\n\\z");
+    /** What our programs print after etcd's text: the tools' build, and the server's own settings in its help. */
+    private static final Pattern OWN_ENDING = Pattern.compile(
+            "(?<=API version: 3\\.7\n)Binnacle: \\S+ \\(commit \\w+\\)\n\\z|(?<=\n\n)Binnacle:\n(?s:.*)");
+
     private static final int DRAWS_MAX = 20;
     /**
      * A busy machine may miss a deadline of a few hundred milliseconds, but is unlikely to do so this many times in a
@@ -123,8 +125,7 @@ public final class CaseRunner {
         Integer exit = run.await(Duration.ofSeconds(failedStep == null ? it.timeoutSeconds() * 2L : 1));
         StringBuilder text = new StringBuilder();
         if (failedStep != null) text.append("step: ").append(failedStep).append('\n');
-        // Our tools print a build line after etcd's lines. Strip it and compare the rest unchanged.
-        byte[] stdout = OWN_BUILD
+        byte[] stdout = OWN_ENDING
                 .matcher(new String(run.stdout(), StandardCharsets.ISO_8859_1))
                 .replaceFirst("")
                 .getBytes(StandardCharsets.ISO_8859_1);
