@@ -10,7 +10,7 @@
   </parent>
   <artifactId>binnacle-releases</artifactId>
   <name>Binnacle releases</name>
-  <description>Checks that the classes and artifacts of every release are still there.</description>
+  <description>Checks that the classes, artifacts, commands, routes and metrics of every release are still there.</description>
   <properties>
     <java.release>25</java.release>
     <!-- This module has only tests. -->
@@ -47,13 +47,19 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Only to have their jars built first: former names lead to them. -->
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-console</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>binnacle-prove</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Only to have its jar built first: a former name leads to it. -->
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>binnacle-jetcd</artifactId>

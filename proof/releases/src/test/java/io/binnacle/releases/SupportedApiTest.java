@@ -24,6 +24,8 @@ class SupportedApiTest {
             "io.binnacle.etcdctl.Etcdctl",
             "io.binnacle.etcdutl.Etcdutl",
             "io.binnacle.etcdbrctl.Etcdbrctl",
+            "io.binnacle.cli.Binnacle",
+            "io.binnacle.console.Main",
             "io.binnacle.server.boot.Etcd",
             "io.binnacle.ctl.Etcdctl",
             "io.binnacle.utl.Etcdutl");
