@@ -30,7 +30,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Operators' mishaps on real processes. Member 0 has the mishap; the others are ours, or real etcd. */
+/**
+ * Operators' mishaps on real processes. Member 0 has the mishap; the others are ours, or real etcd. A wiped member
+ * among our own is left to the simulator and to {@code bin/prove incidents}.
+ */
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 @LongTest
 class AmnesiaIT {
@@ -50,13 +53,13 @@ class AmnesiaIT {
         ours = Needs.ourServer();
     }
 
-    @ParameterizedTest(name = "beside etcd: {0}")
-    @ValueSource(booleans = {false, true})
-    void aWipedFounderServesNothingAndComesBackByTheCommandsThatItNames(boolean mixed) throws Exception {
+    @Test
+    void besideEtcdAWipedFounderServesNothingAndComesBackByTheCommandsThatItNames() throws Exception {
+        ServerCommand etcd = Needs.etcd37().server();
         try (Cluster cluster = Cluster.foundOne(temp, ours, 3, List.of(GROWS_AT_ONCE, "--peer-auto-tls"))) {
             Membership membership = new Membership(cluster, Needs.etcd37());
             for (int member = 1; member < 3; member++) {
-                cluster.join(member, peer(mixed), membership.add(0, member, false));
+                cluster.join(member, etcd, membership.add(0, member, false));
             }
             cluster.lead(0);
             try (SteadyWriters writers = new SteadyWriters(cluster.addresses(), 2, Duration.ofSeconds(1))) {
@@ -80,15 +83,15 @@ class AmnesiaIT {
         }
     }
 
-    @ParameterizedTest(name = "beside etcd: {0}")
-    @ValueSource(booleans = {false, true})
-    void aVoterThatReturnsEmptyOrOnAnOldCopyDoesNotElectTheMemberThatLags(boolean mixed) throws Exception {
-        try (Cluster cluster = found(ours, peer(mixed), peer(mixed), List.of())) {
+    @Test
+    void besideEtcdAVoterThatReturnsEmptyOrOnAnOldCopyDoesNotElectTheMemberThatLags() throws Exception {
+        ServerCommand etcd = Needs.etcd37().server();
+        try (Cluster cluster = found(ours, etcd, etcd, List.of())) {
             Path data = cluster.setup(0).dataDir();
             cluster.stop(0);
             Directories.copy(data, temp.resolve("copy"));
             cluster.start(0, ours);
-            leaveNewestWithTheFirstTwo(cluster, peer(mixed));
+            leaveNewestWithTheFirstTwo(cluster, etcd);
 
             cluster.wipe(0);
             var refused = catchThrowableOfType(StartFailure.class, () -> cluster.join(0, ours, members(cluster)));
@@ -105,7 +108,7 @@ class AmnesiaIT {
                 awaitCampaigns(cluster.process(2), 3);
                 assertThat(cluster.process(2).log().contains("became leader")).isFalse();
 
-                cluster.start(1, peer(mixed));
+                cluster.start(1, etcd);
                 assertThat(read(cluster.client(2), "newest")).isEqualTo(VALUE);
             }
         }
