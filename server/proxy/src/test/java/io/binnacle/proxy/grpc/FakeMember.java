@@ -79,8 +79,9 @@ final class FakeMember implements AutoCloseable {
 
     /** Ends one watch stream, as a stopping member would. */
     void breakOne(int index) {
-        if (streams.isEmpty()) return;
-        Stream stream = streams.get(index % streams.size());
+        List<Stream> open = List.copyOf(streams); // one may end meanwhile
+        if (open.isEmpty()) return;
+        Stream stream = open.get(index % open.size());
         stream.call.loop().execute(() -> stream.end(new Status(Code.UNAVAILABLE, "the member goes away")));
     }
 
