@@ -29,6 +29,8 @@ public final class MembershipProof {
      * too.
      */
     private static final String DROPPED = "2: raft proposal dropped";
+    /** What real etcd may answer while it stops because it was removed. Our members must not. */
+    private static final String STOPPED = "2: raft: stopped";
 
     private static final String LEARNER = "etcdserver: rpc not supported for learner";
     private static final Duration WITNESS_PACE = Duration.ofMillis(50);
@@ -243,6 +245,7 @@ public final class MembershipProof {
         }
         writers.wrongErrors().stream()
                 .filter(error -> !error.equals(DROPPED))
+                .filter(error -> !(error.equals(STOPPED) && server.name().startsWith("etcd")))
                 .forEach(error -> wrong.add(step + ": " + error));
         steps.add(step + ": " + writers.acknowledged() + " puts acknowledged, " + writers.retries() + " tried again");
     }
