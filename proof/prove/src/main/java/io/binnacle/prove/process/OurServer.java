@@ -3,7 +3,10 @@ package io.binnacle.prove.process;
 import io.binnacle.base.Release;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** This repository's server, {@code bin/etcd}. Thread-safe. */
@@ -11,6 +14,10 @@ public final class OurServer {
 
     /** The name of {@link #onSlowDisks}. */
     public static final String ON_SLOW_DISKS = "binnacle on slow disks";
+
+    private static final Duration TRAINING_MAX = Duration.ofMinutes(10);
+
+    private static boolean trained; // guarded by the class
 
     private OurServer() {}
 
@@ -37,6 +44,16 @@ public final class OurServer {
                         "BINNACLE_JAVA_OPTS=\"$0 ${BINNACLE_JAVA_OPTS-}\" exec \"$@\"",
                         options,
                         launcher.toString());
+        if ("now".equals(System.getenv("BINNACLE_AOT"))) train(command);
         return Optional.of(new ServerCommand("binnacle", Release.ETCD, command));
+    }
+
+    /** Has the launcher build its class cache, or the first server would spend the time of its start on that. */
+    private static synchronized void train(List<String> command) {
+        if (trained) return;
+        List<String> line = new ArrayList<>(command);
+        line.add("--version");
+        ToolRun.of(line, "", Map.of(), TRAINING_MAX).output();
+        trained = true;
     }
 }
