@@ -83,6 +83,7 @@
     <jackson.version>2.23.1</jackson.version>
     <google.auth.version>1.58.0</google.auth.version>
     <google.http.version>2.2.0</google.http.version>
+    <junit.version>6.1.3</junit.version>
     <jmh.version>1.37</jmh.version>
     <!-- Modules that a launcher in bin/ runs set this to "package". -->
     <dist.phase>none</dist.phase>
@@ -90,7 +91,7 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <test.args/>
     <!-- Tests and the servers they start exit before the optimising compiler pays off. bin/prove, bin/cases and etcd's
-         suites run the server with its production flags. -->
+         suites run the server with its production flags. bin/test repeats these options. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1500m ${test.jit} ${test.args}</argLine>
   </properties>
@@ -107,7 +108,7 @@
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
-        <version>6.1.3</version>
+        <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

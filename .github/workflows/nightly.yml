@@ -9,13 +9,34 @@ permissions:
   contents: read
 
 jobs:
-  all:
+  list:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 5
+    outputs:
+      runs: ${{ steps.list.outputs.runs }}
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      # The arguments of each run: none for the check of a change, then each part.
+      - id: list
+        run: echo "runs=$(.ci/run --list | jq -cRn '["", "--all " + inputs]')" >>"$GITHUB_OUTPUT"
+
+  run:
+    needs: list
+    strategy:
+      fail-fast: false
+      matrix:
+        arguments: ${{ fromJSON(needs.list.outputs.runs) }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 80
+    env:
+      ARGUMENTS: ${{ matrix.arguments }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+          fetch-depth: 0 # the last day's commits choose the long tests
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -28,4 +49,10 @@ jobs:
           go-version: stable
           cache: false
       # Root installs packages, and gives tests their own networks and mounts.
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "JAVA_HOME_17_X64=$JAVA_HOME_17_X64" "JAVA_HOME_21_X64=$JAVA_HOME_21_X64" .ci/run --clone
+      - run: |
+          read -ra arguments <<<"$ARGUMENTS"
+          sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "JAVA_HOME_17_X64=$JAVA_HOME_17_X64" "JAVA_HOME_21_X64=$JAVA_HOME_21_X64" \
+            .ci/run --clone "${arguments[@]}"
+      - name: Seeds that failed, to commit with the fix
+        if: ${{ failure() }}
+        run: git diff .ci/seeds

@@ -11,6 +11,7 @@ import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.base.FullTest;
 import io.binnacle.objects.FolderStore;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -20,13 +21,9 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /** A day of backups at a period of one second, and a million changes. Prints what they cost. */
-@EnabledIfEnvironmentVariable(
-        named = "BINNACLE_FULL",
-        matches = "1",
-        disabledReason = "too long for every commit; needs BINNACLE_FULL=1")
+@FullTest
 class ScaleTest extends ArchiveCase {
     private static final int DAY_SECONDS = 86_400;
 

@@ -2,9 +2,8 @@ package io.binnacle.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.abort;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.binnacle.base.Skip;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
@@ -126,11 +125,11 @@ final class DataDirectoryTest {
 
     @Test
     void rootLeavesTheFilesToTheirOldOwner(@TempDir Path temp) throws Exception {
-        assumeTrue(Files.getAttribute(temp, "unix:uid").equals(0), "only root can give files away");
+        if (!Files.getAttribute(temp, "unix:uid").equals(0)) throw Skip.absent("root, who can give files away");
         try {
             Files.setAttribute(withOldData(temp).resolve("member"), "unix:uid", 4711);
         } catch (FileSystemException e) {
-            abort("this root cannot give files away: " + e.getMessage());
+            throw Skip.absent("a root that can give files away: " + e.getMessage());
         }
         restore(new DataDirectory(temp));
         try (Stream<Path> paths = Files.walk(temp.resolve("member"))) {

@@ -30,9 +30,9 @@ public final class Seed {
         return given == null ? usual : Integer.parseInt(given);
     }
 
-    /** The number of cases to try, which is larger where {@linkplain LongTest long tests} run. */
+    /** The number of cases to try, which is larger under {@code bin/test --random}. */
     public static int count(int usual, int inLongRun) {
-        return count("1".equals(System.getenv(LongTest.SWITCH)) ? inLongRun : usual);
+        return count(Boolean.getBoolean("test.long") ? inLongRun : usual);
     }
 
     private static String caller() {

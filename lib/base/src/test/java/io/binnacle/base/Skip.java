@@ -17,8 +17,10 @@ public final class Skip {
 
     private Skip() {}
 
-    /** The exception that skips the test for this reason, which is one line. */
-    public static synchronized TestAbortedException because(String reason) {
+    /** The exception that skips the test for want of this, which is one line. With {@code CI=true} the test fails. */
+    public static synchronized TestAbortedException absent(String what) {
+        if ("true".equals(System.getenv("CI"))) throw new AssertionError("CI=true and absent: " + what);
+        String reason = "absent: " + what;
         System.out.println("skipped: " + reason);
         try {
             Files.createDirectories(NOTES.getParent());
@@ -27,11 +29,5 @@ public final class Skip {
             throw new UncheckedIOException(failure);
         }
         return new TestAbortedException(reason);
-    }
-
-    /** The exception that skips the test for want of this file or program. With {@code CI=true} the test fails. */
-    public static TestAbortedException absent(String what) {
-        if ("true".equals(System.getenv("CI"))) throw new AssertionError("CI=true and absent: " + what);
-        return because("absent: " + what);
     }
 }

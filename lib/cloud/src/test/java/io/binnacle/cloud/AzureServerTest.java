@@ -14,9 +14,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-@EnabledIfSystemProperty(named = StoreServer.INSTALLED, matches = ".+", disabledReason = StoreServer.ABSENT)
+@StoresTest
 final class AzureServerTest extends ServerContract {
     private @Nullable BlobContainerClient admin;
 

@@ -9,9 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-@EnabledIfSystemProperty(named = StoreServer.INSTALLED, matches = ".+", disabledReason = StoreServer.ABSENT)
+@StoresTest
 final class GcsServerTest extends ServerContract {
     GcsServerTest() {
         super(Provider.GCS, "/storage/v1/");

@@ -22,11 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replays the settings with which etcd-backup-restore reached a store, or failed to. */
-@EnabledIfSystemProperty(named = StoreServer.INSTALLED, matches = ".+", disabledReason = StoreServer.ABSENT)
+@StoresTest
 final class RecordedSettingsTest {
     private static final Set<String> FAILING_ONLY_THERE = Set.of(
             "files end in a newline",

@@ -8,12 +8,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ForkJoinPool;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** The cases of S3 against SeaweedFS, whose keys are paths in a tree of its own. */
-@EnabledIfSystemProperty(named = StoreServer.INSTALLED, matches = ".+", disabledReason = StoreServer.ABSENT)
+@StoresTest
 final class SeaweedServerTest extends S3ServerTest {
     @Override
     StoreServer start(Path folder) throws Exception {

@@ -1,6 +1,8 @@
 package io.binnacle.cloud;
 
 import io.binnacle.base.Ports;
+import io.binnacle.base.SharedFolder;
+import io.binnacle.base.Skip;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -13,11 +15,6 @@ import java.util.concurrent.TimeUnit;
 
 /** A real server on loopback, as installed by {@code proof/interop/stores}. */
 final class StoreServer implements AutoCloseable {
-    /** The system property that names the folder of the installed servers. */
-    static final String INSTALLED = "store.servers";
-
-    static final String ABSENT = "needs a real object store; proof/interop/stores runs them";
-
     final int port;
     final Path folder;
     private final Process process;
@@ -25,7 +22,7 @@ final class StoreServer implements AutoCloseable {
     /** Starts a program in a folder. In an argument, {@code PORT} stands for the port and {@code FREE} for another. */
     StoreServer(Path folder, String program, String... arguments) throws IOException, InterruptedException {
         port = Ports.reserve();
-        List<String> line = new ArrayList<>(List.of(System.getProperty(INSTALLED) + "/" + program));
+        List<String> line = new ArrayList<>(List.of(installed(program)));
         for (String argument : arguments) {
             String filled = argument.replace("PORT", Integer.toString(port));
             line.add(filled.contains("FREE") ? filled.replace("FREE", Integer.toString(Ports.reserve())) : filled);
@@ -43,6 +40,13 @@ final class StoreServer implements AutoCloseable {
                 throw new AssertionError(program + " did not start: " + Files.readString(log));
             }
         }
+    }
+
+    /** The path of an installed program. */
+    static String installed(String program) {
+        Path path = SharedFolder.repository().resolve("proof/interop/target").resolve(program);
+        if (!Files.isExecutable(path)) throw Skip.absent(program + " (run proof/interop/stores --install)");
+        return path.toString();
     }
 
     /** An S3 server whose buckets are the folders in {@code buckets}. */

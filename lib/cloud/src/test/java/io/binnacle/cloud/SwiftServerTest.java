@@ -19,9 +19,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-@EnabledIfSystemProperty(named = StoreServer.INSTALLED, matches = ".+", disabledReason = StoreServer.ABSENT)
+@StoresTest
 final class SwiftServerTest extends ServerContract {
     private static final String ACCOUNT = "/v1/AUTH_test";
 
@@ -43,7 +42,7 @@ final class SwiftServerTest extends ServerContract {
 
     @Override
     void plant(List<String> keys) throws IOException {
-        String python = System.getProperty(StoreServer.INSTALLED) + "/swift/bin/python";
+        String python = StoreServer.installed("swift/bin/python");
         Path script = SharedFolder.repository().resolve("proof/interop/swift/plant.py");
         Process process = new ProcessBuilder(python, script.toString(), server.folder.toString(), setup.container)
                 .redirectInput(setup.write("keys", String.join("\n", keys)).toFile())

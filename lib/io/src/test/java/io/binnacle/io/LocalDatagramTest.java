@@ -2,8 +2,8 @@ package io.binnacle.io;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.binnacle.base.Skip;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,7 +19,7 @@ class LocalDatagramTest {
 
     @Test
     void aMessageArrivesAsOneDatagram(@TempDir Path directory) throws Exception {
-        assumeTrue(new File("/usr/bin/python3").canExecute(), "no python3 to listen with: Java has no such sockets");
+        if (!new File("/usr/bin/python3").canExecute()) throw Skip.absent("python3, which has such sockets");
         Path socket = directory.resolve("notify");
         Path got = directory.resolve("got");
         Process listener = new ProcessBuilder("/usr/bin/python3", "-c", """

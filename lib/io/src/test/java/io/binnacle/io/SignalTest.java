@@ -1,9 +1,9 @@
 package io.binnacle.io;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.binnacle.base.LongTest;
+import io.binnacle.base.Skip;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -46,7 +46,7 @@ class SignalTest {
     @LongTest
     @Test
     void aProcessThatASignalEndsEndsByThatSignalAfterItsHooksAndByNoStrayOne() throws Exception {
-        assumeTrue(new File("/usr/bin/python3").canExecute(), "no python3 to see how a process ended");
+        if (!new File("/usr/bin/python3").canExecute()) throw Skip.absent("python3, to see how a process ended");
         for (List<String> each : List.of(
                 List.of("SIGTERM", "heeded", "TERMINATED", "-15"),
                 List.of("SIGINT", "heeded", "INTERRUPT", "-2"),

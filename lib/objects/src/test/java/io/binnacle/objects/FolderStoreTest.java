@@ -2,8 +2,8 @@ package io.binnacle.objects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.binnacle.base.Skip;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -78,7 +78,7 @@ final class FolderStoreTest extends StoreContract {
 
     @Test
     void whatRootCreatesBelongsToTheOwnerOfTheFolderButNotOfItsParent() throws IOException {
-        assumeTrue(Files.getAttribute(folder, "unix:uid").equals(0), "only root can give files away");
+        if (!Files.getAttribute(folder, "unix:uid").equals(0)) throw Skip.absent("root, who can give files away");
         Files.setAttribute(folder, "unix:gid", 4711);
         Files.setAttribute(folder, "unix:uid", 4712);
         put(open("new/prefix"), "journal/1", "x");

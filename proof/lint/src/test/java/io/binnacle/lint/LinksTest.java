@@ -12,7 +12,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,7 +24,9 @@ class LinksTest {
 
     @Test
     void everyLinkInTheRepositoryLeadsToAFileAndAHeading() throws IOException {
-        List<Path> pages = pages(Path.of("../.."));
+        List<Path> pages = Checkout.files(Path.of("../..")).stream()
+                .filter(file -> file.toString().endsWith(".md"))
+                .toList();
 
         assertThat(pages).contains(Path.of("../../README.md"), Path.of("../../docs/operations/backup.md"));
         assertThat(brokenLinks(pages)).isEmpty();
@@ -47,19 +48,6 @@ class LinksTest {
 
         assertThat(brokenLinks(List.of(page)))
                 .containsExactly(page + ": ](gone.svg)", page + ": ](a.md#comment)", page + ": ](#twice-2)");
-    }
-
-    /** Does not enter build output or hidden folders, where tests of other modules may be creating files. */
-    private static List<Path> pages(Path folder) throws IOException {
-        List<Path> pages = new ArrayList<>();
-        try (Stream<Path> entries = Files.list(folder)) {
-            for (Path entry : entries.toList()) {
-                String name = entry.getFileName().toString();
-                if (name.endsWith(".md")) pages.add(entry);
-                if (Files.isDirectory(entry) && !name.matches("target|.*\\..*")) pages.addAll(pages(entry));
-            }
-        }
-        return pages;
     }
 
     private static List<String> brokenLinks(List<Path> pages) throws IOException {

@@ -93,6 +93,10 @@ enum Proof {
         return chunk;
     }
 
+    boolean needsRecordings() {
+        return this == TRANSCRIPTS || this == TOOLS || this == GOLDEN || this == DAMAGE;
+    }
+
     String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -46,9 +46,12 @@ public final class Prove {
           --rows 1,5a plays only these incidents. With it or with --server, incidents records nothing
           --part N runs about N of the count and exits; the next run on the same commit continues from there
           --parallel N runs N parts at a time; most of a swap is waiting
+          --no-record leaves docs/proof.md alone. Without --part or --resume, it also starts from the beginning
           --keep-going runs the remaining parts after a failure
           --resume COMMIT skips the parts that held in the run begun on that commit; the record names all commits
         """;
+
+    private static final int EXIT_SKIPPED = 77;
 
     private Prove() {}
 
@@ -64,6 +67,11 @@ public final class Prove {
             int parallel,
             boolean keepGoing,
             String begunOn) {
+        /** Whether the run continues an earlier one, and a later one may continue it. */
+        boolean resumes() {
+            return record || part != Integer.MAX_VALUE || !begunOn.equals("HEAD");
+        }
+
         static Options parse(Deque<String> words) {
             List<Proof> proofs = List.of(Proof.values());
             String server = "";
@@ -100,8 +108,8 @@ public final class Prove {
     }
 
     /**
-     * Exits with 0 if the proof passed or no part of it failed, 1 if it failed, and 2 on a usage error or a missing
-     * prerequisite.
+     * Exits with 0 if the proof passed or no part of it failed, 1 if it failed, 2 on a usage error or a missing
+     * program, and 77 if the only proof that was asked for lacks the recorded data.
      */
     public static void main(String[] args) throws IOException {
         Options options = Options.parse(new ArrayDeque<>(Arrays.asList(args)));
@@ -117,6 +125,11 @@ public final class Prove {
         }
         boolean proved = true;
         for (Proof proof : options.proofs) {
+            if (proof.needsRecordings() && Repository.shared().isEmpty()) {
+                System.out.println(proof.word() + ": skipped, since the folder of recorded data is absent");
+                if (options.proofs.size() == 1) System.exit(EXIT_SKIPPED);
+                continue;
+            }
             boolean chosen = !options.server.isEmpty() || !options.rows.equals(IncidentsProof.rows());
             proved &= (proof == Proof.INCIDENTS && chosen)
                     ? playSome(server.orElseThrow(), options)
@@ -144,10 +157,13 @@ public final class Prove {
         String name = "%s-%s-%s-%d-%d"
                 .formatted(proof.word(), server.name().replace(' ', '-'), commit(options.begunOn), options.seed, count);
         Path folder = Files.createDirectories(Repository.root().resolve("proof/prove/target/prove"));
-        Progress progress = new Progress(folder.resolve(name));
+        Path file = folder.resolve(
+                options.resumes() ? name : name + "-" + ProcessHandle.current().pid());
+        Progress progress = new Progress(file);
         int before = progress.done();
         long started = System.nanoTime();
         boolean held = runParts(proof, server, options, progress, count, commit);
+        if (!options.resumes()) Files.deleteIfExists(file);
         int done = progress.done();
         String verdict =
                 !held ? "REFUTED after " + done : done == count ? "holds" : "holds so far, " + done + " of " + count;
@@ -195,8 +211,14 @@ public final class Prove {
                     System.out.println(proof.word() + " on " + server.name() + ": " + progress.done() + " of " + count);
                 } else {
                     held = false;
-                    System.out.println("FAILED --seed " + (options.seed + verdict.part.from()) + ": "
-                            + verdict.wrong.orElseThrow());
+                    long seed = options.seed + verdict.part.from();
+                    System.out.println("FAILED --seed " + seed + ": " + verdict.wrong.orElseThrow());
+                    System.out.println("reproduce: bin/prove %s --seed %d --count %d --no-record%s"
+                            .formatted(
+                                    proof.word(),
+                                    seed,
+                                    verdict.part.count(),
+                                    options.server.isEmpty() ? "" : " --server " + options.server));
                     if (!options.keepGoing) parts.clear();
                 }
             }

@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.prove.cluster.LeaderKillProof;
@@ -34,8 +35,8 @@ final class AvailabilityIT {
     }
 
     @Test
+    @FullTest
     void realEtcdPassesTheProofOfCutNetworks(@TempDir Path temp) throws Exception {
-        Needs.proofOfTheProof();
         partitions(temp, Needs.etcd37().server());
     }
 

@@ -7,6 +7,7 @@ import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.cluster.Cluster;
@@ -28,8 +29,8 @@ final class ClusterIT {
     private static final ByteString ANY = ByteString.copyFrom(new byte[1]);
 
     @Test
+    @FullTest
     void realEtcdPassesTheProofOfMembership(@TempDir Path temp) throws Exception {
-        Needs.proofOfTheProof();
         prove(Needs.etcd37().server(), temp);
     }
 
@@ -40,8 +41,8 @@ final class ClusterIT {
     }
 
     @Test
+    @FullTest
     void whatAClusterRefusesItRefusesInEtcdsWords(@TempDir Path temp) throws Exception {
-        Needs.proofOfTheProof();
         Map<String, String> theirs = refusals(Needs.etcd37().server(), temp.resolve("etcd"));
         Map<String, String> ours = refusals(Needs.ourServer(), temp.resolve("ours"));
 

@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.ctl.CtlScenario;
 import io.binnacle.prove.process.RealEtcd;
@@ -19,8 +20,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class CtlIT {
     @Test
+    @FullTest
     void etcdctlPrintsTheSameForTwoRunsOfRealEtcd(@TempDir Path temp) throws Exception {
-        Needs.proofOfTheProof();
         RealEtcd etcd = Needs.etcd37();
 
         compare(etcd, etcd.server(), temp);

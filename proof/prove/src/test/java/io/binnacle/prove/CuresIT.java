@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.command.Output;
@@ -135,8 +136,8 @@ final class CuresIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"ours", "3.5", "3.6", "3.7"})
+    @FullTest
     void theSameWithTheServersOwnChecksAndALogin(String kind) throws Exception {
-        Needs.fullRun();
         replaceAndRecover(server(kind), List.of("--bcrypt-cost=4"), " --user=root:a");
     }
 

@@ -15,6 +15,7 @@ import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.base.LongTest;
+import io.binnacle.base.Skip;
 import io.binnacle.prove.client.Answer;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.cluster.Cluster;
@@ -31,7 +32,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.opentest4j.TestAbortedException;
 
 /**
  * Tests running out of quota and out of disk space. Acknowledged writes survive, nothing hangs, and errors have etcd's
@@ -175,9 +175,7 @@ final class FullDiskIT {
         ToolRun mounted = ToolRun.of(
                 List.of("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "tmpfs", directory.toString()));
         if (mounted.exit() == 0) return;
-        System.out.println("skipped: this user may not mount a small disk: "
-                + mounted.stderr().strip());
-        throw new TestAbortedException("no right to mount");
+        throw Skip.absent("the right to mount a small disk");
     }
 
     private static void enlarge(Path mounted) {

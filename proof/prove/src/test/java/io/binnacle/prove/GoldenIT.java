@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.process.ServerCommand;
 import java.nio.file.Path;
@@ -14,8 +15,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class GoldenIT {
     @Test
+    @FullTest
     void realEtcdServesRecordedDirectoriesAndRefusesDamageAsRecorded(@TempDir Path temp) throws Exception {
-        Needs.proofOfTheProof();
         both(Needs.etcd37().server(), temp);
     }
 

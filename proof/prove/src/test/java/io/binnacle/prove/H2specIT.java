@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.FullTest;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -37,8 +38,8 @@ final class H2specIT {
             "Sends stream identifier that is numerically smaller than previous");
 
     @Test
+    @FullTest
     void h2specFindsNothingThatItDoesNotFindInEtcd(@TempDir Path temp) throws Exception {
-        Needs.proofOfTheProof();
         String h2spec = Needs.h2spec();
 
         Set<String> etcd = failures(h2spec, Needs.etcd37().server(), temp.resolve("etcd"));

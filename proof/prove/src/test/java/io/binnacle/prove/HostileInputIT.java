@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.base.command.RawText;
@@ -246,8 +247,8 @@ final class HostileInputIT {
     }
 
     @Test
+    @FullTest
     void wrongTypesAndFlagsInAnyPlaceAreAnsweredTheSame(@TempDir Path temp) throws Exception {
-        Needs.fullRun();
         beside(temp, (ours, theirs) -> {
             same(ours, theirs, "put", "key", "value");
             for (int round = 0; round < 2 * ROUNDS; round++) {

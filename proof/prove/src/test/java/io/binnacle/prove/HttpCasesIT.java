@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.http.HttpCase;
 import io.binnacle.prove.http.HttpCases;
@@ -25,8 +26,8 @@ final class HttpCasesIT {
             "watch-half-close", "whether an answer has begun before the client closes its side is a matter of time");
 
     @Test
+    @FullTest
     void realEtcdAnswersThemEqually(@TempDir Path temp) throws Exception {
-        Needs.proofOfTheProof();
         assertThat(run(temp, Needs.etcd37().server(), Map.of())).isEmpty();
     }
 
@@ -36,8 +37,8 @@ final class HttpCasesIT {
     }
 
     @Test
+    @FullTest
     void realEtcdAnswersRecordedBytesEqually(@TempDir Path temp) throws Exception {
-        Needs.proofOfTheProof();
         assertThat(runRaw(temp, Needs.etcd37().server(), Map.of("watch-progress", "two answers in either order")))
                 .isEmpty();
     }

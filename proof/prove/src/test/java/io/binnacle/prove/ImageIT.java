@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.binnacle.base.LongTest;
+import io.binnacle.base.Skip;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ToolRun;
 import java.nio.file.Files;
@@ -15,7 +16,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.opentest4j.TestAbortedException;
 
 /**
  * Runs the image's recipe without a container engine: its default command or a given one, in its working directory,
@@ -124,7 +124,7 @@ final class ImageIT {
         if (ToolRun.of(List.of("unshare", "-rnm", "mount", "-t", "tmpfs", "tmpfs", "/var/lib"))
                         .exit()
                 != 0) {
-            throw new TestAbortedException("this user may have no network and mounts of their own");
+            throw Skip.absent("a network and mounts of a process's own");
         }
         assertThat(last("ENTRYPOINT")).as("a program before every command").isEmpty();
         String step = last("RUN")

@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.prove.kill.DefragKillProof;
@@ -14,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs a few kills; {@code bin/prove kill} runs the full count. */
 final class KillIT {
     @Test
+    @FullTest
     void realEtcdLosesNothingAcknowledgedWhenKilled(@TempDir Path temp) throws Exception {
-        Needs.proofOfTheProof();
         kills(Needs.etcd37().server(), temp, Seed.count(5));
     }
 

@@ -3,6 +3,7 @@ package io.binnacle.prove;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.LongTest;
+import io.binnacle.base.Skip;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.Repository;
@@ -25,7 +26,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.opentest4j.TestAbortedException;
 
 /**
  * The launcher prints nothing of its own. Standard output and error are byte-identical whether the class cache is
@@ -97,7 +97,7 @@ final class LauncherIT {
     @Test
     void aToolSaysTheSameTheSlowWayAndTheQuickWay(@TempDir Path temp) throws Exception {
         Path dist = Repository.root().resolve("tools/etcdctl/target/dist");
-        if (!Files.exists(dist.resolve("complete"))) throw new TestAbortedException("etcdctl has not been built");
+        if (!Files.exists(dist.resolve("complete"))) throw Skip.absent("a build of etcdctl");
         Path copy = temp.resolve("a copy's place"); // a name that a shell must quote
         Files.createDirectories(copy.resolve("tools/etcdctl/target"));
         Directories.copy(Repository.root().resolve("bin"), copy.resolve("bin"));

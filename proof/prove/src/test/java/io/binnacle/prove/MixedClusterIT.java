@@ -9,6 +9,7 @@ import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.prove.client.EtcdClient;
@@ -39,8 +40,8 @@ final class MixedClusterIT {
     private static final long SEED = Seed.value();
 
     @Test
+    @FullTest
     void realEtcdsOfTwoVersionsPassTheProofOfMixedClusters(@TempDir Path temp) throws Exception {
-        Needs.proofOfTheProof();
         mixed(
                 temp,
                 Needs.etcd37().server(),
@@ -49,15 +50,15 @@ final class MixedClusterIT {
     }
 
     @Test
+    @FullTest
     void oneOfOursServesWithTwoOfEtcd(@TempDir Path temp) throws Exception {
-        Needs.fullRun();
         ServerCommand etcd = etcdOfThisSeed();
         mixed(temp, Needs.ourServer(), etcd, etcd);
     }
 
     @Test
+    @FullTest
     void twoOfOursServeWithOneOfEtcd(@TempDir Path temp) throws Exception {
-        Needs.fullRun();
         mixed(temp, Needs.ourServer(), Needs.ourServer(), etcdOfThisSeed());
     }
 
@@ -68,8 +69,8 @@ final class MixedClusterIT {
     }
 
     @Test
+    @FullTest
     void ourMembersSpeakTlsToEachOther(@TempDir Path temp) throws Exception {
-        Needs.fullRun();
         mixedByTls(temp, Needs.ourServer(), Needs.ourServer(), Needs.ourServer());
     }
 
@@ -98,8 +99,8 @@ final class MixedClusterIT {
     }
 
     @Test
+    @FullTest
     void realEtcdPassesTheProofOfMigration(@TempDir Path temp) throws Exception {
-        Needs.proofOfTheProof();
         migrate(temp, Needs.etcd37().server());
     }
 

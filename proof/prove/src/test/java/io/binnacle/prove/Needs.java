@@ -56,60 +56,29 @@ public final class Needs {
         return present(found, "the program " + name).toString();
     }
 
-    /** The program of etcd-backup-restore. Skips the test, even in CI, unless it is named. */
-    public static Path etcdbrctl() {
-        return named("BINNACLE_ETCDBRCTL");
-    }
-
-    /** The directory of kube-apiserver and kubectl. Skips the test, even in CI, unless it is named. */
+    /** The directory of kube-apiserver and kubectl. */
     public static Path kubernetes() {
-        return named("BINNACLE_KUBERNETES");
+        Path programs = Repository.root().resolve("proof/interop/target/kubernetes");
+        return present(
+                Optional.of(programs).filter(folder -> Files.isExecutable(folder.resolve("kube-apiserver"))),
+                "Kubernetes (run proof/interop/kubernetes/build)");
     }
 
-    /** This repository's server. Its absence never fails these tests. */
+    /** This repository's server. */
     public static ServerCommand ourServer() {
-        return OurServer.find().orElseThrow(() -> Skip.because("there is no bin/etcd yet"));
+        return present(OurServer.find(), "the launcher that BINNACLE_SERVER names");
     }
 
-    /** Creates network namespaces. Skips the test, even in CI, if the machine does not allow them. */
+    /** Creates network namespaces. */
     public static Namespaces namespaces(int size) {
-        return Namespaces.create(size)
-                .orElseThrow(() -> Skip.because("no network namespaces here (root and ip are needed)"));
+        return present(Namespaces.create(size), "network namespaces (root and ip are needed)");
     }
 
-    /**
-     * Requires a private network and mounts for a process. Skips the test, even in CI, if the machine does not allow
-     * them.
-     */
+    /** Requires a private network and mounts for a process. */
     public static void ownNetwork() {
         if (ToolRun.of(List.of("sh", "-c", "unshare -rnm ip link set lo up")).exit() != 0) {
-            throw Skip.because("no network of a process's own here (unshare and ip are needed)");
+            throw Skip.absent("a network of a process's own (unshare and ip are needed)");
         }
-    }
-
-    /**
-     * Gates slow tests that add little coverage, such as checking that real etcd passes a proof, which shows that the
-     * proof demands nothing extra. They run only if {@code BINNACLE_PROVE_PROOFS=1}.
-     */
-    public static void proofOfTheProof() {
-        if (!"1".equals(System.getenv("BINNACLE_PROVE_PROOFS"))) {
-            throw Skip.because("checks a proof on real etcd; needs BINNACLE_PROVE_PROOFS=1");
-        }
-    }
-
-    /** Gates comparisons that take too long for the per-commit check. They run only if {@code BINNACLE_FULL=1}. */
-    public static void fullRun() {
-        if (!"1".equals(System.getenv("BINNACLE_FULL"))) {
-            throw Skip.because("too long for every commit; needs BINNACLE_FULL=1");
-        }
-    }
-
-    private static Path named(String variable) {
-        String named = System.getenv().getOrDefault(variable, "");
-        if (named.isEmpty()) throw Skip.because(variable + " is not set");
-        Path path = Repository.root().resolve(named);
-        if (!Files.exists(path)) throw new AssertionError(variable + " names " + path + ", which does not exist");
-        return path;
     }
 
     private static <T> T present(Optional<T> found, String what) {

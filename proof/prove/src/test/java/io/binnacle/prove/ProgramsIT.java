@@ -1,7 +1,6 @@
 package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
@@ -9,6 +8,7 @@ import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Release;
+import io.binnacle.base.Skip;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerCommand;
@@ -181,11 +181,9 @@ final class ProgramsIT {
 
     @Test
     void asProcessOneAMemberExitsWithZeroOnSigterm() throws Exception {
-        assumeTrue(
-                ToolRun.of(List.of("sh", "-c", "unshare -rpf --mount-proc true"))
-                                .exit()
-                        == 0,
-                "needs PID namespaces");
+        if (ToolRun.of(List.of("sh", "-c", "unshare -rpf --mount-proc true")).exit() != 0) {
+            throw Skip.absent("PID namespaces");
+        }
         ServerCommand contained = Needs.ourServer().under("env", "BINNACLE_AOT=off", "unshare", "-rpf", "--mount-proc");
         try (ServerProcess unshare = ServerProcess.start(contained, setup)) {
             ProcessHandle.of(unshare.pid()).orElseThrow().children().forEach(ProcessHandle::destroy);

@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerCommand;
@@ -84,8 +85,8 @@ final class RuntimeIT {
 
     /** The JVM is configured to fail if it cannot use its cache. */
     @Test
+    @FullTest
     void itsCachesHoldWhereverItIsMoved(@TempDir Path temp) throws Exception {
-        Needs.fullRun();
         Needs.ourServer();
         build(temp.resolve("runtime"), Map.of("BINNACLE_AOT", "on")).output();
         Path moved = Files.move(temp.resolve("runtime"), temp.resolve("another place"));

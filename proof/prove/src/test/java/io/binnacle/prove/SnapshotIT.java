@@ -3,6 +3,7 @@ package io.binnacle.prove;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.LongTest;
+import io.binnacle.base.Skip;
 import io.binnacle.base.command.Console;
 import io.binnacle.base.command.Output;
 import io.binnacle.etcdctl.Etcdctl;
@@ -31,7 +32,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.opentest4j.TestAbortedException;
 
 /**
  * Snapshots work across any combination of the two tools and the two servers. One that is corrupted or does not fit is
@@ -312,9 +312,7 @@ final class SnapshotIT {
             ToolRun mounted = ToolRun.of(
                     List.of("mount", "-t", "tmpfs", "-o", "size=" + kilobytes + "k", "tmpfs", mount.toString()));
             if (mounted.exit() != 0) {
-                System.out.println("skipped: this user may not mount a small disk: "
-                        + mounted.stderr().strip());
-                throw new TestAbortedException("no right to mount");
+                throw Skip.absent("the right to mount a small disk");
             }
             try {
                 Said said = inside(Etcdutl::run)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.binnacle.base.FullTest;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerSetup;
 import java.io.IOException;
@@ -57,8 +58,8 @@ final class StartupIT {
     private final List<String> differing = new ArrayList<>();
 
     @Test
+    @FullTest
     void recordedStartsEndWithTheSameCodeAndTheSameWords(@TempDir Path temp) throws Exception {
-        Needs.fullRun();
         ServerCommand ours = Needs.ourServer();
         boolean all = Boolean.getBoolean("startup.all");
         String only = System.getProperty("startup.case", "");

@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.prove.process.Directories;
@@ -18,8 +19,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 final class SwapIT {
     @Test
+    @FullTest
     void directoriesSurviveSwapsAmongRealVersions(@TempDir Path temp) throws Exception {
-        Needs.proofOfTheProof();
         histories(Needs.etcd37().server(), temp, Seed.count(2));
     }
 

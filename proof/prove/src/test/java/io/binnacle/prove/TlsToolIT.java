@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.FullTest;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
@@ -39,8 +40,8 @@ final class TlsToolIT {
     private final Map<String, String> outcomes = new LinkedHashMap<>();
 
     @Test
+    @FullTest
     void etcdctlSaysTheSameOfOurServerAsOfRealEtcd(@TempDir Path temp) throws Exception {
-        Needs.fullRun();
         RealEtcd etcd = Needs.etcd37();
         ServerCommand ours = Needs.ourServer();
         TestCertificates certificates = TestCertificates.in(temp);

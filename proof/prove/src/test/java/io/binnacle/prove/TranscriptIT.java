@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.ServerCommand;
@@ -26,8 +27,8 @@ final class TranscriptIT {
     private static final Set<String> BASIC = Set.of("kv-put", "kv-range", "kv-txn", "auth-basic");
 
     @Test
+    @FullTest
     void realEtcdAnswersEveryRecordedScenarioEqually(@TempDir Path temp) throws Exception {
-        Needs.proofOfTheProof();
         ServerCommand etcd = Needs.etcd37().server();
 
         StringBuilder differences = new StringBuilder();

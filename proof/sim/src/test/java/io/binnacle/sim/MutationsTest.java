@@ -1,8 +1,8 @@
 package io.binnacle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.binnacle.base.Skip;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ class MutationsTest {
     @Test
     void everyMutationStillAppliesToTheSources() throws Exception {
         Path root = Path.of("../..").toRealPath();
-        assumeTrue(Files.exists(root.resolve(".git")), "not a clone");
+        if (!Files.exists(root.resolve(".git"))) throw Skip.absent("the history of a git clone");
         try (Stream<Path> files = Files.list(root.resolve("proof/sim/mutations"))) {
             List<Path> patches = files.filter(file -> file.toString().endsWith(".patch"))
                     .sorted()

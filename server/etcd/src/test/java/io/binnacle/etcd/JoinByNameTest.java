@@ -1,10 +1,10 @@
 package io.binnacle.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.base.Ports;
+import io.binnacle.base.Skip;
 import io.binnacle.server.boot.EmbeddedMember;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ class JoinByNameTest {
     @ValueSource(booleans = {false, true})
     void aMemberJoinsWithTheOtherSpellingOfEveryHost(boolean storedByName, @TempDir Path directory) throws Exception {
         InetAddress self = InetAddress.getLocalHost();
-        assumeFalse(self.getHostName().equals("localhost"), "as in etcd, localhost is never resolved");
+        if (self.getHostName().equals("localhost")) throw Skip.absent("a host name; localhost is never resolved");
         String address = "http://" + self.getHostAddress() + ":";
         String name = "http://" + self.getHostName() + ":";
         String stored = storedByName ? name : address;

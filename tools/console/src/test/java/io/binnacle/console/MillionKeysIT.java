@@ -3,6 +3,7 @@ package io.binnacle.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.FullTest;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.embedded.EtcdCluster;
 import java.io.IOException;
@@ -13,17 +14,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The console's promises of speed and memory, in a process of its own. {@code -Dconsole.server=etcd} runs it on real
  * etcd.
  */
-@EnabledIfEnvironmentVariable(
-        named = "BINNACLE_FULL",
-        matches = "1",
-        disabledReason = "too long for every commit; needs BINNACLE_FULL=1")
+@FullTest
 class MillionKeysIT {
     private static final int KEYS = 1_000_000;
 

@@ -2,6 +2,7 @@ package io.binnacle.etcdctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Skip;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -9,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,7 +29,7 @@ class PasswordPromptTest {
 
     @Test
     void whatIsTypedIsNotShownWhereverErrorsGo(@TempDir Path folder) throws Exception {
-        Assumptions.assumeTrue(Files.isExecutable(SCRIPT), "needs util-linux");
+        if (!Files.isExecutable(SCRIPT)) throw Skip.absent("the program script, of util-linux");
         String tool = Path.of(System.getProperty("java.home"), "bin/java") + " -XX:TieredStopAtLevel=1 -cp '"
                 + System.getProperty("java.class.path")
                 + "' io.binnacle.etcdctl.Etcdctl --endpoints=127.0.0.1:1 --dial-timeout=1ms --user=root get x 2>'"

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.base.Skip;
 import io.binnacle.base.pem.Authorities;
 import io.binnacle.base.pem.Der;
 import io.binnacle.base.pem.HostNames;
@@ -49,7 +50,6 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -237,7 +237,7 @@ class TlsTest {
 
     @Test
     void clientsWithoutAGoodCertificateGetTheAlertsOfGo() throws Exception {
-        Assumptions.assumeTrue(TlsEncryption.isNative(), "the JDK's TLS sends other alerts");
+        if (!TlsEncryption.isNative()) throw Skip.absent("BoringSSL; the JDK's TLS sends other alerts");
         certify("localhost");
         serve(settings(true, null, List.of()));
 
@@ -257,7 +257,7 @@ class TlsTest {
 
     @Test
     void onlyAllowedNamesAreServed() throws Exception {
-        Assumptions.assumeTrue(TlsEncryption.isNative(), "the JDK's TLS sends other alerts");
+        if (!TlsEncryption.isNative()) throw Skip.absent("BoringSSL; the JDK's TLS sends other alerts");
         certify("localhost");
         serve(settings(true, null, List.of("bob.example", "x")));
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the users of a real API server see when its store goes back in time while it keeps running. */
+@KubernetesTest
 final class KubernetesIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String MAPS = "/api/v1/namespaces/shop/configmaps";

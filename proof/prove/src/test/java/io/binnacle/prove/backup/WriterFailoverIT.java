@@ -3,6 +3,7 @@ package io.binnacle.prove.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.base.FullTest;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.cluster.Cluster;
@@ -17,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class WriterFailoverIT {
     @Test
+    @FullTest
     void aFrozenFollowerIsReplacedAndAMemberWithoutQuorumIsNotTakenForIdle(@TempDir Path temp) throws Exception {
-        Needs.fullRun();
         BackupFolder folder = new BackupFolder(temp);
         List<String> flags = List.of("--unsafe-no-fsync", "--election-timeout=3000");
         try (Cluster cluster =
