@@ -12,7 +12,9 @@ import io.binnacle.prove.wire.Outcome;
 import io.binnacle.prove.wire.RawCalls;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -86,7 +88,7 @@ final class RpcSteps implements AutoCloseable {
             return outcome instanceof Outcome.Silence ? List.of() : List.of("expected silence, got " + shown(outcome));
         } else if (step.has("recv")) {
             Opened from = named(step, "recv");
-            return compare(step, from.method.getOutputType(), from.call.receive(RECEIVE_MAX));
+            return compare(step, from.method.getOutputType(), receive(from, step.path("response")));
         } else if (step.has("end")) {
             return end(step, named(step, "end").call.receive(RECEIVE_MAX));
         } else if (step.has("recv_any_order")) {
@@ -95,6 +97,26 @@ final class RpcSteps implements AutoCloseable {
             return collect(step);
         }
         throw new IllegalArgumentException("unknown kind of step: " + Comparison.shown(step.toString()));
+    }
+
+    /**
+     * The next message. etcd tells the watchers of a stream about a revision in the order of a Go map. So where events
+     * are expected, those that other watchers get for the same revision are left for the following steps.
+     */
+    private static Outcome receive(Opened from, JsonNode expected) throws IOException {
+        Deque<Outcome> passed = new ArrayDeque<>();
+        Outcome next = from.call.receive(RECEIVE_MAX);
+        while (expected.has("events") && next instanceof Outcome.Message message && passed.size() < COLLECTED_MAX) {
+            JsonNode actual = JsonMessages.decode(from.method.getOutputType(), message.bytes());
+            boolean isOthers = actual.has("events")
+                    && actual.at("/header/revision").equals(expected.at("/header/revision"))
+                    && !actual.path("watch_id").equals(expected.path("watch_id"));
+            if (!isOthers) break;
+            passed.push(next);
+            next = from.call.receive(RECEIVE_MAX);
+        }
+        passed.forEach(from.call::unread);
+        return next;
     }
 
     private Opened named(JsonNode step, String kind) {

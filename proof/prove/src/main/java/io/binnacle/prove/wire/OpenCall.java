@@ -5,6 +5,8 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +18,7 @@ public final class OpenCall {
 
     private final ClientCall<byte[], byte[]> call;
     private final BlockingQueue<Outcome> arrived = new ArrayBlockingQueue<>(2 * AHEAD);
+    private final Deque<Outcome> unread = new ArrayDeque<>();
     private Outcome.@Nullable End end; // once received, returned by every later receive
 
     private OpenCall(ClientCall<byte[], byte[]> call) {
@@ -65,8 +68,14 @@ public final class OpenCall {
         call.cancel("context canceled", null); // same text as the recorded client
     }
 
+    /** Puts back what was received, so that it comes next. */
+    public void unread(Outcome outcome) {
+        unread.push(outcome);
+    }
+
     /** Returns the next message or the final status, or silence on timeout. */
     public Outcome receive(Duration most) {
+        if (!unread.isEmpty()) return unread.pop();
         if (end != null) return end;
         Outcome next;
         try {
