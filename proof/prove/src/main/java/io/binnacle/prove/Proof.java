@@ -255,8 +255,8 @@ enum Proof {
     private static Optional<String> tools(RealEtcd newer, ServerCommand server) {
         Path shared = Repository.shared().orElseThrow(() -> new IllegalStateException("no recorded data"));
         List<ToolCases> all = server.name().startsWith("etcd")
-                ? List.of(ToolCases.real(newer, server, shared))
-                : List.of(ToolCases.oursInside(server, shared), ToolCases.ours(newer.server(), shared));
+                ? List.of(ToolCases.real(newer, server, shared), ToolCases.ours(server, shared))
+                : List.of(ToolCases.oursInside(server, shared));
         StringBuilder wrong = new StringBuilder();
         for (ToolCases cases : all) {
             cases.run(_ -> true, System.out::println)

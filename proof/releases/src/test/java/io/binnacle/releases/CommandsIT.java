@@ -11,7 +11,7 @@ import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.etcdutl.Etcdutl;
 import io.binnacle.prove.cases.InProcessTool;
 import io.binnacle.prove.cases.RunningTool;
-import io.binnacle.prove.process.Repository;
+import io.binnacle.prove.process.OurServer;
 import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,8 +46,9 @@ class CommandsIT {
     }
 
     private void listProxy(String name) {
-        String help = ToolRun.of(List.of(Repository.root().resolve("bin/etcd").toString(), name, "start", "--help"))
-                .output();
+        List<String> line = new ArrayList<>(OurServer.find().orElseThrow().command());
+        line.addAll(List.of(name, "start", "--help"));
+        String help = ToolRun.of(line).output();
         FLAG_IN_HELP.matcher(help).results().forEach(flag -> today.add("etcd " + name + " start " + flag.group(1)));
     }
 
