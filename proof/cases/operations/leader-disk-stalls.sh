@@ -2,6 +2,7 @@
 # The disk of the leader of three stalls, and later recovers. Right: the member fails /readyz but not yet /livez, a client
 # that knows all three is never kept waiting, and the member serves again without a restart. etcd fails this case.
 set -u
+export BINNACLE_AUTOPILOT_ACTIONS=shed-clients=on
 slowsync=$(dirname "$(readlink -f "$0")")/../../interop/slowsync
 dir=$(mktemp -d)
 pids=()

@@ -14,6 +14,7 @@ import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.MemberLimits;
 import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.util.List;
@@ -28,7 +29,8 @@ class SlowDiskTest {
     private static final String LOG = "/wal/";
     private static final String DATABASE = "/snap/db";
 
-    private final Script script = new Script(Seed.value(), 3, 10_000);
+    private final Script script =
+            new Script(Seed.value(), 3, 10_000, Bounds.WIDE, host -> host.autopilot(Piloted.FULL));
     private final Host leader = script.leader();
     private final Host follower = script.follower();
 
@@ -79,17 +81,13 @@ class SlowDiskTest {
         write(follower, 10 * SECOND);
 
         assertThat(script.member(next).consensus().leadership().term()).isEqualTo(term);
-        assertThat(actions(leader)).containsExactly("hand-over");
+        assertThat(actions(leader)).containsExactly("hand-over-slow");
         assertThat(actions(next)).isEmpty();
     }
 
     @Test
     void withoutAutopilotASlowOrStalledLeaderKeepsItsOfficeAndItsClients() throws Exception {
-        leader.stop();
-        leader.autopilot(new AutopilotSettings(Mode.OFF, SECOND));
-        script.start(leader);
-        script.awaitReady();
-        script.lead(leader);
+        restartLeader(Mode.OFF);
 
         slow(leader, SLOW);
         write(follower, 6 * SECOND);
@@ -100,6 +98,28 @@ class SlowDiskTest {
         assertThat(script.leader()).isEqualTo(leader);
         assertThat(script.ask(leader, "KV/Put", put("v"), PutResponse.parser())).isInstanceOf(Rpc.Answered.class);
         assertThat(actions(leader)).isEmpty();
+    }
+
+    @Test
+    void byDefaultOnlyAStallMovesTheLeaderAndItsClientsStay() throws Exception {
+        restartLeader(Mode.SELF);
+        slow(leader, SLOW);
+        write(follower, 10 * SECOND);
+        assertThat(actions(leader)).isEmpty();
+
+        delay(leader, DATABASE, 40 * SECOND);
+        write(follower, 5 * SECOND);
+
+        assertThat(actions(leader)).containsExactly("hand-over");
+        assertThat(script.ask(leader, "KV/Put", put("v"), PutResponse.parser())).isInstanceOf(Rpc.Answered.class);
+    }
+
+    private void restartLeader(Mode mode) throws Exception {
+        leader.stop();
+        leader.autopilot(new AutopilotSettings(mode, SECOND));
+        script.start(leader);
+        script.awaitReady();
+        script.lead(leader);
     }
 
     private List<String> actions(Host host) {

@@ -23,6 +23,7 @@ import io.binnacle.base.Check;
 import io.binnacle.base.Seed;
 import io.binnacle.base.status.AutopilotStatus.Taken;
 import io.binnacle.base.status.Space;
+import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.consensus.ClientCheckpoint;
@@ -35,6 +36,8 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the autopilot does about a quota that fills up, and about a flood of writes. */
 final class SpaceTest {
@@ -60,7 +63,7 @@ final class SpaceTest {
 
     @Test
     void aPrefixThatGrowsIsRefusedAndNotTheLargestWhileTheRestGoesOn() throws Exception {
-        restart(Mode.SELF, QUOTA);
+        restart(selfWith(Action.REFUSE_PREFIX), QUOTA);
         for (int pod = 0; pod < 80; pod++)
             assertThat(put("/registry/pods/a/" + pod, LARGE)).isEmpty();
         script.run(11 * SECOND);
@@ -88,7 +91,7 @@ final class SpaceTest {
 
     @Test
     void aBurstCannotJumpTheReserve() throws Exception {
-        restart(Mode.SELF, QUOTA);
+        restart(selfWith(Action.REFUSE_PREFIX), QUOTA);
         List<Script.Pending<PutResponse>> burst = new ArrayList<>();
         for (int number = 0; number < 250; number++) burst.add(send("/jobs/one/" + number, LARGE));
         script.until("all are answered", () -> burst.stream().allMatch(each -> each.answer != null));
@@ -100,7 +103,7 @@ final class SpaceTest {
 
     @Test
     void historyNeverKeepsKubernetesFromCompacting() throws Exception {
-        restart(Mode.SELF, QUOTA);
+        restart(selfWith(Action.REFUSE_PREFIX), QUOTA);
         put("compact_rev_key", 10);
 
         assertThat(fill(_ -> "/registry/pods/a/hot")).isEqualTo(NO_SPACE + ": the store waits for a compaction");
@@ -182,7 +185,7 @@ final class SpaceTest {
 
     @Test
     void offFillsUpAndStaysFullAsEtcdDoes() throws Exception {
-        restart(new AutopilotSettings(Mode.OFF, SECOND, Map.of(EVENTS, 1L)), QUOTA);
+        restart(new AutopilotSettings(Mode.OFF, SECOND, Map.of(EVENTS, 1L), Map.of()), QUOTA);
         assertThat(fill(number -> EVENTS + number)).isEqualTo(NO_SPACE);
 
         script.compact(host, delete(EVENTS));
@@ -212,7 +215,7 @@ final class SpaceTest {
 
     @Test
     void aLimitHoldsOnItsMemberAndWhatOthersAcceptIsAppliedThereToo() throws Exception {
-        restart(new AutopilotSettings(Mode.SELF, PATIENCE, Map.of("logs-", 220_000L)), -1);
+        restart(new AutopilotSettings(Mode.SELF, PATIENCE, Map.of("logs-", 220_000L), Map.of()), -1);
         Host unlimited = script.grow(false);
 
         assertThat(fill(number -> "logs-" + number)).endsWith("the prefix logs- is full");
@@ -267,7 +270,8 @@ final class SpaceTest {
     }
 
     @Test
-    void aLeaseUpdatePassesAFloodOfWritesAndTheFloodLosesNone() {
+    void aLeaseUpdatePassesAFloodOfWritesAndTheFloodLosesNone() throws Exception {
+        restart(selfWith(Action.HOLD_WRITES), -1);
         put("/registry/leases/node", 500);
         script.run(2 * SECOND);
         Check.present(host.life()).hold(member().consensus(), SECOND);
@@ -284,6 +288,7 @@ final class SpaceTest {
 
     @Test
     void writesThatWaitInVainEndAndLeaveTheLaneOpen() throws Exception {
+        restart(selfWith(Action.HOLD_WRITES), -1);
         Host second = script.grow(false);
         grant();
         script.run(2 * SECOND);
@@ -299,6 +304,70 @@ final class SpaceTest {
         script.isolate(second, false);
         script.leader();
         script.put(host, "k", "v");
+    }
+
+    @Test
+    void writesThatADeadLeaderHasLostHoldUpNoNewOne() throws Exception {
+        restart(selfWith(Action.HOLD_WRITES), -1);
+        Host old = script.grow(false);
+        script.grow(false);
+        script.lead(old);
+        grant();
+        script.run(2 * SECOND);
+        old.kill(true);
+        List<Script.Pending<PutResponse>> lost = new ArrayList<>();
+        for (int number = 0; number < 200; number++) lost.add(send("k", 1));
+        script.leaderOtherThan(old);
+
+        assertThat(put("new", 1)).isEmpty();
+
+        assertThat(lost).as("writes that have yet to time out").anyMatch(each -> each.answer == null);
+    }
+
+    @Test
+    void byDefaultAPrefixMayFillTheQuota() throws Exception {
+        restart(Mode.SELF, QUOTA);
+
+        assertThat(fill(number -> EVENTS + number)).isEqualTo(NO_SPACE);
+    }
+
+    @Test
+    void aStoreThatStartsNearlyFullIsRefusedOnlyWhatGrowsFromThenOn() throws Exception {
+        for (int number = 0; member().backend().usedBytes() < QUOTA / 100 * 91; number++) {
+            put("/registry/secrets/" + number, LARGE);
+        }
+        restart(selfWith(Action.REFUSE_PREFIX), QUOTA);
+        script.run(10 * SECOND);
+        assertThat(put("/registry/secrets/new", 1)).isEmpty();
+
+        assertThat(fill(number -> EVENTS + number)).endsWith("the prefix /registry/events/ is full");
+    }
+
+    @Test
+    void theRunbookForAFullQuotaEndsARefusal() throws Exception {
+        restart(selfWith(Action.REFUSE_PREFIX), QUOTA);
+        assertThat(fill(number -> "/jobs/" + (char) ('a' + number % 12) + number))
+                .endsWith("is full");
+
+        script.compact(host, delete("/jobs/a"));
+        script.run(7 * SECOND);
+
+        assertThat(put("/jobs/new", LARGE)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/kubernetes.io/", "/clusters/one/"})
+    void anotherPrefixOfTheApiServerIsLearnedFromItsKeys(String registry) throws Exception {
+        restart(selfWith(Action.REFUSE_PREFIX), QUOTA);
+        put(registry + "masterleases/10.0.0.1", 100);
+
+        assertThat(fill(number -> registry + (number % 5 < 3 ? "secrets/" : "events/") + number))
+                .endsWith("the prefix " + registry + "secrets/ is full");
+        assertThat(put(registry + "pods/new", 100)).isEmpty();
+    }
+
+    private static AutopilotSettings selfWith(Action action) {
+        return new AutopilotSettings(Mode.SELF, PATIENCE, Map.of(), Map.of(action, true));
     }
 
     private void restart(Mode mode, long quotaBytes) throws Exception {

@@ -12,6 +12,7 @@ import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.EtcdFlags;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.etcd.flags.OwnFlags;
+import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
 import java.io.IOException;
@@ -123,6 +124,27 @@ class OwnFlagsTest {
                 .hasMessage("--autopilot-patience must be at least 1s (set to 300ns)");
         assertThatThrownBy(() -> autopilot(directory, "autopilot-patience: soon"))
                 .hasMessageContainingAll("string \"soon\"", "autopilot-patience");
+    }
+
+    @Test
+    void anActionIsSwitchedBesideTheModeWithTheStepsThatCompleteIt(@TempDir Path directory) throws Exception {
+        AutopilotSettings settings = autopilot(directory, "autopilot-actions: refuse-prefix=on, Fence=OFF");
+
+        assertThat(Action.values())
+                .filteredOn(settings::allows)
+                .extracting(Action::label)
+                .containsExactly("refuse-prefix", "admit-prefix", "limit-prefix", "disarm", "defragment", "hand-over");
+        Map.of(
+                        "fence",
+                        "is not ACTION=on",
+                        "defrag=off",
+                        "is none of refuse-prefix,",
+                        "unfence=off",
+                        "completes fence",
+                        "fence=on,fence=off",
+                        "twice")
+                .forEach((wrong, error) -> assertThatThrownBy(() -> autopilot(directory, "autopilot-actions: " + wrong))
+                        .hasMessageContaining(error));
     }
 
     @Test

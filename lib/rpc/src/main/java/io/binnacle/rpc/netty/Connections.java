@@ -145,7 +145,7 @@ final class Connections {
         WriteGate writes = new WriteGate(loop.outflow());
         pipeline.addLast(writes);
         pipeline.addLast(gate);
-        pipeline.addLast(new ProtocolSniffer(timer, new Undecoded(writes), (ctx, protocol) -> {
+        pipeline.addLast(new ProtocolSniffer(timer, new Undecoded(writes), () -> shedding, (ctx, protocol) -> {
             switch (protocol) {
                 case HTTP2 -> http2(ctx, loop, writes);
                 case HTTP1 -> http1(ctx, loop, writes, gate, timer);
@@ -157,10 +157,8 @@ final class Connections {
     private void http2(ChannelHandlerContext ctx, NettyLoop loop, WriteGate writes) {
         Peer peer = Peer.of(ctx.channel());
         HttpHandler handler = http;
-        if (shedding
-                || (handler != null
-                        && !peer.secure()
-                        && tables.get(loop.index()).isEmpty())) {
+        if (!peer.secure()
+                && (shedding || (handler != null && tables.get(loop.index()).isEmpty()))) {
             ctx.close();
             return;
         }

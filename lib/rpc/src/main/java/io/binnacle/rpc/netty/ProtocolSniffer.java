@@ -5,9 +5,12 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 
 /**
  * Detects the protocol from a connection's first bytes: the HTTP/2 preface, or a line ending in {@code HTTP/1.x}. Any
@@ -19,6 +22,8 @@ final class ProtocolSniffer extends ByteToMessageDecoder {
 
     private static final int LINE_BYTES_MAX = 64 * 1024;
 
+    private static final long REQUEST_MILLIS_MAX = 500;
+
     /** The detected protocol. */
     enum Protocol {
         /** gRPC only. */
@@ -29,14 +34,21 @@ final class ProtocolSniffer extends ByteToMessageDecoder {
 
     private final HeadTimer timer;
     private final Undecoded undecoded;
+    private final BooleanSupplier shedding;
     private final BiConsumer<ChannelHandlerContext, Protocol> chosen;
+    private boolean awaitsRequest;
     private int searched; // bytes of the first line scanned so far
     private boolean binary; // one of them is not text
 
     /** Starts the timer. For HTTP/1 it keeps running until the first request head is complete. */
-    ProtocolSniffer(HeadTimer timer, Undecoded undecoded, BiConsumer<ChannelHandlerContext, Protocol> chosen) {
+    ProtocolSniffer(
+            HeadTimer timer,
+            Undecoded undecoded,
+            BooleanSupplier shedding,
+            BiConsumer<ChannelHandlerContext, Protocol> chosen) {
         this.timer = timer;
         this.undecoded = undecoded;
+        this.shedding = shedding;
         this.chosen = chosen;
         timer.start();
     }
@@ -75,7 +87,9 @@ final class ProtocolSniffer extends ByteToMessageDecoder {
             int common = Math.min(in.readableBytes(), preface.readableBytes());
             boolean maybePreface = equal(in, preface, common);
             if (maybePreface && common < preface.readableBytes()) return; // wait for more data
-            if (maybePreface) {
+            if (maybePreface && shedding.getAsBoolean()) {
+                awaitRequest(ctx, in, common);
+            } else if (maybePreface) {
                 choose(ctx, Protocol.HTTP2);
             } else {
                 line(ctx, in);
@@ -83,6 +97,31 @@ final class ProtocolSniffer extends ByteToMessageDecoder {
         } finally {
             preface.release();
         }
+    }
+
+    /**
+     * Tells a probe from a gRPC client, on a server that sheds those. Over TLS both speak HTTP/2. A probe sends its
+     * request at once, while a gRPC client waits for the server's settings, which would make it use the connection.
+     */
+    private void awaitRequest(ChannelHandlerContext ctx, ByteBuf in, int prefaceBytes) {
+        int header = Http2CodecUtil.FRAME_HEADER_LENGTH;
+        for (int at = in.readerIndex() + prefaceBytes;
+                at + header <= in.writerIndex();
+                at += header + in.getUnsignedMedium(at)) {
+            if (in.getByte(at + 3) != Http2FrameTypes.HEADERS) continue;
+            choose(ctx, Protocol.HTTP2);
+            return;
+        }
+        if (!Peer.of(ctx.channel()).secure() || in.readableBytes() > LINE_BYTES_MAX) {
+            refuse(ctx, in);
+        } else if (!awaitsRequest) {
+            awaitsRequest = true;
+            ctx.executor().schedule(() -> closeIfUndecided(ctx), REQUEST_MILLIS_MAX, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private static void closeIfUndecided(ChannelHandlerContext ctx) {
+        if (!ctx.isRemoved()) ctx.close();
     }
 
     private static boolean equal(ByteBuf in, ByteBuf preface, int count) {

@@ -220,8 +220,8 @@ public final class RpcServer implements AutoCloseable {
     }
 
     /**
-     * Begins or ends a time in which all HTTP/2 connections are dropped, the open ones too. A gRPC client prefers
-     * another server only if it cannot connect. HTTP/1 is still served. Thread-safe.
+     * Begins or ends a time in which all gRPC connections are dropped, the open ones too. A gRPC client prefers
+     * another server only if it cannot connect. Other requests are still served, on new connections. Thread-safe.
      */
     public void shed(boolean now) {
         connections.shed(now);

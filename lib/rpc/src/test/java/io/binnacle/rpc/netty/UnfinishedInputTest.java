@@ -35,6 +35,7 @@ class UnfinishedInputTest {
                 .addLast(new ProtocolSniffer(
                         new HeadTimer(channel, Long.MAX_VALUE / 2),
                         new Undecoded(gate),
+                        () -> false,
                         (unused, which) -> chosen.add(which)));
         ByteBuf read = Unpooled.directBuffer(256 * 1024);
         read.writeCharSequence("GET /" + "a".repeat(bytes - 5), StandardCharsets.US_ASCII);

@@ -45,8 +45,8 @@ public final class Restraint {
             if (autopilot.count(action) == 0) continue;
             boolean allowed = autopilot.settings().mode().compareTo(action.mode()) >= 0;
             if (action == Action.FENCE && !life.member().soundness().standsIn()) allowed = false; // no value rots
-            boolean forSpace = fillsUp && FOR_SPACE.contains(action);
-            if (allowed && (forSpace || !Collections.disjoint(causes(action), struck))) continue;
+            boolean byClients = action == Action.HOLD_WRITES || (fillsUp && FOR_SPACE.contains(action));
+            if (allowed && (byClients || !Collections.disjoint(causes(action), struck))) continue;
             throw new Violation(
                     "autopilot",
                     "host " + life.host().number() + " in mode "
@@ -58,8 +58,8 @@ public final class Restraint {
     private static Set<FaultKind> causes(Action action) {
         return switch (action) {
             case FENCE, FETCH_DATABASE, REPLACE_DATABASE, DISARM_CORRUPT, UNFENCE -> EnumSet.of(FaultKind.ROT);
-            case REFUSE_PREFIX, ADMIT_PREFIX, LIMIT_PREFIX, DISARM, DEFRAGMENT, COMPACT -> Set.of();
-            case HAND_OVER, SHED_CLIENTS ->
+            case REFUSE_PREFIX, ADMIT_PREFIX, LIMIT_PREFIX, DISARM, DEFRAGMENT, COMPACT, HOLD_WRITES -> Set.of();
+            case HAND_OVER, HAND_OVER_SLOW, SHED_CLIENTS ->
                 EnumSet.of(
                         FaultKind.SLOW_DISK,
                         FaultKind.POWER_LOSS_AHEAD,

@@ -4,9 +4,14 @@ import io.binnacle.base.command.GoDuration;
 import io.binnacle.base.command.GoQuote;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.Flags;
+import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -19,6 +24,7 @@ final class AutopilotFlags {
 
     private static final Logger LOG = LoggerFactory.getLogger(AutopilotFlags.class);
 
+    private static final Pattern SWITCH = Pattern.compile("(.+)=(?:(on|true)|off|false)");
     private static final Pattern LIMIT = Pattern.compile("(.+)=([1-9]\\d{0,17})([a-zA-Z]*)");
     private static final Map<String, Long> UNITS = Map.of(
             "",
@@ -52,8 +58,41 @@ final class AutopilotFlags {
         Mode mode =
                 mode(flags.text("autopilot", AutopilotSettings.DEFAULT.mode().label()));
         Map<String, Long> limits = limits(flags.text("prefix-limits", ""));
-        if (mode == Mode.OFF && !limits.isEmpty()) LOG.warn("--prefix-limits has no effect with --autopilot=off");
-        return new AutopilotSettings(mode, patience, limits);
+        var settings = new AutopilotSettings(mode, patience, limits, switches(flags.text("autopilot-actions", "")));
+        if (!settings.allows(Action.LIMIT_PREFIX) && !limits.isEmpty()) {
+            LOG.warn("--prefix-limits has no effect with --autopilot=off or limit-prefix=off");
+        }
+        return settings;
+    }
+
+    private static Map<Action, Boolean> switches(String text) throws ConfigError {
+        Map<Action, Boolean> switches = new EnumMap<>(Action.class);
+        for (String item : text.isBlank() ? new String[0] : text.split(",", -1)) {
+            Matcher parts = SWITCH.matcher(item.strip().toLowerCase(Locale.ROOT));
+            if (!parts.matches()) {
+                throw new ConfigError(
+                        "--autopilot-actions: " + GoQuote.quote(item) + " is not ACTION=on or ACTION=off");
+            }
+            Action action = action(parts.group(1));
+            if (switches.put(action, parts.group(2) != null) != null) {
+                throw new ConfigError("--autopilot-actions names " + action.label() + " twice");
+            }
+        }
+        return switches;
+    }
+
+    private static Action action(String word) throws ConfigError {
+        List<String> known = new ArrayList<>();
+        for (Action action : Action.values()) {
+            boolean isFirst = action.firstStep() == action;
+            if (isFirst) known.add(action.label());
+            if (!action.label().equals(word)) continue;
+            if (isFirst) return action;
+            throw new ConfigError("--autopilot-actions: " + word + " completes "
+                    + action.firstStep().label() + ", and is switched with it");
+        }
+        throw new ConfigError(
+                "--autopilot-actions: " + GoQuote.quote(word) + " is none of " + String.join(", ", known));
     }
 
     private static Map<String, Long> limits(String text) throws ConfigError {
@@ -76,7 +115,7 @@ final class AutopilotFlags {
 
     private static Mode mode(String word) throws ConfigError {
         for (Mode mode : Mode.values()) {
-            if (mode.label().equals(word)) return mode;
+            if (mode.label().equalsIgnoreCase(word.strip())) return mode;
         }
         throw new ConfigError("--autopilot must be off, self or full (set to " + GoQuote.quote(word) + ")");
     }

@@ -39,6 +39,11 @@ public final class OwnFlags {
                     "self",
                     "What the member does by itself: 'off', 'self', or 'full' to change members and compact too."),
             new Setting(
+                    "autopilot-actions",
+                    FlagValue.TEXT,
+                    "",
+                    "Single actions that are on or off whatever the mode, such as 'refuse-prefix=on,defragment=off'."),
+            new Setting(
                     "autopilot-patience",
                     FlagValue.DURATION,
                     "5m",

@@ -2,9 +2,11 @@ package io.binnacle.etcd.http;
 
 import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.AlarmType;
+import io.binnacle.base.status.Space;
 import io.binnacle.etcd.metrics.Metrics;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.consensus.LinearizableRead;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.Published;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,7 +83,15 @@ final class HealthHttp {
 
     private void answerHealth(HttpExchange exchange, String reason) {
         metrics.health(reason.isEmpty());
-        PlainAnswers.health(exchange, reason);
+        PlainAnswers.health(exchange, reason.isEmpty(), reason.isEmpty() ? refusals() : reason);
+    }
+
+    /** A full prefix leaves the member healthy, or load balancers would take all other keys out of service too. */
+    private String refusals() {
+        return member.autopilot().status().space().prefixes().stream()
+                .filter(Space.Prefix::refused)
+                .map(prefix -> "PREFIX FULL:" + prefix.name())
+                .collect(Collectors.joining(", "));
     }
 
     /** Serves one of the {@link #PROBES}. */
@@ -112,6 +123,7 @@ final class HealthHttp {
 
     /** A probe of liveness fails later than one of readiness: a restart seldom cures a disk. */
     private boolean diskFails(boolean liveness) {
+        if (member.autopilot().settings().mode() == Mode.OFF) return false;
         return liveness ? member.diskHealth().isDead() : member.diskHealth().isStalled();
     }
 

@@ -82,14 +82,18 @@ public final class PlainAnswers {
 
     /** Answers {@code /health}, and logs a failure. An empty reason means healthy. */
     public static void health(HttpExchange exchange, String reason) {
+        health(exchange, reason.isEmpty(), reason);
+    }
+
+    static void health(HttpExchange exchange, boolean healthy, String reason) {
         String json = new JsonWriter(new StringBuilder())
                 .withoutHtmlEscapes()
                 .open('{')
-                .field("health", Boolean.toString(reason.isEmpty()))
+                .field("health", Boolean.toString(healthy))
                 .field("reason", reason)
                 .close('}')
                 .toString();
-        if (reason.isEmpty()) {
+        if (healthy) {
             exchange.respond(200, Metadata.of("Content-Type", "text/plain; charset=utf-8"), Bytes.utf8(json));
             return;
         }

@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 /** The kinds of action, each with the least mode that allows it and the seconds that must pass between two. */
 public enum Action {
     /** Writes that would make a prefix grow into the last tenth of the quota are refused. */
-    REFUSE_PREFIX(Mode.SELF, 0),
+    REFUSE_PREFIX(Mode.FULL, 0),
     /** Those refusals end. */
-    ADMIT_PREFIX(Mode.SELF, 5),
+    ADMIT_PREFIX(Mode.FULL, 5),
     /** A prefix reaches the limit that the operator gave it. */
     LIMIT_PREFIX(Mode.SELF, 10),
     /** A NOSPACE alarm is cleared. */
@@ -17,8 +17,12 @@ public enum Action {
     DEFRAGMENT(Mode.SELF, 10),
     /** History that has filled the quota is discarded. */
     COMPACT(Mode.FULL, 1),
-    /** A leader whose disk is slow or has stalled transfers leadership. */
+    /** A flood of writes waits in line, so that leases can pass it. */
+    HOLD_WRITES(Mode.FULL, 600),
+    /** A leader whose disk has stalled transfers leadership. */
     HAND_OVER(Mode.SELF, 1),
+    /** So does one whose disk is much slower than the others'. */
+    HAND_OVER_SLOW(Mode.FULL, 1),
     /** A member whose database is damaged refuses its clients. */
     FENCE(Mode.SELF, 1),
     /** It asks a peer for another database. */
@@ -30,7 +34,7 @@ public enum Action {
     /** It serves its clients again. */
     UNFENCE(Mode.SELF, 1),
     /** A member whose disk has stalled sends its clients away. */
-    SHED_CLIENTS(Mode.SELF, 1),
+    SHED_CLIENTS(Mode.FULL, 1),
     /** The leader removes a silent member whose successor has asked for its place. */
     REMOVE_MEMBER(Mode.FULL, 10),
     /** The leader adds that successor. */
@@ -53,6 +57,16 @@ public enum Action {
     /** The least mode that allows it. */
     public Mode mode() {
         return mode;
+    }
+
+    /** The action that this one completes, or else itself. They are switched together, so nothing is left half done. */
+    public Action firstStep() {
+        return switch (this) {
+            case ADMIT_PREFIX -> REFUSE_PREFIX;
+            case FETCH_DATABASE, REPLACE_DATABASE, DISARM_CORRUPT, UNFENCE -> FENCE;
+            case ADD_LEARNER -> REMOVE_MEMBER;
+            default -> this;
+        };
     }
 
     long restNanos() {

@@ -42,12 +42,12 @@ public final class Autopilot {
         return clock;
     }
 
-    /** Whether the mode allows this kind of action. */
+    /** Whether this kind of action is on. */
     public boolean allows(Action action) {
-        return settings.mode().compareTo(action.mode()) >= 0;
+        return settings.allows(action);
     }
 
-    /** Whether {@link #take} would succeed now: the mode allows it, and the last of its kind was long enough ago. */
+    /** Whether {@link #take} would succeed now: the action is on, and the last of its kind was long enough ago. */
     public synchronized boolean mayTake(Action action) {
         Long last = takenNanos.get(action);
         return allows(action) && (last == null || clock.nanoTime() - last >= action.restNanos());

@@ -10,19 +10,27 @@ import java.util.concurrent.TimeUnit;
  *
  * @param patienceNanos how long another member must be silent, or a foreign learner wait, before anything is done
  * @param prefixLimits the bytes that the current keys and values under a prefix may take
+ * @param switches whether an action is on, whatever the mode says; by its {@link Action#firstStep}
  */
-public record AutopilotSettings(Mode mode, long patienceNanos, Map<String, Long> prefixLimits) {
+public record AutopilotSettings(
+        Mode mode, long patienceNanos, Map<String, Long> prefixLimits, Map<Action, Boolean> switches) {
 
     /** The settings of a member that was given none. */
     public static final AutopilotSettings DEFAULT = new AutopilotSettings(Mode.SELF, TimeUnit.MINUTES.toNanos(5));
 
-    /** Copies the limits, in the order of their prefixes. */
+    /** Copies the maps, and sorts the limits by prefix. */
     public AutopilotSettings {
         prefixLimits = Collections.unmodifiableMap(new TreeMap<>(prefixLimits));
+        switches = Map.copyOf(switches);
     }
 
-    /** Limits no prefix. */
+    /** Limits no prefix, and leaves all actions to the mode. */
     public AutopilotSettings(Mode mode, long patienceNanos) {
-        this(mode, patienceNanos, Map.of());
+        this(mode, patienceNanos, Map.of(), Map.of());
+    }
+
+    /** Whether this kind of action is on. */
+    public boolean allows(Action action) {
+        return switches.getOrDefault(action.firstStep(), mode.compareTo(action.mode()) >= 0);
     }
 }

@@ -6,9 +6,9 @@ import java.util.Locale;
 public enum Mode {
     /** Nothing that etcd would not do. */
     OFF,
-    /** What concerns the member alone and destroys nothing. */
+    /** What gives service back, or obeys the operator's own limit. */
     SELF,
-    /** Also changes of membership, and discarding history. */
+    /** Also changes of membership, discarding history, and refusing or delaying some clients for the sake of others. */
     FULL;
 
     /** Its spelling in settings, metrics and the status. */

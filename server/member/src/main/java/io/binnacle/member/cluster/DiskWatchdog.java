@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Notices a write or sync that does not end. Heartbeats need no disk, so the others cannot tell. The member then gives
- * up leading and sends its clients away, until the disk answers. Runs on a thread of its own.
+ * up leading, and may send its clients away until the disk answers. Runs on a thread of its own.
  */
 public final class DiskWatchdog implements Agent {
 
@@ -57,23 +57,24 @@ public final class DiskWatchdog implements Agent {
         boolean shed = health.sheds();
         long waitedNanos = health.waitedNanos();
         boolean mayShed = shed || member.autopilot().mayTake(Action.SHED_CLIENTS);
-        health.waited(disk.look() * PERIOD_NANOS, mayShed && member.membership().voters() > 2);
-        if (health.isStalled() != stalled) log(!stalled, Math.max(waitedNanos, health.waitedNanos()));
-        if (health.sheds() != shed) {
-            if (!shed) member.autopilot().take(Action.SHED_CLIENTS, reason());
+        boolean dispensable = member.membership().voters() > 2;
+        health.waited(disk.look() * PERIOD_NANOS, mayShed && dispensable);
+        if (health.isStalled() != stalled) {
+            log(!stalled, Math.max(waitedNanos, health.waitedNanos()));
             transferred = false;
         }
+        if (health.sheds() && !shed) member.autopilot().take(Action.SHED_CLIENTS, reason());
         if (shedding != (health.sheds() || member.soundness().isDamaged())) {
             shedding = !shedding;
             listener.sheds(shedding);
         }
-        if (health.sheds() && !transferred) transfer();
+        if (health.isStalled() && dispensable && !transferred) transfer();
         return 0;
     }
 
     private void transfer() {
         Leadership now = member.consensus().leadership();
-        if (!now.local()) return;
+        if (!now.local() || !member.autopilot().allows(Action.HAND_OVER)) return;
         LeadershipHandover.successor(member, heir -> {
             if (heir == NodeId.NONE || transferred || !member.autopilot().take(Action.HAND_OVER, reason())) return;
             transferred = true;

@@ -37,8 +37,13 @@ final class SlowLeader {
     /** One race that stays open for this many election timeouts is enough. */
     private static final int STALLED_ELECTIONS = 2;
 
-    /** A member that leads again this soon after a transfer keeps leading, unless its disk stalls. */
-    private static final long REST_NANOS = TimeUnit.MINUTES.toNanos(1);
+    /**
+     * A member that leads again this soon after a transfer keeps leading, unless its disk stalls. The rest doubles each
+     * time, because a new leader gives every lease its full time again, and leases must still expire.
+     */
+    private static final long REST_NANOS_MIN = TimeUnit.MINUTES.toNanos(1);
+
+    private static final long REST_NANOS_MAX = TimeUnit.DAYS.toNanos(1);
 
     private final RaftNode raft;
     private final Clock clock;
@@ -49,6 +54,7 @@ final class SlowLeader {
     private long term;
     private int losses;
     private long losingSinceNanos;
+    private long restNanos = REST_NANOS_MIN;
     private long restUntilNanos;
 
     /** The entry of the race that is open; 0 for none. */
@@ -100,14 +106,14 @@ final class SlowLeader {
         if (othersNanos < 0 && othersHaveIt()) othersNanos = ownNanos;
         boolean lost = othersNanos >= 0 && ownNanos > Math.max(LOST_NANOS_MIN, FACTOR * othersNanos);
         if (raft.match(raft.id()) < index) {
-            if (lost && ownNanos >= STALLED_ELECTIONS * electionNanos) transfer(ownNanos, now);
+            if (lost && ownNanos >= STALLED_ELECTIONS * electionNanos) transfer(Action.HAND_OVER, ownNanos, now);
             return;
         }
         if (losses == 0) losingSinceNanos = beganNanos;
         losses = Math.clamp(losses + (lost ? 1 : -2), 0, LOSSES_MAX);
         index = 0;
         boolean lasting = losses >= LOSSES_MIN && now - losingSinceNanos >= LOSING_ELECTIONS * electionNanos;
-        if (lost && lasting && now - restUntilNanos >= 0) transfer(ownNanos, now);
+        if (lost && lasting && now - restUntilNanos >= 0) transfer(Action.HAND_OVER_SLOW, ownNanos, now);
     }
 
     private boolean othersHaveIt() {
@@ -120,11 +126,11 @@ final class SlowLeader {
         return have > voters.size() / 2;
     }
 
-    private void transfer(long ownNanos, long now) {
+    private void transfer(Action action, long ownNanos, long now) {
         forget();
         String reason =
                 "its disk took " + GoDuration.format(ownNanos) + ", the others' " + GoDuration.format(othersNanos);
-        if (raft.handsOver() || !autopilot.take(Action.HAND_OVER, reason)) return;
+        if (raft.handsOver() || !autopilot.take(action, reason)) return;
         LOG.atWarn()
                 .addKeyValue("local-member-id", Member.hex(raft.id()))
                 .addKeyValue("transferee-member-id", Member.hex(fastest))
@@ -132,7 +138,8 @@ final class SlowLeader {
                 .addKeyValue("others-took", GoDuration.format(othersNanos))
                 .log("transferring leadership, because this member's disk is much slower than the others'");
         counts.slowDiskTransfers.increment();
-        restUntilNanos = now + REST_NANOS;
+        restUntilNanos = now + restNanos;
+        restNanos = Math.min(2 * restNanos, REST_NANOS_MAX);
         raft.transferLeader(fastest);
     }
 }

@@ -1,7 +1,7 @@
 package io.binnacle.member.consensus;
 
 import io.binnacle.io.Disk;
-import io.binnacle.member.autopilot.Mode;
+import io.binnacle.member.autopilot.Action;
 import java.io.IOException;
 
 /** How far a member may trust its database. With the autopilot off, it always does. Thread-safe. */
@@ -18,7 +18,7 @@ public final class Soundness {
     private volatile boolean holdsSnapshots;
 
     Soundness(Disk disk, MemberSetup setup) throws IOException {
-        this.watched = setup.autopilot().mode() != Mode.OFF;
+        this.watched = setup.autopilot().allows(Action.FENCE);
         this.secondHandMark = DatabaseMark.secondHand(disk, setup);
         this.unreadableMark = DatabaseMark.unreadable(disk, setup);
         this.secondHand = secondHandMark.read() != null;

@@ -154,7 +154,12 @@ public final class MembershipDuty implements Agent {
         switch (ruling) {
             case Word word -> answer.accept(word);
             case Change change -> {
-                if (!begin(change, changed)) answer.accept(Word.waits("another change is under way or was just made"));
+                if (!member.autopilot().allows(change.action())) {
+                    answer.accept(Word.refuses(change.action().label() + " is off on "
+                            + member.setup().attributes().name()));
+                } else if (!begin(change, changed)) {
+                    answer.accept(Word.waits("another change is under way or was just made"));
+                }
             }
         }
     }

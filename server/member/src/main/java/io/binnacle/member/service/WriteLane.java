@@ -5,12 +5,12 @@ import io.binnacle.api.kv.Put;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.base.HeapShares;
 import io.binnacle.member.apply.Refusal;
-import io.binnacle.member.autopilot.Mode;
+import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.space.Keys;
 import io.binnacle.member.space.SpaceGuard;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Where ordinary writes wait, in order, before they are proposed: for room in the {@link WriteWindow}, or for the
@@ -34,15 +34,22 @@ final class WriteLane {
 
     private final LocalMember member;
     private final SpaceGuard space;
-    private final WriteWindow window;
     private final ArrayDeque<Write> waiting = new ArrayDeque<>();
-    private long waitingBytes;
+    /** Of all lanes, so that one connection can use all the room for proposals. */
+    private final AtomicLong waitingBytes;
+
+    private WriteWindow window;
+    /** The term in which the window was opened. */
+    private long term;
+
+    private boolean crowded;
     private boolean paces;
     private long nextLookNanos;
     private boolean advancing;
     private boolean retryScheduled;
 
-    WriteLane(LocalMember member, SpaceGuard space, long nowNanos) {
+    WriteLane(LocalMember member, SpaceGuard space, AtomicLong waitingBytes, long nowNanos) {
+        this.waitingBytes = waitingBytes;
         this.member = member;
         this.space = space;
         this.window = new WriteWindow(nowNanos);
@@ -63,40 +70,51 @@ final class WriteLane {
             return;
         }
         long room = HeapShares.PROCESS.proposalBytes() - member.consensus().pendingBytes();
-        if (!waiting.isEmpty()
-                && waitingBytes + write.bytes() > room / call.loop().count()) {
+        if (!waiting.isEmpty() && waitingBytes.get() + write.bytes() > room) {
             Services.refuse(call, Refusal.TOO_MANY_REQUESTS);
             return;
         }
         waiting.add(write);
-        waitingBytes += CALL_BYTES + write.bytes();
+        waitingBytes.addAndGet(CALL_BYTES + write.bytes());
         member.counts().heldWrites.increment();
     }
 
     private void look(long nowNanos) {
         nextLookNanos = nowNanos + LOOK_NANOS;
-        paces = member.autopilot().settings().mode() != Mode.OFF
+        if (crowded) member.autopilot().take(Action.HOLD_WRITES, "more writes arrive than it commits without delay");
+        crowded = false;
+        paces = member.autopilot().allows(Action.HOLD_WRITES)
                 && (!member.leases().all().isEmpty()
-                        || Keys.hasLeases(member.published().kv().index()));
+                        || space.keys().hasLeases(member.published().kv().index()));
     }
 
     /** Kubernetes writes one key in each transaction. */
-    private static boolean isVital(Op op) {
+    private boolean isVital(Op op) {
         Op only = op instanceof Txn txn && txn.success().size() == 1
                 ? txn.success().getFirst()
                 : op;
-        return only instanceof Put put && Keys.isVital(put.key());
+        return only instanceof Put put && space.keys().isVital(put.key());
     }
 
     /** If not, something will advance the lane: the end of a write in the window, or a timer. */
     private boolean mayBegin(Write write) {
-        if (paces && !window.hasRoom()) return false;
-        if (!space.holds(write.op(), write.costBytes())) return true;
+        if ((!paces || hasRoom(write)) && !space.holds(write.op(), write.costBytes())) return true;
         if (!retryScheduled) {
             retryScheduled = true;
             write.call().loop().schedule(this::retry, RETRY_NANOS);
         }
         return false;
+    }
+
+    /** Each term has its own window. Writes that were forwarded to a dead leader only end when they time out. */
+    private boolean hasRoom(Write write) {
+        long current = member.consensus().leadership().term();
+        if (current != term) {
+            term = current;
+            window = new WriteWindow(write.call().loop().nanoTime());
+        }
+        crowded |= !window.hasRoom();
+        return window.hasRoom();
     }
 
     private void retry() {
@@ -107,13 +125,14 @@ final class WriteLane {
     private void begin(Write write) {
         int bytes = write.bytes();
         long began = write.call().loop().nanoTime();
-        window.began(bytes);
+        WriteWindow entered = window;
+        entered.began(bytes);
         write.call().onEnd(succeeded -> {
             if (succeeded) {
                 long now = write.call().loop().nanoTime();
-                window.ended(bytes, now - began, !waiting.isEmpty(), now);
+                entered.ended(bytes, now - began, !waiting.isEmpty(), now);
             } else {
-                window.dropped(bytes);
+                entered.dropped(bytes);
             }
             advance();
         });
@@ -138,7 +157,7 @@ final class WriteLane {
                         call.ended() || waitedNanos >= member.setup().timing().requestTimeoutNanos();
                 if (!over && !mayBegin(next)) return;
                 waiting.remove();
-                waitingBytes -= CALL_BYTES + next.bytes();
+                waitingBytes.addAndGet(-CALL_BYTES - next.bytes());
                 if (!over) {
                     begin(next);
                 } else if (!call.ended()) {

@@ -13,6 +13,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Decides when a client's write is proposed, and whether there is space for it. Runs on the call's event loop. */
 final class Writes {
@@ -25,6 +26,8 @@ final class Writes {
     /** By the index of their loops. */
     private final Map<Integer, WriteLane> lanes = new ConcurrentHashMap<>();
 
+    private final AtomicLong waitingBytes = new AtomicLong();
+
     Writes(Services services) {
         this.services = services;
         this.member = services.member();
@@ -34,7 +37,7 @@ final class Writes {
     void inTurn(UnaryCall call, Op write, long costBytes, Runnable propose) {
         WriteLane lane = lanes.get(call.loop().index());
         if (lane == null) {
-            lane = new WriteLane(member, services.space(), call.beganNanos());
+            lane = new WriteLane(member, services.space(), waitingBytes, call.beganNanos());
             lanes.put(call.loop().index(), lane);
         }
         lane.enter(call, write, costBytes, propose);

@@ -17,10 +17,10 @@ import java.util.PriorityQueue;
  * @param all the whole store, as the empty prefix
  * @param prefixes the largest that end with a slash, and those that were asked for; largest first
  */
-record Census(Prefix all, List<Prefix> prefixes) {
+record Census(Prefix all, List<Prefix> prefixes, Keys keys) {
 
     /** Of an empty store. */
-    static final Census NONE = new Census(new Prefix(Bytes.EMPTY, 0, 0), List.of());
+    static final Census NONE = new Census(new Prefix(Bytes.EMPTY, 0, 0), List.of(), Keys.DEFAULT);
 
     /** Keys between two pauses. */
     static final int TURN_KEYS = 16_384;
@@ -47,7 +47,8 @@ record Census(Prefix all, List<Prefix> prefixes) {
             }
         }
         prefixes.sort(LARGEST_FIRST);
-        return new Census(all, List.copyOf(prefixes));
+        return new Census(
+                all, List.copyOf(prefixes), Keys.learn(index, prefixes.stream().map(Prefix::name)));
     }
 
     /** One that is not listed counts as empty. */
@@ -63,7 +64,7 @@ record Census(Prefix all, List<Prefix> prefixes) {
     List<Prefix> units() {
         return prefixes.stream()
                 .filter(each -> each.name().at(each.name().length() - 1) == '/')
-                .filter(each -> !Keys.gathers(each.name()) && Keys.gathers(Keys.parent(each.name())))
+                .filter(each -> !keys.gathers(each.name()) && keys.gathers(Keys.parent(each.name())))
                 .toList();
     }
 

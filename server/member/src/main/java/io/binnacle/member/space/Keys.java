@@ -5,27 +5,64 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.command.GoQuote;
 import io.binnacle.mvcc.index.IndexView;
 import io.binnacle.mvcc.index.KeyRange;
+import java.util.List;
+import java.util.stream.Stream;
 
-/** What the autopilot knows about the names of keys, Kubernetes' above all. */
+/** What the autopilot knows about the names of keys, Kubernetes' above all. Immutable. */
 public final class Keys {
 
     /** Kubernetes writes this key before each of its compactions. */
     private static final Bytes COMPACTOR = Bytes.utf8("compact_rev_key");
 
-    private static final Bytes REGISTRY = Bytes.utf8("/registry/");
-    private static final Bytes LEASES = Bytes.utf8("/registry/leases/");
-    private static final Bytes SERVER_LEASES = Bytes.utf8("/registry/masterleases/");
+    /** Every API server soon has keys under one of these, below its {@code --etcd-prefix}. */
+    private static final List<String> LANDMARKS =
+            List.of("masterleases/", "leases/kube-node-lease/", "namespaces/kube-system");
 
-    private Keys() {}
+    /** Each write is compared with the prefixes of each registry. */
+    private static final int REGISTRIES_MAX = 8;
+
+    /** Knows only the API server's default prefix. */
+    static final Keys DEFAULT = new Keys(List.of(Bytes.utf8("/registry/")));
+
+    private final List<Bytes> registries;
+    private final List<Bytes> leases;
+
+    private Keys(List<Bytes> registries) {
+        this.registries = registries;
+        this.leases = registries.stream()
+                .flatMap(each -> Stream.of(below(each, "leases/"), below(each, "masterleases/")))
+                .toList();
+    }
+
+    /** Finds out under which of these prefixes, beside the default one, an API server keeps its objects. */
+    static Keys learn(IndexView index, Stream<Bytes> prefixes) {
+        Stream<Bytes> found =
+                prefixes.filter(prefix -> LANDMARKS.stream().anyMatch(each -> hasKeys(index, below(prefix, each))));
+        return new Keys(Stream.concat(DEFAULT.registries.stream(), found)
+                .distinct()
+                .limit(REGISTRIES_MAX)
+                .toList());
+    }
+
+    private static Bytes below(Bytes prefix, String name) {
+        return Bytes.utf8(prefix.toUtf8() + name);
+    }
+
+    private static boolean hasKeys(IndexView index, Bytes prefix) {
+        return index.countLive(under(prefix)) > 0;
+    }
 
     /** Whether Kubernetes loses nodes, leaders or its compactions if this key cannot be written. */
-    public static boolean isVital(Bytes key) {
-        return key.startsWith(LEASES) || key.startsWith(SERVER_LEASES) || key.equals(COMPACTOR);
+    public boolean isVital(Bytes key) {
+        for (Bytes prefix : leases) {
+            if (key.startsWith(prefix)) return true;
+        }
+        return key.equals(COMPACTOR);
     }
 
     /** Whether Kubernetes keeps leases in this store. */
-    public static boolean hasLeases(IndexView index) {
-        return index.countLive(under(LEASES)) > 0;
+    public boolean hasLeases(IndexView index) {
+        return leases.stream().anyMatch(prefix -> hasKeys(index, prefix));
     }
 
     /** Whether Kubernetes compacts this store. */
@@ -44,11 +81,12 @@ public final class Keys {
         return prefix.slice(0, end > 1 ? end : 0);
     }
 
-    /** Whether a prefix only gathers unrelated ones: the whole store, Kubernetes' registry, or an API group in it. */
-    static boolean gathers(Bytes prefix) {
-        return prefix.isEmpty()
-                || prefix.equals(REGISTRY)
-                || (parent(prefix).equals(REGISTRY) && prefix.toUtf8().contains("."));
+    /** Whether a prefix only gathers unrelated ones: it contains a whole registry, or is an API group in one. */
+    boolean gathers(Bytes prefix) {
+        if (registries.stream().anyMatch(registry -> registry.startsWith(prefix))) return true;
+        Bytes parent = parent(prefix);
+        return registries.contains(parent)
+                && prefix.slice(parent.length(), prefix.length()).toUtf8().contains(".");
     }
 
     /** A prefix as text; quoted if it is not UTF-8. */

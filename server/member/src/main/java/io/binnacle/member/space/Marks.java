@@ -24,7 +24,7 @@ record Marks(long quotaBytes) {
 
     /** Below this, a refusal is lifted. */
     long relieved() {
-        return steps(32);
+        return steps(35);
     }
 
     /** Where the reserve begins. */

@@ -43,6 +43,7 @@ public final class SpaceGuard {
     private final List<Limit> limits = new ArrayList<>();
     private final AtomicLong wantedBytes = new AtomicLong();
     private volatile List<Bytes> refused = List.of();
+    private volatile Keys keys = Keys.DEFAULT;
     private volatile long judgedBytes = Long.MAX_VALUE;
 
     /** Refuses only what the operator has limited, until a pilot takes charge of it. */
@@ -83,16 +84,16 @@ public final class SpaceGuard {
         return prefix == null ? null : Keys.name(prefix);
     }
 
-    /** Updates are history, so they end too once half of the reserve is gone. */
+    /** Updates pass, since Kubernetes deletes by them, unless it is their history that fills the store. */
     private @Nullable Bytes runaway(Op write) {
         List<Bytes> prefixes = refused;
         if (prefixes.isEmpty()) return null;
         boolean critical = member.backend().usedBytes() >= marks.critical();
         for (Put put : puts(write)) {
-            boolean vital = Keys.isVital(put.key());
+            boolean vital = keys.isVital(put.key());
             for (Bytes prefix : prefixes) {
                 if (!put.key().startsWith(prefix) || (vital && prefix.isEmpty())) continue;
-                if ((critical && !vital) || growth(put) > 0) return prefix;
+                if ((critical && prefix.isEmpty()) || growth(put) > 0) return prefix;
             }
         }
         return null;
@@ -143,6 +144,15 @@ public final class SpaceGuard {
             }
         }
         return puts;
+    }
+
+    /** What the last census has learned about the keys. */
+    public Keys keys() {
+        return keys;
+    }
+
+    void keys(Keys learned) {
+        keys = learned;
     }
 
     Marks marks() {

@@ -48,7 +48,7 @@ public final class SpacePilot implements Pilot<Seen, Step> {
     private final Spell raised = new Spell();
     private final Spell roomy = new Spell();
 
-    /** Growth is measured from here: the last calm survey, or that of the last change of refusals. */
+    /** Growth is measured from here: the first survey, the last calm one, or that of the last change of refusals. */
     private Survey base = Survey.NONE;
     /** Whether this look has a new survey. */
     private boolean fresh;
@@ -95,8 +95,8 @@ public final class SpacePilot implements Pilot<Seen, Step> {
         long now = member.clock().nanoTime();
         fresh = surveys.poll(now);
         Survey survey = surveys.last();
-        long calm = base.revision() < 0 ? marks.relieved() : marks.calm();
-        if (fresh && guard.refused().isEmpty() && survey.wantedBytes() < calm) base = survey;
+        boolean calm = guard.refused().isEmpty() && survey.wantedBytes() < marks.calm();
+        if (fresh && (calm || base.revision() < 0)) base = survey;
         boolean compacting = member.store().scanDue() || member.store().maintenanceDue();
         MvccView view = member.published().kv();
         boolean counted = !compacting && survey.history().isSince(view.compactRevision());

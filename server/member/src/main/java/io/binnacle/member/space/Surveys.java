@@ -61,6 +61,7 @@ final class Surveys {
         Survey result = arrived.getAndSet(null);
         if (result != null) {
             last = result;
+            guard.keys(result.census().keys());
             running = false;
             endedNanos = nowNanos;
             return true;

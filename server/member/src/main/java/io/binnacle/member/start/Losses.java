@@ -1,7 +1,7 @@
 package io.binnacle.member.start;
 
 import io.binnacle.member.apply.Member;
-import io.binnacle.member.autopilot.Mode;
+import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.consensus.MemberSetup;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,7 +14,7 @@ public record Losses(MemberSetup setup) {
 
     /** Whether a member that has lost its data rejoins by itself. */
     public boolean rejoins() {
-        return setup.autopilot().mode() == Mode.FULL && !setup.cluster().forceNewCluster();
+        return setup.autopilot().allows(Action.REJOIN) && !setup.cluster().forceNewCluster();
     }
 
     /** Whether a member is listed with this one's name or at one of its addresses. */

@@ -16,7 +16,7 @@ import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.SemVer;
-import io.binnacle.member.autopilot.Mode;
+import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.consensus.Admission;
 import io.binnacle.member.consensus.DatabaseMark;
 import io.binnacle.member.consensus.LocalMember;
@@ -221,8 +221,9 @@ public final class MemberStart {
         // Opening syncs the log. The snapshot's record may be only in the page cache, and must outlast the old
         // database.
         openLog(at, received, at.index()).close();
-        if (setup.autopilot().mode() != Mode.OFF)
+        if (setup.autopilot().allows(Action.FENCE)) {
             DatabaseMark.secondHand(disk, setup).set("");
+        }
         backend.replace(received);
         if (backend.consistentIndex() != 0 && backend.consistentIndex() < at.index()) {
             throw new StartError("database file (" + directory.db() + " index " + backend.consistentIndex()

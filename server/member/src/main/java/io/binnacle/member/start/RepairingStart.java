@@ -4,7 +4,7 @@ import io.binnacle.backend.StoreDamage;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.member.apply.Member;
-import io.binnacle.member.autopilot.Mode;
+import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.consensus.Admission;
 import io.binnacle.member.consensus.DatabaseMark;
 import io.binnacle.member.consensus.LocalMember;
@@ -48,7 +48,7 @@ public final class RepairingStart {
 
     /** Whether a member may reopen itself to replace its database. With these flags that must not force a cluster. */
     public static boolean repairs(MemberSetup setup) {
-        return setup.autopilot().mode() != Mode.OFF && !setup.cluster().forceNewCluster();
+        return setup.autopilot().allows(Action.FENCE) && !setup.cluster().forceNewCluster();
     }
 
     /**

@@ -176,12 +176,14 @@ public final class WiredMember {
         AutoCompactor.duty(member, wanted.compaction()).ifPresent(all::add);
         RejoinFile rejoin = new RejoinFile(host.world().disk(), member.setup());
         if (rejoin.exists()) all.add(new RejoinEnd(member, rejoin));
-        if (changesMembers()) all.addAll(List.of(membership, new Arrival(member, host.peerCalls())));
+        if (changesMembers()) all.add(membership);
+        if (member.autopilot().allows(Action.UPDATE_ADDRESS)) all.add(new Arrival(member, host.peerCalls()));
         return all;
     }
 
     private boolean changesMembers() {
-        return member.autopilot().allows(Action.REMOVE_MEMBER);
+        return Stream.of(Action.REMOVE_MEMBER, Action.PROMOTE, Action.UPDATE_ADDRESS)
+                .anyMatch(member.autopilot()::allows);
     }
 
     /** Creates a handler for the peer port, apart from Raft's own routes, which belong to the transport. */

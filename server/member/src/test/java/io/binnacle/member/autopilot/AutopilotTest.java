@@ -71,8 +71,7 @@ class AutopilotTest {
         assertThat(actsInAMinute(self)).isEqualTo(60);
         assertThat(self.count(Action.HAND_OVER)).isEqualTo(60);
         assertThat(self.recent()).hasSize(32).last().extracting(Taken::reason).isEqualTo("seen 59");
-        assertThat(self.take(Action.SHED_CLIENTS, "another kind has its own rest"))
-                .isTrue();
+        assertThat(self.take(Action.DISARM, "another kind has its own rest")).isTrue();
     }
 
     @Test
