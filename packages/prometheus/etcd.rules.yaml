@@ -84,10 +84,16 @@ groups:
           summary: "the database of {{ $labels.instance }} is near its quota; run binnacle doctor to see what fills it"
       - alert: EtcdPrefixRefused
         expr: binnacle_prefix_refused{job="etcd"} == 1
-        for: 10m
-        labels: {severity: warning}
+        for: 1m
+        labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} refuses new keys under '{{ $labels.prefix }}'; stop their writer, delete them and compact"
+      - alert: EtcdMemberWaiting
+        expr: binnacle_waiting{job="etcd"} == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} serves no client: {{ $labels.reason }}"
       - alert: EtcdWorthDefragmenting
         # The autopilot does this after its patience, so it fires for etcd members and with the autopilot off.
         expr: >-

@@ -6,17 +6,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
 import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
 import io.binnacle.base.Seed;
+import io.binnacle.io.Disk;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.start.StartError;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Operators' mishaps on a cluster that grew as kubeadm grows one: a founded it, and b and c joined. */
@@ -51,8 +54,7 @@ class AmnesiaTest {
         startAlone(wiped);
         var member = script.member(wiped);
 
-        assertThat(end(wiped))
-                .contains("calls it as a peer", "etcdctl member remove " + id, "member add m" + (number + 1));
+        assertThat(end(wiped)).contains("calls it as a peer", "binnacle member replace " + id);
         assertThat(member.consensus().leaderChanges()).isZero();
         assertThat(value(c)).isEqualTo("old");
         script.isolate(wiped, true);
@@ -117,7 +119,7 @@ class AmnesiaTest {
 
         script.start(b, Script.naming(script.hosts), true);
 
-        assertThat(end(b)).contains("has already been bootstrapped", "etcdctl member remove");
+        assertThat(end(b)).contains("has already been bootstrapped", "binnacle member replace");
         assertThat(b.disk().exists(Path.of("/d/data"))).isFalse();
         assertNothingLost();
     }
@@ -154,8 +156,105 @@ class AmnesiaTest {
 
         script.start(b);
 
-        assertThat(end(b)).contains("knows that it had applied entry");
+        script.run(50 * SECOND);
+        assertThat(script.member(b).readiness().waitsFor()).contains("rolled back");
         assertNothingLost();
+        assertThat(value(b)).isEqualTo("new");
+    }
+
+    @Test
+    void besideAMemberThatHasRunAllAlongARolledBackOneWaitsUntilTheCommandThatItNames() throws IOException {
+        SimDisk image = b.image();
+        script.put(a, "k", "new");
+        script.run(5 * SECOND);
+        a.kill(false);
+        b.kill(false);
+        b.replaceDisk(image);
+        script.start(b);
+        script.run(90 * SECOND);
+        assertThat(script.member(c).consensus().leadership().leader()).isZero();
+        String reason = script.member(b).readiness().waitsFor();
+
+        b.disk()
+                .open(Path.of(reason.split("run: touch ", 2)[1]), Disk.Open.CREATE_NEW)
+                .close();
+
+        assertThat(value(b)).isEqualTo("new");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"012", "021", "102", "120", "201", "210"})
+    void whenAllDisksGoBackTheNewestLeadsInWhateverOrderTheyStart(String order) {
+        rollAllBack();
+
+        for (int at = 0; at < order.length(); at++) {
+            script.run(5 * SECOND);
+            script.start(script.hosts.get(order.charAt(at) - '0'));
+        }
+
+        script.run(10 * SECOND);
+        assertThat(script.hosts).allMatch(host -> script.member(host).isReady());
+        assertThat(value(a)).isEqualTo("on disk 3");
+        script.converged();
+    }
+
+    @Test
+    void whenAllDisksGoBackAMajorityGivesUpWaitingForTheRest() {
+        rollAllBack();
+        script.start(c);
+        script.start(a);
+        script.run(50 * SECOND);
+        assertThat(script.member(a).isReady()).isFalse();
+
+        assertThat(value(a)).isEqualTo("on disk 3");
+        script.start(b);
+        script.converged();
+    }
+
+    @Test
+    void rolledBackMembersDoNotElectEachOtherWhileTheNewestIsAway() {
+        rollAllBack();
+        script.hosts.forEach(script::start);
+        script.run(SECOND / 20); // they have asked each other, and nobody has campaigned yet
+        c.kill(false);
+
+        script.run(30 * SECOND);
+
+        assertThat(script.member(a).consensus().leadership().leader())
+                .as("a leader without the newest log")
+                .isZero();
+        script.start(c);
+        assertThat(value(a)).isEqualTo("on disk 3");
+    }
+
+    /** Leaves the hosts down, on images that were taken one after the other. */
+    private void rollAllBack() {
+        List<SimDisk> images = new ArrayList<>();
+        for (Host host : script.hosts) {
+            script.put(a, "k", "on disk " + host.number());
+            script.run(5 * SECOND);
+            images.add(host.image());
+        }
+        for (Host host : script.hosts) {
+            host.kill(false);
+            host.replaceDisk(images.removeFirst());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"m2, another", "stranger, sim"})
+    void aNewClusterWithItsOwnNameOrTokenServesAtAnAddressThatOthersStillDial(String name, String token)
+            throws IOException {
+        script.damaged.add(b);
+        wipe(b);
+        script.names.put(b, name);
+        script.token = token;
+
+        script.start(b, Map.of(name, List.of(Setups.peerUrl(b.number()))), false);
+
+        script.put(b, "k", "own");
+        script.run(10 * SECOND);
+        assertThat(value(b)).isEqualTo("own");
     }
 
     @Test

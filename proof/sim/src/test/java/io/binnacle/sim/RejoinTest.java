@@ -117,7 +117,7 @@ class RejoinTest {
         c.replaceDisk(image);
         c.autopilot(AutopilotSettings.DEFAULT);
         script.start(c);
-        assertThat(cluster.end(c)).contains("BINNACLE_AUTOPILOT=full", "binnacle member replace m3");
+        assertThat(cluster.end(c)).contains("binnacle member replace " + Member.hex(old));
         cluster.assertNothingChanges();
 
         c.autopilot(Piloted.FULL);

@@ -37,6 +37,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,7 +65,7 @@ class RestoredClusterTest {
         long acknowledged = fill(old, random);
         Files.write(temp.resolve("saved"), saveWhileWriting(old));
 
-        Script restored = new Script(seed, members, 30, Bounds.WIDE, host -> restore(temp, host, members, bump));
+        Script restored = new Script(seed, members, 30, Bounds.WIDE, host -> restore(temp, host, members, bump, "new"));
         blackout(restored, random);
         long saved = all(restored, restored.leader(), 0).getHeader().getRevision() - bump;
         assertThat(saved).isGreaterThanOrEqualTo(acknowledged);
@@ -77,6 +78,82 @@ class RestoredClusterTest {
         }
         assertThat(restored.put(restored.leader(), "next", "v")).isEqualTo(saved + bump + 1);
         carryOn(restored, random);
+    }
+
+    @Test
+    void hostsThatAreRestoredInTurnWithTheOldTokenWaitForEachOther(@TempDir Path temp) throws IOException {
+        Script script = savedAndSpoilt(temp);
+
+        for (Host host : script.hosts) {
+            restoreInPlace(temp, script, host);
+            script.run(10 * SECOND);
+            if (host.number() > 1) continue;
+            assertThat(script.member(host).readiness().waitsFor()).contains("Restore that member too");
+        }
+
+        script.converged();
+        assertThat(script.get(script.leader(), "accident").getCount()).isZero();
+    }
+
+    @Test
+    void anOldMemberWithALaterTermNeitherStopsNorUndoesARestore(@TempDir Path temp) throws IOException {
+        Script script = savedAndSpoilt(temp);
+        Host old = script.hosts.getLast();
+        script.hosts.forEach(host -> host.kill(false));
+        for (Host host : script.hosts.subList(0, 2)) restoreInPlace(temp, script, host);
+        script.put(script.leader(), "since", "v");
+
+        script.start(old);
+        script.run(20 * SECOND);
+        Host restarted = script.leader();
+        restarted.kill(true);
+        script.start(restarted);
+        script.puts(script.leader(), "longer than the old log", 100);
+        script.run(20 * SECOND);
+
+        assertThat(script.deaths).isEmpty();
+        assertThat(script.member(old).readiness().waitsFor()).contains("this member still has the data from before");
+        restoreInPlace(temp, script, old);
+        script.converged();
+        assertThat(script.get(old, "since").getCount()).isOne();
+        assertThat(script.get(old, "accident").getCount()).isZero();
+    }
+
+    @Test
+    void aRollbackLongAfterARestoreIsNotTakenForAnother(@TempDir Path temp) throws IOException {
+        Script script = savedAndSpoilt(temp);
+        for (Host host : script.hosts) restoreInPlace(temp, script, host);
+        script.converged();
+        Host victim = script.follower();
+        SimDisk image = victim.image();
+        script.puts(script.leader(), "since", 5);
+        script.run(5 * SECOND);
+        script.hosts.forEach(host -> host.kill(false));
+        victim.replaceDisk(image);
+
+        script.hosts.forEach(script::start);
+
+        script.converged();
+        assertThat(script.get(victim, "since").getKvs(0).getVersion()).isEqualTo(5);
+    }
+
+    /** A cluster in mode full that has gone through some terms and writes since its snapshot. */
+    private static Script savedAndSpoilt(Path temp) throws IOException {
+        Script script = new Piloted(3).script;
+        Files.write(temp.resolve("saved"), saveWhileWriting(script));
+        script.hosts.forEach(script::lead);
+        script.puts(script.leader(), "accident", 40);
+        script.run(5 * SECOND);
+        script.forkHistory();
+        return script;
+    }
+
+    private static void restoreInPlace(Path temp, Script script, Host host) throws IOException {
+        host.kill(false);
+        host.replaceDisk();
+        host.raisesAlarms(false); // as by default: etcd's checks would stop all writes on an old member's hash
+        restore(temp, host, script.hosts.size(), 0, script.token);
+        script.start(host);
     }
 
     private static long fill(Script script, SplittableRandom random) {
@@ -158,7 +235,7 @@ class RestoredClusterTest {
         }
     }
 
-    private static void restore(Path temp, Host host, int members, long bump) throws IOException {
+    private static void restore(Path temp, Host host, int members, long bump, String token) throws IOException {
         List<String> cluster = new ArrayList<>();
         for (int number = 1; number <= members; number++) cluster.add("m" + number + "=" + Setups.peerUrl(number));
         String name = "m" + host.number();
@@ -171,6 +248,7 @@ class RestoredClusterTest {
                         "saved",
                         "--name=" + name,
                         "--data-dir=" + name,
+                        "--initial-cluster-token=" + token,
                         "--initial-cluster=" + String.join(",", cluster),
                         "--initial-advertise-peer-urls=" + Setups.peerUrl(host.number()),
                         "--bump-revision=" + bump,

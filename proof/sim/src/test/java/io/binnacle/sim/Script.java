@@ -81,6 +81,7 @@ final class Script implements LifeWatcher {
     private final WireInvariants wire = new WireInvariants();
     private final Loyalty loyalty = new Loyalty();
     private final long snapshotCount;
+    private boolean forked;
 
     /** Starts a cluster with the given number of members and the given number of entries between snapshots. */
     Script(long seed, int members, long snapshotCount) throws IOException {
@@ -161,6 +162,12 @@ final class Script implements LifeWatcher {
                 new MemberSetup.Timing(TimeUnit.MILLISECONDS.toNanos(100), true, 10, true, TimeUnit.SECONDS.toNanos(7)),
                 new MemberSetup.Log(DATA.resolve("member/wal"), snapshotCount, 2, 5, 2, 64 << 10),
                 new MemberSetup.Storage(DATA, quotaBytes, 50, 1_000_000)));
+    }
+
+    /** Ends the checks of each step. They assume one history, and a restore begins a second under the same ids. */
+    void forkHistory() {
+        forked = true;
+        damaged.addAll(hosts);
     }
 
     void awaitReady() {
@@ -368,6 +375,7 @@ final class Script implements LifeWatcher {
 
     @Override
     public void sent(Life life, io.binnacle.raft.Message message) {
+        if (forked) return;
         wire.sent(message);
         loyalty.sent(life, message, world.now());
     }

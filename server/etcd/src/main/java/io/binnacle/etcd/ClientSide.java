@@ -49,6 +49,8 @@ final class ClientSide {
     private final TlsSide tls;
     private @Nullable ClientListeners listeners;
     private @Nullable ClientListeners apart; // HTTP-only listeners, often none
+    private boolean sheds; // guarded by this
+    private boolean probesOnly; // guarded by this
 
     ClientSide(
             ServerConfig config, RpcLoops loops, HostShares shares, LocalMember member, Metrics metrics, TlsSide tls) {
@@ -80,8 +82,22 @@ final class ClientSide {
     }
 
     /** Drops the gRPC clients, or takes them again. Call from any thread that was started after {@link #bind}. */
-    void shed(boolean now) {
-        Check.present(listeners).shed(now);
+    synchronized void shed(boolean now) {
+        sheds = now;
+        Check.present(listeners).shed(sheds || probesOnly);
+    }
+
+    private synchronized void probesOnly(boolean now) {
+        probesOnly = now;
+        shed(sheds);
+    }
+
+    /** Opens the ports of a member that waits, so that it passes liveness probes and can say what it waits for. */
+    void serveProbes() throws StartError {
+        encrypt();
+        probesOnly(true);
+        Check.present(apart).serveQuietly();
+        Check.present(listeners).serveQuietly();
     }
 
     private ClientHttp http(List<RpcMethod> methods, HttpHandler traffic, List<String> commandLine, Offload offload) {
@@ -159,6 +175,7 @@ final class ClientSide {
 
     /** Starts accepting clients. */
     void serve() {
+        probesOnly(false);
         Check.present(apart).serve("http");
         Check.present(listeners).serve(config.http().listenUrls().isEmpty() ? "grpc+http" : "grpc");
     }

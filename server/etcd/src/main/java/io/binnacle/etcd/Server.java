@@ -155,7 +155,8 @@ public final class Server implements AutoCloseable {
      * @throws StartError if the TLS files are unusable
      */
     public void serveWhenReady() throws StartError, InterruptedException {
-        member.awaitReady();
+        if (member.readiness().awaitReadyOrWaiting()) clients.serveProbes();
+        member.readiness().await();
         LOG.info("ready to serve client requests");
         clients.encrypt();
         LOG.atInfo().addKeyValue("service", "").addKeyValue("status", "SERVING").log("grpc service status changed");

@@ -80,6 +80,7 @@ final class Connections {
     }
 
     void serve() {
+        if (serving) return;
         serving = true;
         limits.connections().onReached(this::admit);
         limits.connections().onFreed(this::admit);

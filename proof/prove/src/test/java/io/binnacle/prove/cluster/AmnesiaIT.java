@@ -54,7 +54,7 @@ class AmnesiaIT {
     }
 
     @Test
-    void besideEtcdAWipedFounderServesNothingAndComesBackByTheCommandsThatItNames() throws Exception {
+    void besideEtcdAWipedFounderServesNothingAndComesBackUnderANewId() throws Exception {
         ServerCommand etcd = Needs.etcd37().server();
         try (Cluster cluster = Cluster.foundOne(temp, ours, 3, List.of(GROWS_AT_ONCE, "--peer-auto-tls"))) {
             Membership membership = new Membership(cluster, Needs.etcd37());
@@ -68,7 +68,7 @@ class AmnesiaIT {
                 cluster.wipe(0);
 
                 assertThat(refusal(cluster))
-                        .contains("calls it as a peer", "member add m0 --learner --peer-urls=" + cluster.peerUrl(0))
+                        .contains("calls it as a peer", "binnacle member replace")
                         .doesNotContain("became leader");
                 assertThat(refusal(cluster)).contains("calls it as a peer");
 
@@ -95,7 +95,7 @@ class AmnesiaIT {
 
             cluster.wipe(0);
             var refused = catchThrowableOfType(StartFailure.class, () -> cluster.join(0, ours, members(cluster)));
-            assertThat(refused.lines().toString()).contains("has already been bootstrapped", "etcdctl member remove");
+            assertThat(refused.lines().toString()).contains("has already been bootstrapped", "binnacle member replace");
 
             cluster.wipe(0);
             Directories.copy(temp.resolve("copy"), data);
@@ -180,7 +180,7 @@ class AmnesiaIT {
             cluster.client(2).awaitReads();
 
             assertThat(refusal(cluster.setup(0).withFlags(List.of(NO_REPAIR))))
-                    .contains("found data inconsistency with peers", "etcdctl member remove");
+                    .contains("found data inconsistency with peers", "binnacle member replace");
             if (mixed) return;
             cluster.start(0, ours);
             Waiting.until("the repair", WAIT_MAX, () -> cluster.process(0).log().contains("unfence"));

@@ -53,6 +53,8 @@ final class HealthHttp {
         boolean serializable = query.getOrDefault("serializable", List.of()).contains("true");
         String reason = alarmReason(query.getOrDefault("exclude", List.of()));
         if (reason.isEmpty() && !serializable && member.soundness().isDamaged()) reason = "DATABASE DAMAGED";
+        String wait = member.readiness().waitsFor();
+        if (reason.isEmpty() && !serializable && !wait.isEmpty()) reason = "WAITING:" + wait;
         if (reason.isEmpty() && diskFails(serializable)) reason = "DISK STALLED";
         if (reason.isEmpty() && !serializable && member.consensus().leadership().leader() == 0) {
             reason = "RAFT NO LEADER";
@@ -105,10 +107,10 @@ final class HealthHttp {
         TreeSet<String> wanted = new TreeSet<>(only == null ? checks : List.of(only));
         if (only == null) exclude(wanted, query.getOrDefault("exclude", List.of()));
         boolean stalled = diskFails(path.startsWith("/livez"));
-        boolean linearizable = wanted.contains("linearizable_read") && !stalled;
+
         for (String check : wanted) results.put(check, stalled && check.endsWith("_read") ? DISK_STALLED : run(check));
         boolean verbose = query.containsKey("verbose");
-        if (!linearizable) {
+        if (!OK.equals(results.get("linearizable_read"))) {
             answerProbe(exchange, results, verbose);
             return;
         }
@@ -142,7 +144,7 @@ final class HealthHttp {
     private String run(String check) {
         return switch (check) {
             case "data_corruption" -> corruption();
-            case "linearizable_read" -> OK; // until its result arrives
+            case "linearizable_read" -> member.readiness().waitsFor(); // if that is empty, the read decides
             case "serializable_read" -> readLocally("");
             case "non_learner" -> isLearner() ? "not supported for learner" : OK;
             default -> throw new IllegalArgumentException(check);

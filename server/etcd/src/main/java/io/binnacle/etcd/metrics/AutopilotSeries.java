@@ -5,6 +5,7 @@ import io.binnacle.base.status.Space.Prefix;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.autopilot.Autopilot;
+import io.binnacle.member.consensus.Readiness;
 import io.binnacle.member.wiring.WiredMember;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -12,11 +13,13 @@ import java.util.function.ToLongFunction;
 /** Metrics for what the autopilot may do, has done and sees. */
 final class AutopilotSeries {
 
+    private static final String WAITING = "binnacle_waiting";
     private static final String ACTIONS = "binnacle_autopilot_actions_total";
 
     private AutopilotSeries() {}
 
-    static void damage(Series series, WiredMember wired) {
+    static void health(Series series, WiredMember wired) {
+        waiting(series, wired.member().readiness());
         series.read(
                 "binnacle_damaged",
                 "gauge",
@@ -27,6 +30,15 @@ final class AutopilotSeries {
                 "gauge",
                 "Whether the member's last comparison found a member with other keys. 1 if it did, 0 otherwise.",
                 () -> wired.repair().seesMismatch() ? 1 : 0);
+    }
+
+    private static void waiting(Series series, Readiness readiness) {
+        series.family(out -> {
+            String reason = readiness.waitsFor();
+            if (reason.isEmpty()) return;
+            Series.head(out, WAITING, "gauge", "1 while the member is held back at its start, with the reason.");
+            Series.line(out, WAITING, "reason=\"" + Series.escaped(reason) + "\"", 1);
+        });
     }
 
     static void add(Series series, Autopilot autopilot, MemberCounts counts) {

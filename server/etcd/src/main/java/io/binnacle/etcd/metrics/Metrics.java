@@ -69,7 +69,7 @@ public final class Metrics {
                 "Number of WAL syncs required by entries, terms or votes.",
                 member.agents()::logSyncs);
         disk(member);
-        AutopilotSeries.damage(series, wired);
+        AutopilotSeries.health(series, wired);
         AutopilotSeries.add(series, member.autopilot(), member.counts());
         series.read(
                 "binnacle_alarms",

@@ -122,7 +122,7 @@ public final class ClientListeners {
      */
     public void encrypt() throws StartError {
         for (Map.Entry<Scheme, LateEncryption> each : encryptions.entrySet()) {
-            each.getValue().made = tls.listening(each.getKey() == Scheme.BOTH);
+            if (each.getValue().made == null) each.getValue().made = tls.listening(each.getKey() == Scheme.BOTH);
         }
     }
 

@@ -76,6 +76,8 @@ public enum Refusal {
     NO_LEADER("etcdserver: no leader"),
     /** This member's disk does not answer, and others can serve the client. */
     DISK_STALLED("etcdserver: the disk of this member has stalled; use another member"),
+    /** This member is held back at its start, and its data may be out of date. */
+    WAITING("etcdserver: this member waits for its peers; see its /readyz, or use another member"),
     /** This member's database is damaged, and others can serve the client. */
     DAMAGED("etcdserver: the database of this member is damaged; use another member"),
     /** This member is not the leader. */

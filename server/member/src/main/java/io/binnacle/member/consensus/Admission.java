@@ -3,6 +3,7 @@ package io.binnacle.member.consensus;
 import io.binnacle.io.Waker;
 import io.binnacle.member.transport.Caller;
 import io.binnacle.raft.Message;
+import io.binnacle.raft.MessageType;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.Role;
 import io.binnacle.raft.StepResult;
@@ -27,8 +28,8 @@ public final class Admission {
         /** Whether to take a message from this member now. */
         boolean admits(long sender);
 
-        /** Whether the member may vote and campaign. */
-        boolean elects();
+        /** Whether the member may vote for a candidate whose log ends so. It campaigns only if its own log passes. */
+        boolean supports(long lastTerm, long lastIndex);
 
         /**
          * Stops the member by throwing: a leader holds its acknowledgement of entries that its log lacks.
@@ -46,7 +47,7 @@ public final class Admission {
         }
 
         @Override
-        public boolean elects() {
+        public boolean supports(long lastTerm, long lastIndex) {
             return true;
         }
 
@@ -95,6 +96,11 @@ public final class Admission {
         return raft.lastIndex();
     }
 
+    /** The term of the log's last entry. */
+    public long lastTerm() {
+        return raft.lastTerm();
+    }
+
     /** Whether the log holds nothing that a leader wrote. The first leader's term is 2. */
     public boolean isBlank() {
         return raft.lastTerm() <= 1;
@@ -129,11 +135,11 @@ public final class Admission {
             if (isShort && held.size() < HELD_MAX) held.put(message.from(), message);
             return;
         }
-        boolean electoral = switch (message.type()) {
-            case VOTE, PRE_VOTE, TIMEOUT_NOW -> true;
-            default -> false;
-        };
-        if (electoral && !policy.get().elects()) return;
+        if (message.type() == MessageType.TIMEOUT_NOW && !mayLead()) return;
+        if (message.type() == MessageType.VOTE || message.type() == MessageType.PRE_VOTE) {
+            if (!policy.get().supports(message.logTerm(), message.index())) return;
+            if (!mayLead()) raft.forgetLeader(); // its clock stands still, so it would wait for a dead leader for ever
+        }
         if (raft.step(message) == StepResult.LOG_LOST) policy.get().logLost(message.from(), message.commit());
     }
 
@@ -142,14 +148,18 @@ public final class Admission {
         return raft.role() == Role.LEADER && raft.match(sender) == RaftNode.NO_MATCH && raft.isSoleVoter();
     }
 
+    private boolean mayLead() {
+        return policy.get().supports(raft.lastTerm(), raft.lastIndex());
+    }
+
     /** Advances the core's clock. A member that may not campaign has no use for it. */
     void tick() {
-        if (policy.get().elects()) raft.tick();
+        if (mayLead()) raft.tick();
     }
 
     /** A sole voter need not wait for an election timeout. */
     void campaignIfAlone() {
         boolean idle = raft.role() == Role.FOLLOWER && raft.leader() == NodeId.NONE;
-        if (idle && raft.isSoleVoter() && policy.get().elects()) raft.campaign();
+        if (idle && raft.isSoleVoter() && mayLead()) raft.campaign();
     }
 }

@@ -23,7 +23,6 @@ import io.binnacle.member.autopilot.Autopilot;
 import io.binnacle.member.logging.SlowRequests;
 import io.binnacle.mvcc.MvccStore;
 import java.io.IOException;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,7 +47,7 @@ public final class LocalMember {
     private final RaftControl raft;
     private final ApplyAccess applying;
     private final MemberDatabase database;
-    private final CountDownLatch ready = new CountDownLatch(1);
+    private final Readiness readiness = new Readiness(this::durableIndex);
     private volatile boolean closed;
     private volatile boolean lackedSpace;
 
@@ -233,14 +232,14 @@ public final class LocalMember {
         }
     }
 
-    /** Waits until the member has published itself through the log, so that clients may be served. */
-    public void awaitReady() throws InterruptedException {
-        ready.await();
+    /** How far the member has come since its start. */
+    public Readiness readiness() {
+        return readiness;
     }
 
-    /** Whether {@link #awaitReady} would return at once. */
+    /** Whether the member has published itself through the log, so that clients may be served. */
     public boolean isReady() {
-        return ready.getCount() == 0;
+        return readiness.isReady();
     }
 
     /** Publishes this member to the cluster through the log. Call once; the agents retry until it succeeds. */
@@ -261,7 +260,7 @@ public final class LocalMember {
                 .addKeyValue("publish-timeout", GoDuration.format(setup.timing().requestTimeoutNanos()))
                 .log("published local member to cluster through raft");
         if (alarms().active().noSpace()) lackedSpace = true;
-        ready.countDown();
+        readiness.reached(published().appliedIndex());
     }
 
     /** The number of pending calls and related items in the core agents. Core thread only. */

@@ -5,6 +5,6 @@ public final class Amnesia extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     Amnesia(String message) {
-        super(message);
+        super(message, null, true, false); // a stack trace would only hide the remedy
     }
 }

@@ -3,8 +3,13 @@ package io.binnacle.member.guard;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.start.Losses;
 import io.binnacle.member.transport.Caller;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recognises the calls of peers that a sole voter has forgotten. Nobody joins its cluster without its consent, so a
@@ -13,10 +18,19 @@ import java.util.List;
  */
 final class FormerPeers {
 
+    private static final String DEFAULT_TOKEN = "etcd-cluster";
+    private static final int STRANGERS_MAX = 64;
+
     private final LocalMember member;
     private final GuardFile file;
     private final Questions questions;
     private final Verdict verdict;
+    /** The callers that were judged harmless before the member served, so that they hold it up only once. */
+    private final Set<Long> strangers = new HashSet<>();
+
+    /** The caller that is yet to be judged. */
+    private @Nullable Caller suspect;
+
     private boolean asking;
     private long nextNanos;
 
@@ -28,23 +42,72 @@ final class FormerPeers {
         this.nextNanos = member.clock().nanoTime();
     }
 
-    /** Before the member has served, any such call stops it. */
-    void calledEarly(Caller caller) {
-        if (isSuspect(caller)) throw verdict.ofLoner(caller, evidence(caller));
+    void called(Caller caller) {
+        if (asking || !isSuspect(caller) || (!member.isReady() && strangers.contains(caller.id()))) return;
+        suspect = caller;
+        ask();
     }
 
-    /** A member that serves stops only if the caller knows it by name, and not just by an address that it inherited. */
-    void calledLate(Caller caller) {
-        if (asking || member.clock().nanoTime() - nextNanos < 0 || !isSuspect(caller)) return;
+    /** Whom a member that has not served yet must wait for; empty for nobody. */
+    String waitsFor() {
+        Caller caller = suspect;
+        return caller == null ? "" : evidence(caller) + ". It waits until that member says whether it has lost data";
+    }
+
+    /** Asks the suspect for its members, unless that is under way or was just done. */
+    void ask() {
+        Caller caller = suspect;
+        if (caller == null || asking || member.clock().nanoTime() - nextNanos < 0) return;
         asking = true;
         questions.members(caller.clusterId(), caller.peerUrls(), members -> {
-            asking = false;
-            nextNanos = member.clock().nanoTime() + member.setup().timing().electionNanos();
-            if (members == null || !isSuspect(caller) || !namesThisMember(caller, members)) return;
-            throw verdict.ofLoner(
-                    caller,
-                    evidence(caller) + ". What it has accepted alone is not in that cluster; keep its directory");
+            if (members == null || members.isEmpty()) {
+                end(caller, false);
+            } else if (!isSuspect(caller) || !namesThisMember(caller, members) || hasNewToken(caller, members)) {
+                end(caller, true);
+            } else if (file.restore() == 0) {
+                throw lost(caller);
+            } else {
+                askAboutRestore(caller);
+            }
         });
+    }
+
+    /** A restore stands against old members, unless they serve as a second cluster. That is no verdict on its data. */
+    private void askAboutRestore(Caller caller) {
+        questions.report(caller.id(), caller.peerUrls(), report -> {
+            if (report != null && !report.progress().missesRestore(member.id(), file.restore())) throw lost(caller);
+            if (report == null || report.starting()) {
+                end(caller, true);
+                return;
+            }
+            questions.hasQuorum(caller.peerUrls(), has -> {
+                end(caller, true);
+                if (has == null || !has) return;
+                throw new Amnesia("this member was restored from a snapshot, but the old cluster still serves: "
+                        + evidence(caller) + ". Stop the old members, and start this one again");
+            });
+        });
+    }
+
+    private RuntimeException lost(Caller caller) {
+        String kept = member.isReady() ? ". What it has accepted alone is not in that cluster; keep its directory" : "";
+        return verdict.ofSoleVoter(caller, evidence(caller) + kept);
+    }
+
+    private void end(Caller caller, boolean harmless) {
+        MemberSetup.Timing timing = member.setup().timing();
+        asking = false;
+        nextNanos = member.clock().nanoTime() + (member.isReady() ? timing.electionNanos() : timing.tickNanos());
+        if (!harmless) return;
+        suspect = null;
+        if (strangers.size() < STRANGERS_MAX) strangers.add(caller.id());
+    }
+
+    /** A token that explains none of the caller's ids is the operator's word that this is a new cluster. */
+    private boolean hasNewToken(Caller caller, List<Member> members) {
+        return caller.clusterId() != member.clusterId()
+                && !member.setup().cluster().initialClusterToken().equals(DEFAULT_TOKEN)
+                && !new Losses(member.setup()).tokenExplains(members);
     }
 
     /** A wiped member that did not found its cluster gets new ids from flags that name only itself. */

@@ -12,6 +12,7 @@ import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.start.Loss;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +32,8 @@ public final class GuardFile {
 
     private volatile Progress progress = Progress.NONE;
     private volatile boolean foundedAlone;
-    private volatile boolean copied;
+    private volatile long restore;
+    private volatile boolean stale;
     private volatile String amnesia = "";
     private volatile @Nullable Loss loss;
     private volatile String damage = "";
@@ -65,12 +67,13 @@ public final class GuardFile {
             loss = json.get("loss").fields().isEmpty() ? null : Loss.of(json.get("loss"));
             damage = json.get("damage").text();
             foundedAlone = json.get("foundedAlone").isTrue();
-            Progress known = Progress.of(json.get("applied"));
+            restore = Objects.requireNonNullElse(json.get("restore").whole(), 0L);
+            Progress known = Progress.of(json);
             Long recorded = json.get("created").whole();
-            copied = json.get("copy").isTrue()
+            stale = json.get("copy").isTrue()
                     || (recorded != null && recorded != created)
                     || known.of(member.id()) > member.consensus().admission().lastIndex();
-            if (copied) return; // the members may all have gone back to copies of different ages
+            if (stale) return; // the members may all have gone back to copies of different ages
             progress = known;
             stored = fields();
         } catch (IOException malformed) {
@@ -78,7 +81,7 @@ public final class GuardFile {
                     .addKeyValue("path", path.toString())
                     .addKeyValue("error", malformed.getMessage())
                     .log("failed to parse the guard file; treating the directory as a copy");
-            copied = true;
+            stale = true;
         }
     }
 
@@ -132,21 +135,35 @@ public final class GuardFile {
         foundedAlone = now;
     }
 
-    /** Whether the directory is a copy, and so of unknown age, that has not yet caught up with a cluster. */
-    boolean isCopy() {
-        return copied;
+    /**
+     * Tells this restore from others: when the member first started on a restored snapshot, in milliseconds. It is 0 if
+     * the data did not come from one. Such times are only compared for equality.
+     */
+    long restore() {
+        return restore;
     }
 
-    void caughtUp() {
-        copied = false;
+    /** Stores the restore. That lifts the verdict which earlier releases passed on a member that met old peers. */
+    void restored(long wallMillis) {
+        restore = Math.max(1, wallMillis);
+        amnesia("", null);
+    }
+
+    /** Whether the directory is a copy or was rolled back, and has not yet caught up with a cluster. */
+    boolean isStale() {
+        return stale;
+    }
+
+    void stale(boolean now) {
+        stale = now;
     }
 
     /** Whether {@link #save} has something to write. */
-    boolean isStale() {
+    boolean isUnsaved() {
         return !stored.equals(fields());
     }
 
-    /** Writes and syncs the file if it is stale. A failure is logged: the member is no worse off than without it. */
+    /** Writes and syncs the file if it has changed. A failure is logged: the member is no worse off than without it. */
     synchronized void save() {
         String fields = fields();
         if (closed || fields.equals(stored)) return;
@@ -177,8 +194,9 @@ public final class GuardFile {
     }
 
     private String fields() {
-        JsonObject json = new JsonObject().put("owner", owner).put("applied", progress.toJson());
-        if (copied) json.put("copy", true);
+        JsonObject json = progress.addTo(new JsonObject().put("owner", owner));
+        if (restore != 0) json.put("restore", restore);
+        if (stale) json.put("copy", true);
         if (foundedAlone) json.put("foundedAlone", true);
         if (!amnesia.isEmpty()) json.put("amnesia", amnesia);
         Loss found = loss;

@@ -12,24 +12,32 @@ import java.util.TreeMap;
 /**
  * The highest index that each member is known to have applied, by id. A member applies only what is committed and on
  * its disk, so its log can never again end below that index.
+ *
+ * @param restores each member's {@link GuardFile#restore} when it was first heard of, if it had one. A restore gives
+ *     the old ids again, so this tells whether an index is of the log before it
  */
-record Progress(Map<Long, Long> applied) {
+record Progress(Map<Long, Long> applied, Map<Long, Long> restores) {
 
-    static final Progress NONE = new Progress(Map.of());
+    static final Progress NONE = new Progress(Map.of(), Map.of());
 
     Progress {
         applied = Collections.unmodifiableMap(new TreeMap<>(applied));
+        restores = Collections.unmodifiableMap(new TreeMap<>(restores));
     }
 
-    /** Parses what {@link #toJson} wrote. */
+    /** Parses what {@link #addTo} wrote. */
     static Progress of(Json json) throws IOException {
-        Map<Long, Long> applied = new TreeMap<>();
+        return new Progress(byId(json.get("applied")), byId(json.get("restores")));
+    }
+
+    private static Map<Long, Long> byId(Json json) throws IOException {
+        Map<Long, Long> numbers = new TreeMap<>();
         for (Map.Entry<String, Json> member : json.fields().entrySet()) {
-            Long index = member.getValue().whole();
-            if (index == null) throw new IOException("invalid index of member " + member.getKey());
-            applied.put(Member.ofHex(member.getKey()), index);
+            Long number = member.getValue().whole();
+            if (number == null) throw new IOException("invalid number for member " + member.getKey());
+            numbers.put(Member.ofHex(member.getKey()), number);
         }
-        return new Progress(applied);
+        return numbers;
     }
 
     /** A member's index; 0 if nothing is known. */
@@ -37,25 +45,42 @@ record Progress(Map<Long, Long> applied) {
         return applied.getOrDefault(member, 0L);
     }
 
-    Progress with(long member, long index) {
-        return merged(new Progress(Map.of(member, index)));
+    /** Whether a member has been restored, and this does not know of it. */
+    boolean missesRestore(long member, long restore) {
+        return restore != 0 && restore != restores.getOrDefault(member, 0L);
+    }
+
+    Progress with(long member, long index, long restore) {
+        return merged(new Progress(Map.of(member, index), restore == 0 ? Map.of() : Map.of(member, restore)));
     }
 
     Progress merged(Progress other) {
-        Map<Long, Long> both = new TreeMap<>(applied);
-        other.applied.forEach((member, index) -> both.merge(member, index, Math::max));
-        return new Progress(both);
+        Map<Long, Long> highest = new TreeMap<>(applied);
+        other.applied.forEach((member, index) -> highest.merge(member, index, Math::max));
+        Map<Long, Long> first = new TreeMap<>(other.restores);
+        first.keySet().removeAll(applied.keySet());
+        first.putAll(restores);
+        return new Progress(highest, first);
     }
 
     Progress only(Set<Long> members) {
-        Map<Long, Long> kept = new TreeMap<>(applied);
-        kept.keySet().retainAll(members);
-        return new Progress(kept);
+        return new Progress(only(applied, members), only(restores, members));
     }
 
-    JsonObject toJson() {
+    private static Map<Long, Long> only(Map<Long, Long> numbers, Set<Long> members) {
+        Map<Long, Long> kept = new TreeMap<>(numbers);
+        kept.keySet().retainAll(members);
+        return kept;
+    }
+
+    JsonObject addTo(JsonObject json) {
+        json.put("applied", toJson(applied));
+        return restores.isEmpty() ? json : json.put("restores", toJson(restores));
+    }
+
+    private static JsonObject toJson(Map<Long, Long> numbers) {
         JsonObject json = new JsonObject();
-        applied.forEach((member, index) -> json.put(Member.hex(member), index));
+        numbers.forEach((member, number) -> json.put(Member.hex(member), number));
         return json;
     }
 }

@@ -11,20 +11,20 @@ import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;
 import java.io.IOException;
 
-/** Tells a peer how far the members are known to have come, and whether this one runs on a copy. Thread-safe. */
+/** Serves this member's {@link PeerReport}. Thread-safe. */
 public final class ProgressRoute implements HttpHandler {
 
     /** Where it answers. */
     public static final String PATH = "/binnacle/progress";
 
     private final LocalMember member;
-    private final GuardFile file;
+    private final AmnesiaGuard guard;
     private final HttpHandler otherwise;
 
     /** Passes all other requests to {@code otherwise}. */
-    public ProgressRoute(LocalMember member, GuardFile file, HttpHandler otherwise) {
+    public ProgressRoute(LocalMember member, AmnesiaGuard guard, HttpHandler otherwise) {
         this.member = member;
-        this.file = file;
+        this.guard = guard;
         this.otherwise = otherwise;
     }
 
@@ -44,14 +44,10 @@ public final class ProgressRoute implements HttpHandler {
             otherwise.handle(exchange);
             return;
         }
-        Progress known = file.progress().with(member.id(), member.durableIndex());
+        JsonObject json = guard.report().addTo(new JsonObject().put("member", Member.hex(member.id())));
         exchange.respond(
                 200,
                 Metadata.of("Content-Type", "application/json", "X-Etcd-Cluster-Id", Member.hex(member.clusterId())),
-                Bytes.utf8(new JsonObject()
-                                .put("member", Member.hex(member.id()))
-                                .put("copy", file.isCopy())
-                                .put("applied", known.toJson())
-                        + "\n"));
+                Bytes.utf8(json + "\n"));
     }
 }

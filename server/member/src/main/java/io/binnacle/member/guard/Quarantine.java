@@ -4,94 +4,116 @@ import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.consensus.LocalMember;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds back a member that runs on a copy of its directory. The copy may be current or old, and a peer that lagged
- * cannot tell which. So the member is silent until the others show a quorum without it, whose leader has every
- * committed entry. It then follows, and votes once it has caught up. Confined to the core thread.
+ * Holds back a stale member: one on a copy of its directory, or on a disk that was rolled back. It may have forgotten
+ * writes that only one other member has, so its vote could elect a leader without them.
+ *
+ * <ol>
+ *   <li>It is silent until the others show a quorum without it, whose leader has every committed entry. It then
+ *       follows, and votes once it has caught up.
+ *   <li>If too many voters are stale for such a quorum, it takes part, but helps only the newest log to lead.
+ *   <li>It does the same if the whole cluster was down, and a majority has long waited for the rest. All disks may have
+ *       gone back then, which the member with the newest cannot know.
+ * </ol>
+ *
+ * <p>Confined to the core thread.
  */
 final class Quarantine {
 
     private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
-    private static final long REMINDER_NANOS = 10_000_000_000L;
 
-    private enum Stage {
-        SILENT,
-        FOLLOWING,
-        OVER
-    }
+    /** How many election timeouts a majority waits for the rest: enough for machines that boot together. */
+    private static final int ABSENT_ELECTIONS_MAX = 60;
 
     private final LocalMember member;
     private final GuardFile file;
     private final Questions questions;
-    private final Witnesses witnesses;
+    private final PeerCheck peers;
     private final Set<Long> asked = new HashSet<>();
-    private Stage stage;
-    private long remindNanos;
+    private boolean follows;
+    /** The newest log among the voters; null while the member takes no part in elections. */
+    private @Nullable LogEnd newest;
+    /** The ticks for which a majority has answered and none of it has served. A pause of the process adds none. */
+    private long waitedTicks;
 
-    Quarantine(LocalMember member, GuardFile file, Questions questions, Witnesses witnesses) {
+    Quarantine(LocalMember member, GuardFile file, Questions questions, PeerCheck peers) {
         this.member = member;
         this.file = file;
         this.questions = questions;
-        this.witnesses = witnesses;
-        this.stage = file.isCopy() ? Stage.SILENT : Stage.OVER;
-        this.remindNanos = member.clock().nanoTime() + member.setup().timing().electionNanos();
+        this.peers = peers;
     }
 
     boolean admitsMessages() {
-        return stage != Stage.SILENT;
+        return !file.isStale() || follows || newest != null;
     }
 
-    boolean isOver() {
-        return stage == Stage.OVER;
+    /** Whether the member may help to elect a leader with this log, itself included. */
+    boolean supports(LogEnd log) {
+        return !file.isStale() || (newest != null && !log.isBefore(newest));
     }
 
-    /** Asks the peers again, and says from time to time what the member waits for. */
-    void look() {
-        if (stage == Stage.OVER) return;
-        if (copiesAreNeeded()) {
-            enter(Stage.OVER, "no quorum is left without copies of data directories; taking part on this one");
-            return;
-        }
-        if (stage == Stage.SILENT) askForQuorum();
-        if (member.clock().nanoTime() - remindNanos < 0) return;
-        remindNanos = member.clock().nanoTime() + REMINDER_NANOS;
-        LOG.atWarn()
-                .addKeyValue("local-member-id", Member.hex(member.id()))
-                .addKeyValue(
-                        "remedy",
-                        "start the other members. If they are lost, and the copy was made after this member last ran,"
-                                + " delete " + file.path() + " and start it again")
-                .log("the data directory is a copy and may be out of date; not voting until the other members have a"
-                        + " leader without this one");
+    /** What the member waits for; empty if it is not held back. */
+    String waitsFor() {
+        if (supports(LogEnd.of(member.consensus().admission()))) return "";
+        return "the data directory is a copy and may be out of date, or its disk was rolled back. It waits for a"
+                + " leader that has the newest writes: start the other members";
     }
 
-    /** If the other voters are too few for a quorum, waiting cannot help: the operator has moved the cluster. */
-    private boolean copiesAreNeeded() {
+    /**
+     * Call once per tick.
+     *
+     * @param released whether the operator has given up the voters that do not answer
+     */
+    void look(boolean released) {
+        if (!file.isStale()) return;
+        if (!follows) askForQuorum();
         Membership.State cluster = member.membership();
-        long originals = cluster.members().stream()
-                .filter(each -> !each.learner() && each.id() != member.id() && !witnesses.isCopy(each.id()))
-                .count();
-        return originals <= cluster.voters() / 2;
+        List<Long> others = cluster.members().stream()
+                .filter(each -> !each.learner() && each.id() != member.id())
+                .map(Member::id)
+                .toList();
+        List<Long> present = others.stream().filter(peers::answers).toList();
+        boolean allWereDown = present.size() >= cluster.voters() / 2
+                && present.stream().allMatch(id -> peers.report(id).starting());
+        waitedTicks = allWereDown ? waitedTicks + 1 : 0;
+        long current = others.stream().filter(id -> !peers.report(id).stale()).count();
+        if (released
+                || waitedTicks
+                        > (long) ABSENT_ELECTIONS_MAX * member.setup().timing().electionTicks()) {
+            electAmong(present, "it waits no longer for the other voters; writes that only they have are lost");
+        } else if (current <= cluster.voters() / 2) {
+            electAmong(others, "no quorum is left without members on earlier states of their data");
+        }
+    }
+
+    private void electAmong(List<Long> voters, String why) {
+        boolean begins = newest == null;
+        newest = voters.stream()
+                .map(id -> peers.report(id).log())
+                .reduce(LogEnd.NONE, (one, other) -> one.isBefore(other) ? other : one);
+        if (!begins) return;
+        (voters.isEmpty() ? LOG.atInfo() : LOG.atWarn())
+                .addKeyValue("reason", why)
+                .log("taking part in elections on data that may be out of date; the newest log leads");
+        member.consensus().admission().reconsider();
     }
 
     private void askForQuorum() {
-        witnesses.urls().forEach((id, urls) -> {
-            if (urls.isEmpty() || !asked.add(id)) return;
+        peers.urls().forEach((id, urls) -> {
+            if (!peers.answers(id) || !asked.add(id)) return;
             questions.hasQuorum(urls, has -> {
                 asked.remove(id);
-                if (stage != Stage.SILENT || has == null || !has) return;
-                enter(Stage.FOLLOWING, "the data directory is a copy; catching up with the leader before voting");
+                if (follows || has == null || !has) return;
+                follows = true;
+                LOG.info("the data directory may be out of date; catching up with the leader before voting");
+                member.consensus().admission().reconsider();
             });
         });
-    }
-
-    private void enter(Stage next, String why) {
-        stage = next;
-        LOG.atInfo().addKeyValue("local-member-id", Member.hex(member.id())).log(why);
-        member.consensus().admission().reconsider();
     }
 }

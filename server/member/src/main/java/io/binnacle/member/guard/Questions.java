@@ -25,16 +25,6 @@ final class Questions {
     /** Long enough for a first handshake on a busy machine, whatever the election timeout. */
     private static final long TIMEOUT_NANOS = 5_000_000_000L;
 
-    /**
-     * What a peer knows.
-     *
-     * @param copy whether it runs on a copy that has not caught up
-     */
-    record Testimony(Progress progress, boolean copy) {
-        /** From etcd, and from releases without the route. */
-        static final Testimony NONE = new Testimony(Progress.NONE, false);
-    }
-
     private interface Reading<T> {
         @Nullable
         T of(Answered answer) throws IOException;
@@ -57,14 +47,13 @@ final class Questions {
         return work;
     }
 
-    void testimony(long peer, List<String> urls, Consumer<@Nullable Testimony> then) {
-        Reading<Testimony> reading = answer -> {
-            if (answer.status() == 404) return Testimony.NONE;
+    void report(long peer, List<String> urls, Consumer<@Nullable PeerReport> then) {
+        Reading<PeerReport> reading = answer -> {
+            if (answer.status() == 404) return PeerReport.NONE;
             if (!isFrom(member.clusterId(), answer)) return null;
             Json json = Json.parse(answer.body());
             if (!json.get("member").text().equals(Member.hex(peer))) return null;
-            return new Testimony(
-                    Progress.of(json.get("applied")), json.get("copy").isTrue());
+            return PeerReport.of(json);
         };
         ask(urls, ProgressRoute.PATH, reading, then);
     }

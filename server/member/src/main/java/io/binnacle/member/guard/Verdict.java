@@ -12,7 +12,6 @@ import io.binnacle.member.start.StartError;
 import io.binnacle.member.transport.Caller;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Words and stores the finding that a member has lost its memory. */
 record Verdict(LocalMember member, GuardFile file) {
@@ -22,33 +21,44 @@ record Verdict(LocalMember member, GuardFile file) {
      *
      * @param knownId the id under which the cluster knows it
      * @param witness the peer URLs of the member that has shown it, if those may be new
+     * @param report what that member has said
      */
-    RuntimeException of(long knownId, List<String> witness, String evidence) {
+    RuntimeException of(long knownId, List<String> witness, PeerReport report, String evidence) {
         Admission admission = member.consensus().admission();
         List<String> urls = new ArrayList<>(witness);
         admission.peers().values().forEach(urls::addAll);
-        boolean wasRestored = admission.isBlank() && !admission.isEmpty(); // an operator may want this data
-        return store(knownId, evidence, wasRestored ? null : new Loss(member.clusterId(), knownId, urls, evidence));
+        return store(new Loss(member.clusterId(), knownId, urls, evidence), report);
     }
 
-    /** For a member that took itself to be alone. It may rejoin only if it has acknowledged nothing. */
-    RuntimeException ofLoner(Caller caller, String evidence) {
+    /** For a member that took itself to be alone. */
+    RuntimeException ofSoleVoter(Caller caller, String evidence) {
+        return store(new Loss(caller.clusterId(), caller.to(), caller.peerUrls(), evidence), PeerReport.NONE);
+    }
+
+    /**
+     * Whether the member may hold data that its cluster lacks: a snapshot that an operator has restored, or writes that
+     * it has acknowledged alone. Only a person may set those aside.
+     */
+    private boolean mayHoldOwnData(PeerReport witness) {
+        Admission admission = member.consensus().admission();
+        if (witness.progress().missesRestore(member.id(), file.restore())) return true;
+        if (admission.isEmpty() || !admission.isSoleVoter()) return false;
         Published now = member.published();
-        boolean unused = member.consensus().admission().isEmpty()
-                || (member.isReady()
-                        && now.kv().revision() <= 1
-                        && member.leases().all().isEmpty()
-                        && now.auth().users().isEmpty()
-                        && now.auth().roles().isEmpty());
-        Loss loss = new Loss(caller.clusterId(), caller.to(), caller.peerUrls(), evidence);
-        return store(caller.to(), evidence, unused ? loss : null);
+        return !member.isReady()
+                || now.kv().revision() > 1
+                || !member.leases().all().isEmpty()
+                || !now.auth().users().isEmpty()
+                || !now.auth().roles().isEmpty();
     }
 
-    private RuntimeException store(long knownId, String evidence, @Nullable Loss loss) {
-        String text = "member " + Member.hex(knownId) + " has lost data that it may have acknowledged, and must not"
-                + " use its id again: " + evidence + ". " + Remedy.replace(knownId, member.setup());
+    private RuntimeException store(Loss found, PeerReport witness) {
+        String evidence = found.evidence();
+        String text = "member " + Member.hex(found.memberId())
+                + " has lost data that it may have acknowledged, and must not use its id again: " + evidence + ". "
+                + Remedy.replace(found.memberId(), member.setup());
+        Loss loss = mayHoldOwnData(witness) ? null : found;
         file.amnesia(text, loss);
-        boolean rejoins = loss != null && new Losses(member.setup()).rejoins() && !file.isStale();
+        boolean rejoins = loss != null && new Losses(member.setup()).rejoins() && !file.isUnsaved();
         return rejoins ? new Reopening(evidence) : new Amnesia(message());
     }
 

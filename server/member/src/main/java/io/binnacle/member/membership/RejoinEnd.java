@@ -27,7 +27,7 @@ public final class RejoinEnd implements Agent {
 
     @Override
     public int doWork() throws IOException {
-        if (done || !member.isReady()) return 0;
+        if (done || !member.readiness().isDurable()) return 0;
         done = true;
         RejoinFile.Note note = member.autopilot().allows(Action.REJOIN) ? file.read() : null;
         if (note != null && note.loss().memberId() != member.id()) {

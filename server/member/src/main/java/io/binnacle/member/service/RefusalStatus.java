@@ -118,6 +118,7 @@ public final class RefusalStatus {
         return switch (why) {
             case NO_LEADER,
                     DISK_STALLED,
+                    WAITING,
                     DAMAGED,
                     LEADER_CHANGED,
                     STOPPED,

@@ -150,6 +150,10 @@ public final class Services {
             refuse(call, Refusal.DAMAGED);
             return false;
         }
+        if (!member.readiness().waitsFor().isEmpty()) {
+            refuse(call, Refusal.WAITING);
+            return false;
+        }
         if (!served || member.diskHealth().sheds()) {
             refuse(call, served ? Refusal.DISK_STALLED : Refusal.NOT_SUPPORTED_FOR_LEARNER);
             return false;

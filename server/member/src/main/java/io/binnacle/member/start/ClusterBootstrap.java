@@ -17,6 +17,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Determines the identity and cluster of a member that has no log: it either bootstraps a new cluster with others or
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClusterBootstrap {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterBootstrap.class);
     private static final long FOUNDER_ASKS_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long JOINER_ASKS_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final SemVer OLDEST_CLUSTER = new SemVer(3, 0, 0);
@@ -59,14 +62,22 @@ final class ClusterBootstrap {
             losses.raiseEmpty(found.clusterId(), found.members());
         }
         if (self != null) checkNeverRan(self);
+        if (found.clusterId() != decision.clusterId()
+                && found.members().stream().anyMatch(losses::isListedAs)) {
+            LOG.atWarn()
+                    .addKeyValue("remote-cluster-id", Member.hex(found.clusterId()))
+                    .addKeyValue(
+                            "remedy",
+                            "if it is meant to be part of that cluster, check --initial-cluster-token, or empty its"
+                                    + " directory and use --initial-cluster-state=existing")
+                    .log("founding a new cluster, although a running one lists this member");
+        }
         return decision;
     }
 
     /** A new token is the operator's word that this is a new cluster, whoever else runs at those addresses. */
     private boolean hasOurToken(RemoteCluster.Found found, Place decision) {
-        String token = setup.cluster().initialClusterToken();
-        return found.clusterId() == decision.clusterId()
-                || found.members().stream().anyMatch(each -> each.id() == MemberIds.member(each.peerUrls(), token));
+        return found.clusterId() == decision.clusterId() || losses.tokenExplains(found.members());
     }
 
     /** An id that has run may have voted and acknowledged entries, of which an empty directory knows nothing. */

@@ -1,5 +1,6 @@
 package io.binnacle.member.start;
 
+import io.binnacle.base.status.Words;
 import io.binnacle.io.DataLayout;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.consensus.MemberSetup;
@@ -11,17 +12,17 @@ public final class Remedy {
 
     /** Replaces the member with this id, if that is known, by a new one in the same place. */
     public static String replace(long id, MemberSetup setup) {
-        return "To bring it back, run against a healthy member: 'etcdctl member remove "
-                + (id == 0 || id == Loss.UNKNOWN ? "ID" : Member.hex(id))
-                + "' and 'etcdctl member add " + setup.attributes().name() + " --learner --peer-urls="
-                + String.join(",", setup.cluster().advertisePeerUrls()) + "'. Move "
-                + setup.storage().dataDir().resolve(DataLayout.MEMBER) + walElsewhere(setup)
-                + " aside, start this member with the --initial-cluster that is printed and"
-                + " --initial-cluster-state=existing, then run 'etcdctl member promote' on its new id."
-                + " 'binnacle member replace " + setup.attributes().name() + "' runs those three for you"
-                + (new Losses(setup).rejoins() ? "" : "; with BINNACLE_AUTOPILOT=full a wiped member needs none")
-                + ". If the others have no quorum, start those that are down first; if these are lost, start the one"
-                + " with the newest data with --force-new-cluster";
+        return "To bring it back, move " + setup.storage().dataDir().resolve(DataLayout.MEMBER) + walElsewhere(setup)
+                + " aside and run '" + command(id, setup)
+                + "' against a healthy member. If there is none, run 'binnacle doctor'";
+    }
+
+    /** The command alone. It prefers the id, since a learner that is given by name counts as its own successor. */
+    public static String command(long id, MemberSetup setup) {
+        return "binnacle member replace "
+                + (id == 0 || id == Loss.UNKNOWN
+                        ? Words.forShell(setup.attributes().name())
+                        : Member.hex(id));
     }
 
     private static String walElsewhere(MemberSetup setup) {

@@ -128,7 +128,7 @@ public final class WiredMember {
             this.methods = listMethods();
 
             this.guardFile = new GuardFile(world.disk(), member);
-            this.guard = new AmnesiaGuard(member, guardFile, host.peerCalls(), offload, host.listening());
+            this.guard = new AmnesiaGuard(member, world, guardFile, host.peerCalls(), host.listening());
             boolean checksAlarm =
                     settings.duties().keysCheckNanos() > 0 || settings.duties().compactionsCheckNanos() > 0;
             this.repair = new SelfRepair(member, world, host.peerCalls(), guardFile, checksAlarm);
@@ -189,7 +189,7 @@ public final class WiredMember {
     /** Creates a handler for the peer port, apart from Raft's own routes, which belong to the transport. */
     public HttpHandler peerRoutes() {
         HttpHandler notFound = exchange -> PeerHttp.error(exchange, 404, "404 page not found");
-        HttpRoutes.Builder own = HttpRoutes.builder(new ProgressRoute(member, guardFile, notFound));
+        HttpRoutes.Builder own = HttpRoutes.builder(new ProgressRoute(member, guard, notFound));
         repair.addRoutes(own, peerGuard);
         if (changesMembers()) {
             own.exact(

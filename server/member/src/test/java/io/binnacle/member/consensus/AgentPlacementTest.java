@@ -123,7 +123,7 @@ class AgentPlacementTest {
         threads.forEach(AgentThread::start);
         try {
             member.publish();
-            member.awaitReady();
+            member.readiness().await();
             for (int key = 0; key < KEYS; key++) put(member, "k" + key);
             Bytes deleteAll = new DeleteRange(Bytes.utf8("k"), Bytes.utf8("l"), false).encoded();
             member.proposals().propose(Kind.DELETE_RANGE, deleteAll, Identity.NONE, outcomes::add);

@@ -27,7 +27,7 @@ class GuardFileTest {
     @Test
     void aCopyStaysOneUntilItHasCaughtUpAndKeepsOnlyItsVerdict() throws IOException {
         GuardFile original = new GuardFile(disk, member);
-        original.progress(Progress.NONE.with(9, 70));
+        original.progress(Progress.NONE.with(9, 70, 0));
         original.damage("a \"reason\"");
         assertThat(new GuardFile(disk, member).progress().of(9)).isEqualTo(70);
 
@@ -35,21 +35,21 @@ class GuardFileTest {
         new GuardFile(disk, member).save();
         GuardFile copy = new GuardFile(disk, member);
 
-        assertThat(copy.isCopy()).isTrue();
+        assertThat(copy.isStale()).isTrue();
         assertThat(copy.progress()).isEqualTo(Progress.NONE);
         assertThat(copy.damage()).isEqualTo("a \"reason\"");
-        copy.caughtUp();
+        copy.stale(false);
         copy.save();
-        assertThat(new GuardFile(disk, member).isCopy()).isFalse();
+        assertThat(new GuardFile(disk, member).isStale()).isFalse();
     }
 
     @Test
     void aFileThatKnowsMoreOfItsOwnerThanTheLogShowsThatTheLogWasPutBack() throws IOException {
         GuardFile file = new GuardFile(disk, member);
-        file.progress(Progress.NONE.with(member.id(), 70));
+        file.progress(Progress.NONE.with(member.id(), 70, 0));
         file.save();
 
-        assertThat(new GuardFile(disk, member).isCopy()).isTrue();
+        assertThat(new GuardFile(disk, member).isStale()).isTrue();
     }
 
     @Test
@@ -64,17 +64,17 @@ class GuardFileTest {
         };
         new GuardFile(changing, member).damage("a reason");
 
-        assertThat(new GuardFile(changing, member).isCopy()).isFalse();
+        assertThat(new GuardFile(changing, member).isStale()).isFalse();
     }
 
     @Test
     void aFileThatDoesNotParseIsDoubtedAndAnotherMembersIsIgnored() throws IOException {
         write("{\"owner\":");
-        assertThat(new GuardFile(disk, member).isCopy()).isTrue();
+        assertThat(new GuardFile(disk, member).isStale()).isTrue();
 
         write("{\"owner\":\"1/2\",\"copy\":true,\"amnesia\":\"a reason\"}");
         assertThat(new GuardFile(disk, member))
-                .matches(file -> !file.isCopy() && file.amnesia().isEmpty());
+                .matches(file -> !file.isStale() && file.amnesia().isEmpty());
     }
 
     private void write(String json) throws IOException {

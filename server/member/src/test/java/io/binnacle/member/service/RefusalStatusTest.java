@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 class RefusalStatusTest {
 
     /** Cases in which etcd runs out of memory, also reports the length, hangs, or serves wrong data. */
-    private static final Set<Refusal> OURS =
-            EnumSet.of(Refusal.ANSWER_TOO_LONG, Refusal.NO_SORT_MEMORY, Refusal.DISK_STALLED, Refusal.DAMAGED);
+    private static final Set<Refusal> OURS = EnumSet.of(
+            Refusal.ANSWER_TOO_LONG, Refusal.NO_SORT_MEMORY, Refusal.DISK_STALLED, Refusal.WAITING, Refusal.DAMAGED);
 
     @Test
     void everyRefusalHasTheCodeThatTheTableGivesItsText() throws IOException {

@@ -1,0 +1,256 @@
+package io.binnacle.member.guard;
+
+import io.binnacle.base.MemberIds;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.consensus.Admission;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.start.Losses;
+import io.binnacle.member.start.Remedy;
+import io.binnacle.member.transport.Caller;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks the peers what they know of this member, and learns how far they have come. If a peer knows more of it than its
+ * log holds, the first of these cases applies:
+ *
+ * <ol>
+ *   <li>The member was restored since. The two ignore each other, as their logs are unrelated.
+ *   <li>Its log is empty, or it is the only voter. No quorum can bring it up to date, so it gets a {@link Verdict}.
+ *   <li>It serves already. Its quorum outweighs the peer.
+ *   <li>Otherwise its disk was rolled back, and it goes into {@link Quarantine}.
+ * </ol>
+ *
+ * <p>Confined to the core thread.
+ */
+final class PeerCheck {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PeerCheck.class);
+
+    private static final int PEERS_MAX = 128;
+    /** A peer that is heard for this many election timeouts but cannot be asked is admitted: it cannot tell. */
+    private static final int UNASKED_ELECTIONS_MAX = 15;
+
+    private static final class Peer {
+        List<String> advertised = List.of();
+        boolean asking;
+        long nextNanos;
+        boolean verified;
+        /** Whether it answered the last question. */
+        boolean answers;
+
+        PeerReport report = PeerReport.NONE;
+        /** Why its log is unrelated to this member's, and what to do; empty if it is not. */
+        String conflict = "";
+        /** The first and the last message of a run without long pauses. */
+        long heardFromNanos;
+
+        long heardNanos;
+
+        Peer(long nowNanos) {
+            nextNanos = nowNanos;
+            heardFromNanos = nowNanos;
+            heardNanos = nowNanos;
+        }
+    }
+
+    private final LocalMember member;
+    private final Admission admission;
+    private final GuardFile file;
+    private final Questions questions;
+    private final Verdict verdict;
+    private final Map<Long, Peer> peers = new TreeMap<>();
+
+    PeerCheck(LocalMember member, GuardFile file, Questions questions) {
+        this.member = member;
+        this.admission = member.consensus().admission();
+        this.file = file;
+        this.questions = questions;
+        this.verdict = new Verdict(member, file);
+    }
+
+    /** Whether a peer that has sent a message has nothing against this member. Asks it if that is still open. */
+    boolean isVerified(long id) {
+        Peer peer = peer(id);
+        if (peer == null || !peer.conflict.isEmpty()) return false;
+        if (peer.verified) return true;
+        long now = member.clock().nanoTime();
+        long electionNanos = member.setup().timing().electionNanos();
+        if (now - peer.heardNanos > 3 * electionNanos) peer.heardFromNanos = now;
+        peer.heardNanos = now;
+        ask(id, peer);
+        return now - peer.heardFromNanos > UNASKED_ELECTIONS_MAX * electionNanos;
+    }
+
+    /** A caller is up, and may have joined or moved while this member was away. */
+    void called(Caller caller) {
+        Peer peer = caller.clusterId() == member.clusterId() ? peer(caller.id()) : null;
+        if (peer == null || peer.verified) return;
+        if (peer.advertised.isEmpty()) peer.nextNanos = member.clock().nanoTime();
+        peer.advertised = caller.peerUrls();
+        ask(caller.id(), peer);
+    }
+
+    /** Asks every peer that may have news. Once the member is ready, it knows all the peers that there are. */
+    void askAll() {
+        Set<Long> listed = admission.peers().keySet();
+        if (member.isReady()) peers.keySet().retainAll(listed);
+        listed.forEach(this::peer);
+        long applied = member.published().appliedIndex();
+        peers.forEach((id, peer) -> {
+            if (!peer.verified || file.isStale() || file.progress().of(id) < applied) ask(id, peer);
+        });
+    }
+
+    /** What a peer has said last. */
+    PeerReport report(long id) {
+        Peer peer = peers.get(id);
+        return peer == null ? PeerReport.NONE : peer.report;
+    }
+
+    /** Whether a peer has answered the last question, and shares this member's history. */
+    boolean answers(long id) {
+        Peer peer = peers.get(id);
+        return peer != null && peer.answers && peer.verified;
+    }
+
+    /** Why some peer is ignored, and what to do; empty if none is. */
+    String conflict() {
+        return peers.values().stream()
+                .map(peer -> peer.conflict)
+                .filter(why -> !why.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Where each peer may be reached, by id. */
+    Map<Long, List<String>> urls() {
+        Map<Long, List<String>> urls = new TreeMap<>();
+        peers.forEach((id, peer) -> urls.put(id, urls(id, peer)));
+        return urls;
+    }
+
+    private List<String> urls(long id, Peer peer) {
+        Set<String> urls = new LinkedHashSet<>(admission.peers().getOrDefault(id, List.of()));
+        urls.addAll(peer.advertised);
+        return new ArrayList<>(urls);
+    }
+
+    private @Nullable Peer peer(long id) {
+        if (peers.size() == PEERS_MAX) return peers.get(id);
+        return peers.computeIfAbsent(id, unused -> new Peer(member.clock().nanoTime()));
+    }
+
+    private void ask(long id, Peer peer) {
+        long now = member.clock().nanoTime();
+        if (peer.asking || now - peer.nextNanos < 0) return;
+        List<String> urls = urls(id, peer);
+        if (urls.isEmpty()) return;
+        peer.asking = true;
+        peer.nextNanos = now + member.setup().timing().tickNanos();
+        questions.report(id, urls, report -> {
+            if (report == null || !admission.isBlank()) {
+                onAnswer(id, peer, report, List.of());
+            } else {
+                questions.members(
+                        member.clusterId(),
+                        urls,
+                        members -> onAnswer(
+                                id, peer, members == null ? null : report, members == null ? List.of() : members));
+            }
+        });
+    }
+
+    private void onAnswer(long id, Peer peer, @Nullable PeerReport report, List<Member> members) {
+        peer.asking = false;
+        peer.answers = report != null;
+        if (report == null) return;
+        long formerId = admission.isBlank() ? formerId(members) : 0;
+        if (formerId != 0 && admission.isEmpty()) {
+            throw verdict.of(
+                    formerId,
+                    urls(id, peer),
+                    report,
+                    "member " + Member.hex(id)
+                            + " knows that it has already been bootstrapped, but its log holds nothing from that time");
+        }
+        String conflict = conflict(id, peer, report, formerId != 0);
+        if (!conflict.isEmpty() && peer.conflict.isEmpty()) {
+            LOG.atWarn().addKeyValue("reason", conflict).log("ignoring a member that has another history");
+        }
+        peer.conflict = conflict;
+        peer.report = conflict.isEmpty() ? report : PeerReport.NONE;
+        boolean wasVerified = peer.verified;
+        peer.verified = conflict.isEmpty() && compareProgress(id, peer);
+        if (peer.verified && !wasVerified) admission.reconsider();
+    }
+
+    /** A conflict that was found lasts, also when the restored log has grown as long as the old one. */
+    private String conflict(long id, Peer peer, PeerReport report, boolean hasRun) {
+        boolean lasts = !peer.conflict.isEmpty();
+        Progress theirs = report.progress();
+        Progress ours = file.progress();
+        if (hasRun
+                || (theirs.missesRestore(member.id(), file.restore())
+                        && theirs.of(member.id()) > (lasts ? 0 : admission.lastIndex()))) {
+            return "this member was restored from a snapshot, and member " + Member.hex(id)
+                    + " still has the data from before. Restore that member too. To keep the old data instead, stop"
+                    + " this one and run '"
+                    + Remedy.command(member.id(), member.setup()) + "'";
+        }
+        if (ours.missesRestore(id, report.restore())
+                && ours.of(id) > (lasts ? 0 : report.log().index())) {
+            return "member " + Member.hex(id)
+                    + " was restored from a snapshot, and this member still has the data from before. Restore all"
+                    + " members from that snapshot, or stop the unwanted one and run 'binnacle member replace' on it";
+        }
+        return "";
+    }
+
+    /** Returns whether the peer's messages may be taken. */
+    private boolean compareProgress(long id, Peer peer) {
+        Progress theirs = peer.report.progress();
+        long reached = theirs.of(member.id());
+        if (reached <= admission.lastIndex()) {
+            file.progress(file.progress().merged(theirs.only(admission.peers().keySet())));
+            return true;
+        }
+        if (admission.isSoleVoter() && !admission.peers().containsKey(id)) return false; // FormerPeers judges it
+        String evidence = "member " + Member.hex(id) + " knows that it had applied entry " + reached
+                + ", but its log ends at " + admission.lastIndex();
+        if (admission.isEmpty() || admission.isSoleVoter()) {
+            throw verdict.of(member.id(), urls(id, peer), peer.report, evidence);
+        }
+        if (!member.isReady() && !file.isStale()) {
+            LOG.atWarn().addKeyValue("reason", evidence).log("the data directory has gone back to an earlier state");
+            file.stale(true);
+            file.save();
+        }
+        return true;
+    }
+
+    /** The id under which a peer knows this member to have run, or 0. etcd members can tell this much, too. */
+    private long formerId(List<Member> members) {
+        for (Member each : members) {
+            if (each.hasRun() && (each.id() == member.id() || hasSucceededIt(each))) return each.id();
+        }
+        return 0;
+    }
+
+    /** A founder that has rejoined and is wiped again gets its first id from its flags, and would stop as removed. */
+    private boolean hasSucceededIt(Member listed) {
+        MemberSetup setup = member.setup();
+        List<String> own = setup.cluster().advertisePeerUrls();
+        return new Losses(setup).rejoins()
+                && listed.name().equals(setup.attributes().name())
+                && member.id() == MemberIds.member(own, setup.cluster().initialClusterToken());
+    }
+}

@@ -1,0 +1,41 @@
+package io.binnacle.member.guard;
+
+import io.binnacle.base.json.Json;
+import io.binnacle.base.json.JsonObject;
+import java.io.IOException;
+import java.util.Objects;
+
+/**
+ * What a member tells its peers on {@link ProgressRoute}. Earlier releases send only the first two parts.
+ *
+ * @param stale whether it runs on a copy or on a disk that was rolled back, and has not caught up
+ * @param starting whether it has not served since it started
+ * @param restore see {@link GuardFile#restore}
+ */
+record PeerReport(Progress progress, boolean stale, boolean starting, long restore, LogEnd log) {
+
+    /** Stands for etcd, which has no such route. */
+    static final PeerReport NONE = new PeerReport(Progress.NONE, false, false, 0, LogEnd.NONE);
+
+    static PeerReport of(Json json) throws IOException {
+        return new PeerReport(
+                Progress.of(json),
+                json.get("copy").isTrue(),
+                json.get("starting").isTrue(),
+                number(json, "restore"),
+                new LogEnd(number(json, "lastTerm"), number(json, "lastIndex")));
+    }
+
+    private static long number(Json json, String name) {
+        return Objects.requireNonNullElse(json.get(name).whole(), 0L);
+    }
+
+    JsonObject addTo(JsonObject json) {
+        return progress.addTo(json)
+                .put("copy", stale)
+                .put("starting", starting)
+                .put("restore", restore)
+                .put("lastTerm", log.term())
+                .put("lastIndex", log.index());
+    }
+}

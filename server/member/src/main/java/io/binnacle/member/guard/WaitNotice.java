@@ -1,0 +1,68 @@
+package io.binnacle.member.guard;
+
+import io.binnacle.base.status.Words;
+import io.binnacle.io.Disk;
+import io.binnacle.member.consensus.LocalMember;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Says what the guard waits for, and takes the operator's word to wait no longer. Confined to the core thread. */
+final class WaitNotice {
+
+    private static final Logger LOG = LoggerFactory.getLogger(WaitNotice.class);
+    private static final long REMINDER_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private final LocalMember member;
+    private final Disk disk;
+    private final Path signal;
+    /** A wait that ends before this time is not worth a word. */
+    private long remindNanos;
+
+    private boolean shown;
+    private boolean released;
+
+    /** Deletes a signal that came too late for an earlier wait. */
+    WaitNotice(LocalMember member, Disk disk, GuardFile file) throws IOException {
+        this.member = member;
+        this.disk = disk;
+        this.signal = file.path().resolveSibling("stop-waiting");
+        this.remindNanos =
+                member.clock().nanoTime() + 2 * member.setup().timing().electionNanos();
+        takeSignal();
+    }
+
+    private boolean takeSignal() throws IOException {
+        boolean given = disk.exists(signal);
+        if (given) disk.delete(signal);
+        return given;
+    }
+
+    /** Whether the operator has ended the wait. */
+    boolean isReleased() {
+        return released;
+    }
+
+    /** Shows a wait that the operator can end. */
+    void showWithRelease(String reason) throws IOException {
+        released |= takeSignal();
+        show(
+                reason.isEmpty() || released
+                        ? reason
+                        : reason + ". To go on at the risk of losing writes, run: touch "
+                                + Words.forShell(signal.toAbsolutePath().toString()));
+    }
+
+    /** Shows a wait, or its end if the reason is empty. */
+    void show(String reason) {
+        long now = member.clock().nanoTime();
+        if (!reason.isEmpty() && now - remindNanos >= 0) {
+            shown = true;
+            remindNanos = now + REMINDER_NANOS;
+            LOG.atWarn().addKeyValue("reason", reason).log("this member waits, and serves no client yet");
+        }
+        if (shown) member.readiness().waitsFor(reason.isEmpty() ? "it waits for a leader" : reason);
+    }
+}
