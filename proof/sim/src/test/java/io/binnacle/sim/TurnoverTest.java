@@ -69,6 +69,21 @@ class TurnoverTest {
     }
 
     @Test
+    void aCloneThatOnlyClaimsTheAddressOfASilentMemberDoesNotReplaceIt() throws IOException {
+        var flags = Script.naming(script.hosts);
+        Host clone = cluster.newHost();
+        clone.loseAddress();
+        script.names.put(clone, "m3");
+        script.addresses.put(clone, Setups.peerUrl(3));
+        c.kill(false);
+
+        script.start(clone, flags, false);
+
+        cluster.assertNothingChanges();
+        assertThat(clone.isUp()).isTrue();
+    }
+
+    @Test
     void silenceAloneRemovesNobody() {
         script.isolate(c, true);
         cluster.assertNothingChanges();

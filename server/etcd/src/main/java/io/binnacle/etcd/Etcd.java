@@ -329,6 +329,7 @@ public final class Etcd {
     private static int serveWhenReady(Supervisor server, Runnable ready) throws InterruptedException {
         try {
             server.awaitServing();
+            server.awaitPromotion();
             ready.run();
             return -1;
         } catch (StartError unusable) {

@@ -18,11 +18,11 @@ import io.binnacle.member.consensus.MemberSetup;
 import io.binnacle.member.consensus.MemberThread;
 import io.binnacle.member.consensus.MemberWorld;
 import io.binnacle.member.guard.AmnesiaGuard;
+import io.binnacle.member.membership.AddressProof;
 import io.binnacle.member.membership.Rejoin;
 import io.binnacle.member.service.KvService;
 import io.binnacle.member.service.Services;
 import io.binnacle.member.start.Loss;
-import io.binnacle.member.start.Place;
 import io.binnacle.member.start.StartError;
 import io.binnacle.member.wiring.MemberHost;
 import io.binnacle.member.wiring.MemberSettings;
@@ -51,6 +51,7 @@ final class MemberFactory {
     private final MemberThreads threads;
     private final RpcLoops loops;
     private final PeerSide peerSide;
+    private final RejoinPorts rejoinPorts;
 
     MemberFactory(
             ServerConfig config,
@@ -58,13 +59,15 @@ final class MemberFactory {
             Machine machine,
             MemberThreads threads,
             RpcLoops loops,
-            PeerSide peerSide) {
+            PeerSide peerSide,
+            RejoinPorts rejoinPorts) {
         this.config = config;
         this.disk = disk;
         this.machine = machine;
         this.threads = threads;
         this.loops = loops;
         this.peerSide = peerSide;
+        this.rejoinPorts = rejoinPorts;
     }
 
     /** Opens the member's files, or creates them. The caller must close the member. */
@@ -101,8 +104,9 @@ final class MemberFactory {
         } catch (StartError refused) {
             Loss loss = refused.loss();
             if (loss == null) throw refused;
-            Place place = new Rejoin(settings.setup(), loss, disk, machine.clock(), host.peerCalls()).await();
-            return new WiredMember(settings, host, place);
+            AddressProof proof = new AddressProof(host.secrets());
+            Rejoin rejoin = new Rejoin(settings.setup(), loss, disk, machine.clock(), host.peerCalls(), proof);
+            return new WiredMember(settings, host, rejoinPorts.await(rejoin, proof));
         }
     }
 

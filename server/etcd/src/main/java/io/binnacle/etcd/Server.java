@@ -100,7 +100,8 @@ public final class Server implements AutoCloseable {
             CompactionPolicy compaction = config.ops().autoCompaction();
             StartLine.log(config, restarted, founders, from == null ? "" : from.getHostAddress(), compaction);
             PeerSide peerSide = new PeerSide(config, peerTls, from, loops, shares, machine, disk, offload);
-            this.wired = new MemberFactory(config, new WatchedDisk(disk), machine, threads, loops, peerSide)
+            RejoinPorts ports = new RejoinPorts(config, loops, shares, peerTls, clientTls);
+            this.wired = new MemberFactory(config, new WatchedDisk(disk), machine, threads, loops, peerSide, ports)
                     .open(founders, restarted, compaction, secrets, listener(afterRemoval));
             this.member = wired.member();
 

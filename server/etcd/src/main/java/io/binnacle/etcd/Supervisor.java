@@ -3,12 +3,14 @@ package io.binnacle.etcd;
 import io.binnacle.base.Threads;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.log.Markers;
+import io.binnacle.member.apply.Member;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.start.StartError;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -107,6 +109,17 @@ final class Supervisor {
         } catch (ExecutionException unusable) {
             throw (StartError) unusable.getCause();
         }
+    }
+
+    /** Waits while the member has rejoined and does not vote yet. Whoever replaces hosts in turn must not go on. */
+    void awaitPromotion() throws InterruptedException {
+        while (!ended && isRejoining(member))
+            TimeUnit.NANOSECONDS.sleep(member.setup().timing().tickNanos());
+    }
+
+    private static boolean isRejoining(LocalMember member) {
+        Member self = member.membership().member(member.id());
+        return self != null && self.learner() && member.membership().isSuccessor(self);
     }
 
     /** The member as it was last opened. */

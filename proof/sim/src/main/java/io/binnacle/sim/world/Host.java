@@ -42,6 +42,7 @@ public final class Host {
     private long pausedUntilNanos;
     private int lives;
     private boolean raisesAlarms = true;
+    boolean hasItsAddress = true;
     private boolean joined;
     private int received; // number of databases received
 
@@ -118,6 +119,11 @@ public final class Host {
     /** Sets the autopilot of all processes subsequently started on this host. */
     public void autopilot(AutopilotSettings ofAll) {
         autopilot = ofAll;
+    }
+
+    /** Makes it a clone of another machine: while it asks to rejoin, the address in its flags does not lead to it. */
+    public void loseAddress() {
+        hasItsAddress = false;
     }
 
     /** Whether its member would repair a damaged database. */

@@ -47,7 +47,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a member's process on its host, from startup until it stops or crashes. */
-public final class Life {
+public final class Life implements PeerPort {
 
     /** Where every member keeps its data. */
     static final Path DATA = Path.of("/d/data");
@@ -232,7 +232,9 @@ public final class Life {
     }
 
     /** Delivers a small request to the peer port. The caller times out if no response is sent. */
-    void peerRequest(User from, String method, String path, Metadata headers, Bytes body, SimExchange.Answer answer) {
+    @Override
+    public void peerRequest(
+            User from, String method, String path, Metadata headers, Bytes body, SimExchange.Answer answer) {
         if (ended) return;
         SimLoop loop = loops.getFirst();
         loop.execute(() -> peerRoutes.handle(new SimExchange(loop, from, method, path, headers, body, answer)));
@@ -289,6 +291,7 @@ public final class Life {
     }
 
     /** The host this process runs on. */
+    @Override
     public Host host() {
         return host;
     }

@@ -18,6 +18,7 @@ import io.binnacle.rpc.Metadata;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,6 +57,9 @@ public final class PeerNet {
     }
 
     private record Ends(int from, int to) {}
+
+    /** The processes that have no member yet. */
+    final List<Rejoining> rejoinings = new ArrayList<>();
 
     private final World world;
     private final LifeWatcher watcher;
@@ -215,7 +219,7 @@ public final class PeerNet {
 
         void send(List<String> urls, String method, String path, Metadata headers, Bytes body) {
             long delay = random.nextLong(DELAY_NANOS_MIN, DELAY_NANOS_MAX);
-            Life to = lifeAt(urls);
+            PeerPort to = portAt(urls);
             if (to == null) {
                 world.after(delay, () -> finish(new PeerAnswer.Failed("connection refused")));
                 return;
@@ -245,7 +249,7 @@ public final class PeerNet {
         }
     }
 
-    private @Nullable Life lifeAt(List<String> urls) {
+    private @Nullable PeerPort portAt(List<String> urls) {
         for (Port port : ports.values()) {
             Life life = port.life();
             if (!life.ended()
@@ -253,7 +257,10 @@ public final class PeerNet {
                 return life;
             }
         }
-        return null;
+        return rejoinings.stream()
+                .filter(each -> each.listensAt(urls))
+                .findFirst()
+                .orElse(null);
     }
 
     /** The most up-to-date running member at any of these URLs. */

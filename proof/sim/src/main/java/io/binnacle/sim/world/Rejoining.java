@@ -1,20 +1,28 @@
 package io.binnacle.sim.world;
 
+import io.binnacle.base.Bytes;
 import io.binnacle.io.sim.PowerLost;
 import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.membership.AddressProof;
 import io.binnacle.member.membership.Rejoin;
 import io.binnacle.member.peer.PeerAnswer;
 import io.binnacle.member.start.Loss;
 import io.binnacle.member.start.Place;
 import io.binnacle.member.start.StartError;
+import io.binnacle.rpc.Metadata;
 import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** A process that has no member yet, because it is asking its cluster for a new id. */
-final class Rejoining {
+final class Rejoining implements PeerPort {
 
     private final World world;
     private final Host host;
+    private final PeerNet net;
+    private final List<String> peerUrls;
+    private final AddressProof proof;
     private final Rejoin rejoin;
     private final Consumer<Place> granted;
     private final Consumer<Exception> failed;
@@ -31,9 +39,28 @@ final class Rejoining {
             throws IOException {
         this.world = world;
         this.host = host;
-        this.rejoin = new Rejoin(setup, loss, host.disk(), host.clock(), net.calls(host, () -> ended));
+        this.net = net;
+        this.peerUrls = host.hasItsAddress ? setup.cluster().advertisePeerUrls() : List.of();
+        this.proof = new AddressProof("host " + host.number());
+        this.rejoin = new Rejoin(setup, loss, host.disk(), host.clock(), net.calls(host, () -> ended), proof);
+        net.rejoinings.add(this);
         this.granted = granted;
         this.failed = failed;
+    }
+
+    boolean listensAt(List<String> urls) {
+        return !Collections.disjoint(peerUrls, urls);
+    }
+
+    @Override
+    public Host host() {
+        return host;
+    }
+
+    @Override
+    public void peerRequest(
+            User from, String method, String path, Metadata headers, Bytes body, SimExchange.Answer answer) {
+        if (!ended) proof.handle(new SimExchange(null, from, method, path, headers, body, answer));
     }
 
     void ask() {
@@ -60,5 +87,6 @@ final class Rejoining {
 
     void end() {
         ended = true;
+        net.rejoinings.remove(this);
     }
 }

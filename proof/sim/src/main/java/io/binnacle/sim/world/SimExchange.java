@@ -1,6 +1,7 @@
 package io.binnacle.sim.world;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.rpc.HttpBody;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.Loop;
@@ -8,6 +9,7 @@ import io.binnacle.rpc.Metadata;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One small request to a member's peer port, with a complete request body and a complete response. Streaming is not
@@ -20,7 +22,9 @@ final class SimExchange implements HttpExchange {
         void answered(int status, Metadata headers, Bytes body);
     }
 
-    private final Loop loop;
+    /** Null for a process that has no member yet, and answers at once. */
+    private final @Nullable Loop loop;
+
     private final User from;
     private final String method;
     private final String target;
@@ -30,7 +34,8 @@ final class SimExchange implements HttpExchange {
     private Metadata always = Metadata.EMPTY;
     private boolean ended;
 
-    SimExchange(Loop loop, User from, String method, String target, Metadata headers, Bytes body, Answer answer) {
+    SimExchange(
+            @Nullable Loop loop, User from, String method, String target, Metadata headers, Bytes body, Answer answer) {
         this.loop = loop;
         this.from = from;
         this.method = method;
@@ -62,7 +67,7 @@ final class SimExchange implements HttpExchange {
 
     @Override
     public Loop loop() {
-        return loop;
+        return Check.present(loop);
     }
 
     @Override
@@ -82,7 +87,7 @@ final class SimExchange implements HttpExchange {
 
     @Override
     public void readAll(int bytesMax, Consumer<Bytes> whole, Runnable tooLong) {
-        loop.execute(() -> {
+        loop().execute(() -> {
             if (body.length() > bytesMax) {
                 tooLong.run();
             } else {

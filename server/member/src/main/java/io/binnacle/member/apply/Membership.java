@@ -4,6 +4,7 @@ import io.binnacle.backend.Backend;
 import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.base.MemberIds;
 import io.binnacle.base.json.Json;
 import io.binnacle.base.json.JsonObject;
 import java.io.IOException;
@@ -46,6 +47,11 @@ public final class Membership {
                 if (member.id() == id) return member;
             }
             return null;
+        }
+
+        /** Whether the autopilot has added this member in place of a removed one. The id tells, so all members know. */
+        public boolean isSuccessor(Member member) {
+            return removed.stream().anyMatch(old -> MemberIds.successor(old) == member.id());
         }
 
         /** The number of voting members. */

@@ -111,7 +111,7 @@ record MembershipRules(
         List<Member> learners = cluster.members().stream()
                 .filter(each -> each.learner() && each.id() != except)
                 .toList();
-        if (learners.size() < learnersMax && learners.stream().noneMatch(this::isOwn)) return null;
+        if (learners.size() < learnersMax && learners.stream().noneMatch(cluster::isSuccessor)) return null;
         return learners.isEmpty()
                 ? Word.refuses("--max-learners is 0")
                 : Word.waits(text(learners.getFirst()) + " is a learner, and must first be promoted or removed");
@@ -143,17 +143,13 @@ record MembershipRules(
             Presence seen = presence(member);
             if (!member.learner() || !member.hasRun()) continue;
             if (seen.steadyNanos() < STEADY_ELECTIONS * electionNanos) continue;
-            if (isOwn(member)) return new Change(ConfChangeType.ADD_NODE, member, text(member) + " has caught up");
+            if (cluster.isSuccessor(member))
+                return new Change(ConfChangeType.ADD_NODE, member, text(member) + " has caught up");
             if (seen.waitedNanos() < patienceNanos) continue;
             String why = " caught up " + GoDuration.format(patienceNanos) + " ago, and nobody has promoted it";
             return new Change(ConfChangeType.ADD_NODE, member, text(member) + why);
         }
         return null;
-    }
-
-    /** The id tells, so every later leader knows. */
-    private boolean isOwn(Member learner) {
-        return cluster.removed().stream().anyMatch(old -> MemberIds.successor(old) == learner.id());
     }
 
     private Presence presence(Member member) {

@@ -21,12 +21,14 @@ sealed interface Petition {
      * @param lost the id that the asker's remains belong to, as in its {@code Loss}
      * @param replaces the id to remove, once the asker has noted that on its disk; 0 only asks whether it could be
      * @param resumes whether an earlier petition may have removed that id
+     * @param nonce of its {@link AddressProof}; empty from an earlier release, which has none
      */
-    record Replace(String name, List<String> peerUrls, SemVer version, long lost, long replaces, boolean resumes)
+    record Replace(
+            String name, List<String> peerUrls, SemVer version, long lost, long replaces, boolean resumes, String nonce)
             implements Petition {
 
         Replace resumed() {
-            return new Replace(name, peerUrls, version, lost, replaces, true);
+            return new Replace(name, peerUrls, version, lost, replaces, true, nonce);
         }
 
         @Override
@@ -39,6 +41,7 @@ sealed interface Petition {
                     .put("lost", Member.hex(lost))
                     .put("replaces", Member.hex(replaces))
                     .put("resumes", resumes)
+                    .put("nonce", nonce)
                     .toBytes();
         }
     }
@@ -95,6 +98,7 @@ sealed interface Petition {
                 version,
                 Member.ofHex(json.get("lost").text()),
                 Member.ofHex(json.get("replaces").text()),
-                json.get("resumes").isTrue());
+                json.get("resumes").isTrue(),
+                json.get("nonce").text());
     }
 }

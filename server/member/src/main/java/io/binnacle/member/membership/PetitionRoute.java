@@ -29,7 +29,7 @@ public final class PetitionRoute implements HttpHandler {
     private final MembershipDuty duty;
     private final PeerCalls calls;
 
-    /** {@code calls} tries the addresses of a member that says it has moved. */
+    /** {@code calls} tries the addresses that an asker claims. */
     public PetitionRoute(LocalMember member, MembershipDuty duty, PeerCalls calls) {
         this.member = member;
         this.duty = duty;
@@ -50,12 +50,34 @@ public final class PetitionRoute implements HttpHandler {
                         () -> exchange.respond(200, Metadata.of("Content-Type", "application/json"), answer.toBytes()));
         try {
             switch (Petition.of(body)) {
-                case Petition.Replace asker -> withQuorum(() -> duty.hear(asker, then), then);
+                case Petition.Replace asker ->
+                    withAddress(asker, () -> withQuorum(() -> duty.hear(asker, then), then), then);
                 case Petition.Move asker -> withQuorum(() -> tryAddresses(asker, then), then);
             }
         } catch (IOException malformed) {
             PeerHttp.error(exchange, 400, "invalid petition: " + malformed.getMessage());
         }
+    }
+
+    private void withAddress(Petition.Replace asker, Runnable step, Consumer<Answer> then) {
+        if (asker.nonce().isEmpty()) {
+            step.run();
+            return;
+        }
+        probe(asker.peerUrls(), AddressProof.PATH, response -> {
+            if (new AddressProof(asker.nonce()).isIn(response)) {
+                step.run();
+                return;
+            }
+            String why = "it does not find this process at " + String.join(",", asker.peerUrls())
+                    + "; check --initial-advertise-peer-urls and --listen-peer-urls";
+            then.accept(elsewhere(why));
+        });
+    }
+
+    private Answer elsewhere(String why) {
+        return new Answer(
+                new Word(Kind.ELSEWHERE, 0, why), false, member.membership().members());
     }
 
     /** The member then also knows every change that an operator has been told of. */
@@ -68,8 +90,7 @@ public final class PetitionRoute implements HttpHandler {
 
             @Override
             public void refused(Refusal why) {
-                Word word = new Word(Kind.ELSEWHERE, 0, "it finds no quorum: " + why.text());
-                then.accept(new Answer(word, false, member.membership().members()));
+                then.accept(elsewhere("it finds no quorum: " + why.text()));
             }
         });
     }
@@ -78,15 +99,16 @@ public final class PetitionRoute implements HttpHandler {
     private void tryAddresses(Petition.Move asker, Consumer<Answer> then) {
         probe(
                 asker.from(),
-                atOld -> probe(asker.peerUrls(), atNew -> {
+                ProgressRoute.PATH,
+                atOld -> probe(asker.peerUrls(), ProgressRoute.PATH, atNew -> {
                     long there = ProgressRoute.memberIn(atOld);
                     boolean oldAnswers = atOld instanceof PeerAnswer.Answered && (there == 0 || there == asker.id());
                     duty.hear(asker, oldAnswers, ProgressRoute.memberIn(atNew) == asker.id(), then);
                 }));
     }
 
-    private void probe(List<String> urls, Consumer<PeerAnswer> then) {
+    private void probe(List<String> urls, String path, Consumer<PeerAnswer> then) {
         long timeoutNanos = 2 * member.setup().timing().electionNanos();
-        calls.call(urls, "GET", ProgressRoute.PATH, Metadata.EMPTY, Bytes.EMPTY, timeoutNanos, then);
+        calls.call(urls, "GET", path, Metadata.EMPTY, Bytes.EMPTY, timeoutNanos, then);
     }
 }

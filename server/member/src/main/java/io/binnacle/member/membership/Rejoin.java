@@ -56,6 +56,7 @@ public final class Rejoin {
     private final Loss loss;
     private final Clock clock;
     private final PeerCalls calls;
+    private final AddressProof proof;
     private final RejoinFile file;
     private final MemberFiles remains;
     private final List<String> urls = new ArrayList<>();
@@ -72,17 +73,21 @@ public final class Rejoin {
     private int unableRounds;
     private long remindNanos;
     private @Nullable Place place;
+    private volatile String obstacle = "it has only begun to ask";
 
     /**
      * Begins a rejoin, or resumes the one that is noted on the disk.
      *
+     * @param proof what the caller serves on the peer port meanwhile
      * @throws IOException if the remains could not be put aside
      */
-    public Rejoin(MemberSetup setup, Loss loss, Disk disk, Clock clock, PeerCalls calls) throws IOException {
+    public Rejoin(MemberSetup setup, Loss loss, Disk disk, Clock clock, PeerCalls calls, AddressProof proof)
+            throws IOException {
         this.setup = setup;
         this.loss = loss;
         this.clock = clock;
         this.calls = calls;
+        this.proof = proof;
         this.file = new RejoinFile(disk, setup);
         Path data = setup.storage().dataDir();
         Path wal = setup.log().walDir();
@@ -122,7 +127,7 @@ public final class Rejoin {
             return;
         }
         Petition petition = new Petition.Replace(
-                setup.attributes().name(), ownUrls(), SemVer.SERVER, loss.memberId(), replaces, resumes);
+                setup.attributes().name(), ownUrls(), SemVer.SERVER, loss.memberId(), replaces, resumes, proof.nonce());
         calls.call(
                 voter.peerUrls(),
                 "POST",
@@ -211,13 +216,19 @@ public final class Rejoin {
         excuses.put(voter.name().isEmpty() ? Member.hex(voter.id()) : voter.name(), why);
         unable |= takesNoPetitions;
         if (!voters.isEmpty()) return 0;
-        String reason = "no leader in mode full answers " + excuses;
+        String reason = "no leader in mode full takes the request " + excuses;
         unableRounds = unable ? unableRounds + 1 : 0;
         if (unableRounds == UNABLE_ROUNDS_MAX) throw refusal(reason);
         return pause(reason);
     }
 
+    /** What the process waits for. Thread-safe. */
+    public String waitsFor() {
+        return "it waits to rejoin the cluster: " + obstacle;
+    }
+
     private long pause(String reason) {
+        obstacle = reason;
         if (clock.nanoTime() - remindNanos >= 0) {
             remindNanos = clock.nanoTime() + REMINDER_NANOS;
             LOG.atWarn().addKeyValue("reason", reason).log("waiting to rejoin the cluster");

@@ -1,0 +1,65 @@
+package io.binnacle.etcd;
+
+import io.binnacle.etcd.config.ServerConfig;
+import io.binnacle.etcd.http.PlainAnswers;
+import io.binnacle.etcd.net.ClientListeners;
+import io.binnacle.etcd.net.HostShares;
+import io.binnacle.etcd.net.TlsSide;
+import io.binnacle.member.membership.AddressProof;
+import io.binnacle.member.membership.Rejoin;
+import io.binnacle.member.start.Place;
+import io.binnacle.member.start.StartError;
+import io.binnacle.rpc.HttpExchange;
+import io.binnacle.rpc.HttpHandler;
+import io.binnacle.rpc.netty.RpcLoops;
+import io.binnacle.rpc.netty.RpcServer;
+import io.binnacle.rpc.netty.ServerLimits;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The ports of a process that has no member yet, because it asks for a new id. They pass liveness probes and say what
+ * it waits for. Confined to the startup thread.
+ */
+record RejoinPorts(ServerConfig config, RpcLoops loops, HostShares shares, TlsSide peerTls, TlsSide clientTls) {
+
+    /** Keeps the ports open until the member has its new place. */
+    Place await(Rejoin rejoin, AddressProof proof) throws StartError, IOException, InterruptedException {
+        List<RpcServer> open = new ArrayList<>();
+        try {
+            HttpHandler probes = exchange -> answer(exchange, rejoin);
+            serve(config.network().listenPeerUrls(), peerTls, shares.peers(), proof, open);
+            serve(config.network().listenClientUrls(), clientTls, shares.clients(), probes, open);
+            serve(config.http().listenUrls(), clientTls, shares.clients(), probes, open);
+            serve(config.network().listenMetricsUrls(), clientTls, shares.metrics(), probes, open);
+            return rejoin.await();
+        } finally {
+            open.forEach(RpcServer::close);
+        }
+    }
+
+    private static void answer(HttpExchange exchange, Rejoin rejoin) {
+        boolean liveness = exchange.path().startsWith("/livez")
+                || (exchange.path().equals("/health")
+                        && String.valueOf(exchange.query()).contains("serializable=true"));
+        PlainAnswers.text(exchange, liveness ? 200 : 503, liveness ? "ok\n" : rejoin.waitsFor() + "\n");
+    }
+
+    private void serve(List<String> urls, TlsSide tls, ServerLimits limits, HttpHandler handler, List<RpcServer> open)
+            throws StartError, IOException {
+        ClientListeners listeners = ClientListeners.bind(
+                urls,
+                () -> RpcServer.builder(loops).limits(limits).http(handler),
+                tls,
+                (builder, some) -> {
+                    open.add(ClientListeners.bound(
+                            builder.reusePort(config.network().socketReusePort()), some));
+                    return open.getLast();
+                },
+                "cannot listen on TLS for %s without a key and a certificate");
+        listeners.encrypt();
+        listeners.shed(true);
+        listeners.serveQuietly();
+    }
+}
