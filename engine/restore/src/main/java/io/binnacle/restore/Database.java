@@ -86,9 +86,18 @@ public final class Database implements Closeable {
 
     /** The ids of the cluster's members, learners included. */
     public Set<Long> memberIds() throws IOException {
+        return ids(Bucket.MEMBERS);
+    }
+
+    /** The ids of the members that were removed. */
+    public Set<Long> removedIds() throws IOException {
+        return ids(Bucket.MEMBERS_REMOVED);
+    }
+
+    private Set<Long> ids(Bucket bucket) throws IOException {
         return BoltAccess.get(path, () -> {
             Set<Long> ids = new HashSet<>();
-            BoltCursor cursor = BoltAccess.bucket(state, Bucket.MEMBERS).cursor();
+            BoltCursor cursor = BoltAccess.bucket(state, bucket).cursor();
             for (boolean more = cursor.first(); more; more = cursor.next()) {
                 String id = cursor.key().toUtf8();
                 if (!id.matches("[0-9a-f]{1,16}")) {

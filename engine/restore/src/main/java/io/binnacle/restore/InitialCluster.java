@@ -19,8 +19,9 @@ import java.util.TreeMap;
  *
  * @param members in ascending id order
  * @param clusterId unsigned
+ * @param removed the ids of former members, which the cluster tells to stop when they call
  */
-public record InitialCluster(List<Founder> members, long clusterId) {
+public record InitialCluster(List<Founder> members, long clusterId, List<Long> removed) {
     /** A founding member. */
     public record Founder(long id, String name, List<String> peerUrls) {
         /** The member's JSON as stored in the log and the database. */
@@ -33,9 +34,15 @@ public record InitialCluster(List<Founder> members, long clusterId) {
         }
     }
 
-    /** Copies the list. */
+    /** Copies the lists. */
     public InitialCluster {
         members = List.copyOf(members);
+        removed = List.copyOf(removed);
+    }
+
+    /** A cluster without former members. */
+    public InitialCluster(List<Founder> members, long clusterId) {
+        this(members, clusterId, List.of());
     }
 
     /**

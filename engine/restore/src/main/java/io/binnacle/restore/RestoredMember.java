@@ -25,7 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Creates the files of a member that starts from an existing database. Its cluster is new, with new ids, and its log
+ * Creates the files of a member that starts from an existing database. Its cluster is new, and its log
  * starts with an entry adding each member. The caller decides which steps share a transaction.
  */
 public final class RestoredMember {
@@ -61,6 +61,9 @@ public final class RestoredMember {
         for (InitialCluster.Founder member : cluster.members()) {
             put(writer, Bucket.MEMBERS, Bytes.utf8(Long.toHexString(member.id())), Bytes.utf8(member.json()));
         }
+        for (long id : cluster.removed()) {
+            put(writer, Bucket.MEMBERS_REMOVED, Bytes.utf8(Long.toHexString(id)), Bytes.utf8("removed"));
+        }
     }
 
     /** Writes the named member's log and snapshot file, which record the addition of all members. */
@@ -88,7 +91,7 @@ public final class RestoredMember {
         try (Wal log = Wal.create(disk, wal, Bytes.of(metadata.toByteArray()), WalConfig.DEFAULT)) {
             log.append(new HardState(TERM, voters.getFirst(), last), entries);
             log.flush();
-            Bytes document = MembershipDocument.of(documented, List.of(), null);
+            Bytes document = MembershipDocument.of(documented, cluster.removed(), null);
             new SnapFiles(disk, snap).write(new Snapshot(document, new SnapshotMetadata(voting, last, TERM)));
             log.snapshot(new WalSnapshot(last, TERM, voting));
         }

@@ -199,7 +199,7 @@ final class CuresIT {
                         .range(Kv.get("acknowledged").setRevision(revision).build())
                         .toString())
                 .contains("compacted");
-        Waiting.until("m1's calls", SETTLE_MAX, () -> cluster.process(1).log().contains("cluster ID mismatch"));
+        Waiting.until("m1 to end", SETTLE_MAX, () -> cluster.process(1).exit() != null);
         put(cluster, 0, "afterwards", "v");
     }
 

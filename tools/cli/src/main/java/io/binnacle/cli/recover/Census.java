@@ -4,7 +4,6 @@ import static io.binnacle.base.status.Words.forShell;
 import static io.binnacle.base.status.Words.printable;
 import static io.binnacle.cli.recover.Survivor.label;
 
-import io.binnacle.base.Check;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.TextTable;
 import io.binnacle.member.apply.Member;
@@ -82,12 +81,18 @@ record Census(Survivor survivor, SignsOfLife life, Map<Long, Position> stopped, 
                     + names(each -> life.listening().contains(each.id()))
                     + ". Stop it. If it is no member of this cluster, give --ignore-open-ports";
         }
-        Member best = survivor.others().stream()
-                .filter(each -> stopped.containsKey(each.id()))
-                .max(Comparator.comparing(each -> stopped.get(each.id())))
-                .orElse(null);
-        if (best != null && Check.present(stopped.get(best.id())).compareTo(survivor.position()) > 0) {
-            return label(best) + " has a newer log. Recover there, with " + ownFlag();
+        // Among equal logs the lowest id goes on, or a playbook would recover each host as a cluster of its own.
+        Map<Long, Position> ends = new HashMap<>(stopped);
+        ends.put(survivor.self().id(), survivor.position());
+        Member best = members()
+                .filter(each -> ends.containsKey(each.id()))
+                .max(Comparator.comparing((Member each) -> ends.get(each.id()))
+                        .thenComparing(Member::id, (one, other) -> Long.compareUnsigned(other, one)))
+                .orElseThrow();
+        if (!best.equals(survivor.self())) {
+            boolean equal = survivor.position().equals(ends.get(best.id()));
+            return label(best) + (equal ? " has the same log, and only one may go on" : " has a newer log")
+                    + ". Recover there, with " + ownFlag();
         }
         String unknown = names(each -> !survives(each) && !lost.contains(each.id()));
         if (unknown.isEmpty()) return null;
@@ -143,7 +148,7 @@ record Census(Survivor survivor, SignsOfLife life, Map<Long, Position> stopped, 
         String cost = mayLoseWrites()
                 ? "Acknowledged writes that reached only " + names(each -> !survives(each)) + " would be lost. This log"
                         + " was last written at " + survivor.written() + "."
-                : "The newest surviving log has every acknowledged write.";
+                : "The newest surviving log has every acknowledged write, unless it is an old copy.";
         return table.text() + printable(cost) + "\n" + printable("To compare on another host: " + ownFlag()) + "\n";
     }
 

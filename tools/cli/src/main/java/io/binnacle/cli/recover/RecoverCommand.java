@@ -49,7 +49,7 @@ public final class RecoverCommand {
     public static Command command() {
         return new Command("recover", "Makes a new cluster from a survivor, when the quorum is lost for good")
                 .describes("""
-                    Turns the directory of a stopped member into a cluster of one, with all of its log, new ids and a
+                    Turns the directory of a stopped member into a cluster of one, with all of its log and a
                     higher revision, so that watchers list again. The old data stays in DIRECTORY/quarantine-TIME.
 
                     Stop all survivors, and run it with --data-dir on each. It says where that log ends and what may be
@@ -160,7 +160,7 @@ public final class RecoverCommand {
         Path old = outcome.oldData() == null ? dataDir.resolve("quarantine-…") : outcome.oldData();
         call.out()
                 .line("Recovered, at revision " + outcome.revision() + ". The old data is in " + old + ".")
-                .line("Start the member with its usual flags. Never start another member on its old data.")
+                .line("Start the member with its usual flags. Old members that return and reach it will exit.")
                 .line("Then add members with binnacle member replace, one at a time.");
     }
 }

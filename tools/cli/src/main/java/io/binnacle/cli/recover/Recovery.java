@@ -4,10 +4,10 @@ import io.binnacle.base.command.CommandFailure;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.io.SystemDisk;
+import io.binnacle.member.apply.Member;
 import io.binnacle.member.start.OfflineApply;
 import io.binnacle.restore.DataDirectory;
 import io.binnacle.restore.Database;
-import io.binnacle.restore.DatabaseFacts;
 import io.binnacle.restore.InitialCluster;
 import io.binnacle.restore.LeaseChanges;
 import io.binnacle.restore.Rewrite;
@@ -21,8 +21,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +67,7 @@ final class Recovery {
         }
     }
 
-    /** Replaces the survivor with the only member of a new cluster, whose ids no old member knows. */
+    /** Makes the survivor the only member. It keeps the ids, so that it can tell the others that they are removed. */
     Outcome run(Survivor survivor, List<String> peerUrls, long bump) throws IOException, CommandFailure {
         try (Closeable _ = directory.claim()) {
             stage(survivor, peerUrls, bump);
@@ -97,16 +97,17 @@ final class Recovery {
         OfflineApply.run(DISK, copy, survivor.tail());
         String name = Survivor.label(survivor.self());
         String members = peerUrls.stream().map(url -> name + "=" + url).collect(Collectors.joining(","));
-        String token = UUID.randomUUID().toString();
+        String ids = Member.hex(survivor.clusterId()) + "/"
+                + Member.hex(survivor.self().id());
         try (Database applied = Database.open(copy)) {
             long revision = applied.facts().revision();
             Rewrite.Goal goal = new Rewrite.Goal(revision, revision, bump, LEASES, false);
-            Rewrite.write(applied, goal, InitialCluster.of(members, token), staged, _ -> {});
+            Rewrite.write(applied, goal, cluster(ids, members, applied), staged, _ -> {});
         }
         Files.delete(copy);
         Files.writeString(
                 marker,
-                token + "\n" + members,
+                ids + "\n" + members,
                 StandardOpenOption.CREATE,
                 StandardOpenOption.TRUNCATE_EXISTING,
                 StandardOpenOption.SYNC);
@@ -114,13 +115,33 @@ final class Recovery {
         DISK.syncDirectory(dataDir);
     }
 
+    /** Takes {@code CLUSTER/MEMBER}, or the token that an earlier release has noted in their place. */
+    private static InitialCluster cluster(String ids, String members, Database database)
+            throws IOException, CommandFailure {
+        InitialCluster derived = InitialCluster.of(members, ids);
+        String[] parts = ids.split("/", 2);
+        if (parts.length < 2) return derived;
+        long id = Member.ofHex(parts[1]);
+        InitialCluster.Founder named = derived.members().getFirst();
+        return new InitialCluster(
+                List.of(new InitialCluster.Founder(id, named.name(), named.peerUrls())),
+                Member.ofHex(parts[0]),
+                Stream.concat(database.memberIds().stream(), database.removedIds().stream())
+                        .sorted()
+                        .filter(each -> each != id)
+                        .toList());
+    }
+
     /** Writes the log anew each time, since an earlier run may have moved a separate one into place already. */
     private Outcome swap() throws IOException, CommandFailure {
         String[] noted = Files.readString(marker).split("\n", 2);
         if (noted.length < 2) throw new IOException(marker + " is damaged");
-        InitialCluster cluster = InitialCluster.of(noted[1], noted[0]);
-        long revision = DatabaseFacts.read(directory.work().resolve(DataLayout.DATABASE))
-                .revision();
+        InitialCluster cluster;
+        long revision;
+        try (Database staged = Database.open(directory.work().resolve(DataLayout.DATABASE))) {
+            cluster = cluster(noted[0], noted[1], staged);
+            revision = staged.facts().revision();
+        }
         directory.stageLog(cluster, cluster.members().getFirst().name());
         return new Outcome(revision, directory.install(Instant.now()));
     }

@@ -30,6 +30,7 @@ class CensusTest {
         p q r      |   |   |         | q r   | may lose
         p q        |   |   |         | q     | loses nothing
         p q r s    |   |   | q=5/100 | r s   | loses nothing
+        q p r s    |   |   | p=5/100 | r s   | p has the same log, and only one may go on
         p q r s t  |   |   | q=4/900 | r s t | may lose
         p q r s t  |   |   | q=6/90  | r s t | q has a newer log. Recover there, with --survivor=p=5/100
         p q r L    |   |   | L=5/101 | q r   | L has a newer log

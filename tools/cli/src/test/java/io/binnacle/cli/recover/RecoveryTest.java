@@ -16,6 +16,7 @@ import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.io.SystemClock;
 import io.binnacle.io.SystemDisk;
+import io.binnacle.member.apply.Member;
 import io.binnacle.restore.DataDirectory;
 import io.binnacle.restore.Database;
 import io.binnacle.restore.DatabaseFacts;
@@ -121,11 +122,13 @@ class RecoveryTest {
 
         Survivor now = Survivor.read(data, wal);
         assertThat(now.others()).isEmpty();
-        assertThat(now.clusterId()).isNotEqualTo(old.clusterId());
-        assertThat(now.self().id()).isNotEqualTo(old.self().id());
+        assertThat(now.clusterId()).isEqualTo(old.clusterId());
+        assertThat(now.self().id()).isEqualTo(old.self().id());
         assertThat(DatabaseFacts.read(now.database()).compactRevision()).isEqualTo(1002);
         try (Database database = Database.open(now.database())) {
             assertThat(database.lastChange(1002, Bytes.utf8("last")::equals)).isEqualTo(2);
+            assertThat(database.removedIds())
+                    .hasSameElementsAs(old.others().stream().map(Member::id).toList());
         }
         try (Stream<Path> kept = Files.list(data)) {
             assertThat(kept.filter(each -> !each.endsWith(DataLayout.MEMBER)))
