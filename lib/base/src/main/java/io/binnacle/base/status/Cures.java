@@ -9,8 +9,10 @@ import java.util.List;
 final class Cures {
     private Cures() {}
 
+    /** A learner that is given by name would count as its own successor. */
     static String replace(MemberStatus member) {
-        return "binnacle member replace " + forShell(member.label());
+        return "binnacle member replace "
+                + (member.learner() ? Long.toHexString(member.id()) : forShell(member.label()));
     }
 
     static String at(MemberStatus member, String command) {
@@ -21,11 +23,17 @@ final class Cures {
     static List<String> reclaim(ClusterStatus status) {
         long revision = Long.MAX_VALUE;
         for (MemberStatus member : status.members()) {
-            Vitals vitals = member.vitals();
-            if (vitals != null && member.state() == State.HEALTHY) revision = Math.min(revision, vitals.revision());
+            long own = member.vitals() != null
+                    ? member.vitals().revision()
+                    : member.sample() != null ? member.sample().revision() : 0;
+            if (own > 0 && member.state() == State.HEALTHY) revision = Math.min(revision, own);
         }
         return List.of(
                 "etcdctl compaction --physical " + (revision == Long.MAX_VALUE ? "REVISION" : Long.toString(revision)),
                 "etcdctl defrag --cluster");
+    }
+
+    static String list(Space.Prefix prefix) {
+        return "etcdctl get --prefix --keys-only --limit=20 -- " + forShell(prefix.name());
     }
 }

@@ -1,9 +1,12 @@
 package io.binnacle.base.status;
 
+import io.binnacle.base.command.HumanBytes;
 import io.binnacle.base.status.ClusterStatus.Alarm;
 import io.binnacle.base.status.MemberStatus.State;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** The rules that turn a {@link ClusterStatus} into findings. */
 final class Diagnosis {
@@ -30,6 +33,7 @@ final class Diagnosis {
         diagnosis.findings.addAll(status.gaps());
         status.members().forEach(diagnosis::state);
         status.members().forEach(diagnosis::figures);
+        diagnosis.refusals();
         status.certificates().forEach(diagnosis::certificate);
         return diagnosis.findings.stream().sorted(Finding.WORST_FIRST).toList();
     }
@@ -43,7 +47,7 @@ final class Diagnosis {
                     "no quorum: no member that answers can commit a write. Bring back a majority of the voters."
                             + " Only if they are lost for good, recover from a survivor's directory",
                     "binnacle recover --data-dir=DIRECTORY");
-        } else {
+        } else if (status.gaps().stream().noneMatch(gap -> gap.check().equals("quorum"))) {
             add(Verdict.UNKNOWN, "quorum", "no voter could be checked");
         }
     }
@@ -120,6 +124,9 @@ final class Diagnosis {
             case STALLED, LEADERLESS, UNREACHABLE -> hidden ? List.of() : List.of(Cures.replace(member));
             case UNSTARTED -> List.of("etcdctl member remove " + member.label());
         };
+        if (!cure.isEmpty() && status.healthyVoters() > 0 && member.state() == State.UNREACHABLE) {
+            text += ". Start it, and read its log. Replace it only if it is lost";
+        }
         // Without a quorum, the membership cannot change.
         findings.add(new Finding(Verdict.DEGRADED, "member", text, status.healthyVoters() > 0 ? cure : List.of()));
     }
@@ -135,6 +142,26 @@ final class Diagnosis {
                 member.label() + " has used " + sample.quotaPercent()
                         + "% of its quota. Compact and defragment, or raise --quota-backend-bytes",
                 Cures.reclaim(status)));
+    }
+
+    /** Members judge prefixes one by one, and no alarm shows their refusals. */
+    private void refusals() {
+        Set<String> named = new HashSet<>();
+        for (MemberStatus member : status.members()) {
+            if (member.sample() == null) continue;
+            for (Space.Prefix prefix : member.sample().space().prefixes()) {
+                if (!prefix.refused() || !named.add(prefix.name())) continue;
+                List<String> cure = new ArrayList<>(List.of(Cures.list(prefix)));
+                if (prefix.limitBytes() == 0) cure.addAll(Cures.reclaim(status));
+                findings.add(new Finding(
+                        Verdict.DEGRADED,
+                        "prefix",
+                        member.label() + " refuses new keys under the prefix \"" + prefix.name()
+                                + "\", which holds about " + HumanBytes.format(prefix.bytes())
+                                + ". Stop what writes there, and delete what is not needed",
+                        cure));
+            }
+        }
     }
 
     private void certificate(Certificate certificate) {

@@ -2,6 +2,7 @@ package io.binnacle.base.status;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * One thing that is wrong, or worth a note.
@@ -23,5 +24,10 @@ public record Finding(Verdict verdict, String check, String text, List<String> c
     /** Takes the commands one by one. */
     public Finding(Verdict verdict, String check, String text, String... cure) {
         this(verdict, check, text, List.of(cure));
+    }
+
+    /** A copy with each command of its cure rewritten. */
+    public Finding withCure(UnaryOperator<String> rewrite) {
+        return new Finding(verdict, check, text, cure.stream().map(rewrite).toList());
     }
 }

@@ -1,7 +1,6 @@
 package io.binnacle.base.status;
 
 import static io.binnacle.base.status.Verdict.DEGRADED;
-import static io.binnacle.base.status.Words.forShell;
 
 import io.binnacle.base.command.HumanBytes;
 import io.binnacle.base.status.MemberStatus.State;
@@ -97,14 +96,13 @@ final class Prognosis {
         long listedBytes = 0;
         for (Space.Prefix prefix : checkup.prefixes()) {
             listedBytes += prefix.bytes();
-            if (!prefix.refused() && (!tight || prefix.bytes() < fullest.inUseBytes() / 2)) continue;
+            if (prefix.refused() || !tight || prefix.bytes() < fullest.inUseBytes() / 2) continue;
             add(
-                    prefix.refused() ? DEGRADED : verdict,
+                    verdict,
                     "prefix",
                     "the prefix \"" + prefix.name() + "\" holds about " + HumanBytes.format(prefix.bytes()) + " in "
-                            + prefix.keys() + " keys" + (prefix.refused() ? ", and may not grow" : "")
-                            + ". Stop what writes there, and delete what is not needed",
-                    "etcdctl get --prefix --keys-only --limit=20 -- " + forShell(prefix.name()));
+                            + prefix.keys() + " keys. Stop what writes there, and delete what is not needed",
+                    Cures.list(prefix));
         }
         long liveBytes = fullest.space().liveBytes() > 0 ? fullest.space().liveBytes() : listedBytes;
         boolean mostlyHistory = liveBytes > 0 && liveBytes < fullest.inUseBytes() / 4;

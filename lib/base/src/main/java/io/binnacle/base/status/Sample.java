@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param fileBytes the size of the database file
  * @param inUseBytes the part of it that holds data
  * @param quotaBytes 0 if there is no quota, or it is unknown
+ * @param revision 0 if it is unknown
  * @param autopilot null if the member has none, or did not tell
  */
 public record Sample(
@@ -23,9 +24,10 @@ public record Sample(
         long fileBytes,
         long inUseBytes,
         long quotaBytes,
+        long revision,
         @Nullable AutopilotStatus autopilot) {
 
-    /** A sample that says nothing of an autopilot. */
+    /** A sample that says nothing of a revision or an autopilot. */
     public Sample(
             Server server,
             String version,
@@ -36,7 +38,18 @@ public record Sample(
             long fileBytes,
             long inUseBytes,
             long quotaBytes) {
-        this(server, version, hasLeader, leader, committedIndex, appliedIndex, fileBytes, inUseBytes, quotaBytes, null);
+        this(
+                server,
+                version,
+                hasLeader,
+                leader,
+                committedIndex,
+                appliedIndex,
+                fileBytes,
+                inUseBytes,
+                quotaBytes,
+                0,
+                null);
     }
 
     /** A copy with this status of its autopilot. */
@@ -51,6 +64,7 @@ public record Sample(
                 fileBytes,
                 inUseBytes,
                 quotaBytes,
+                revision,
                 other);
     }
 

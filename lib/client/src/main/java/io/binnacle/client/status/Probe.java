@@ -29,6 +29,7 @@ import java.security.cert.X509Certificate;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,8 @@ final class Probe implements AutoCloseable {
 
     private static final Pattern DIAL_ERROR = Pattern.compile(
             "latest balancer error: connection error: desc = \"(?:transport: (?:Error while dialing: )?)?(.*)\"");
+    private static final String TIMED_OUT = "timed out";
+    private static final long CONNECT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
     private static final Set<Code> REFUSALS =
             Set.of(Code.UNAUTHENTICATED, Code.PERMISSION_DENIED, Code.INVALID_ARGUMENT);
 
@@ -55,6 +58,7 @@ final class Probe implements AutoCloseable {
     private @Nullable StatusResponse status;
     private @Nullable MemberListResponse list;
     private boolean committed;
+    private boolean mute;
     private @Nullable RpcFailure failure;
 
     /** Prepares for one endpoint, without connecting. */
@@ -87,13 +91,23 @@ final class Probe implements AutoCloseable {
             if (scrape == null && DIAL_ERROR.matcher(failed.description()).matches()) {
                 readMetricsOfShedding(Math.min(reachNanos, left(deadline)));
             }
+            mute = memberId() == 0
+                    && error().equals(TIMED_OUT)
+                    && Surveyor.isOpen(endpoint(), Math.min(reachNanos, CONNECT_NANOS_MAX));
         }
     }
 
-    /** A member whose disk has stalled or is damaged takes no gRPC, but still serves its metrics. */
+    /** Whether the port takes connections and answers nothing, as that of a member which has not found a quorum yet. */
+    boolean isMute() {
+        return mute;
+    }
+
+    /** A member that waits, is damaged or has a stalled disk may take no gRPC, but still serves its metrics. */
     private void readMetricsOfShedding(long nanos) throws InterruptedException {
         readMetrics(nanos);
-        if (scrape != null && !scrape.vitals().shedsClients()) scrape = null;
+        if (scrape != null
+                && !scrape.vitals().shedsClients()
+                && scrape.waitsFor().isEmpty()) scrape = null;
     }
 
     /**
@@ -217,6 +231,7 @@ final class Probe implements AutoCloseable {
                 status.getDbSize(),
                 status.getDbSizeInUse(),
                 scraped == null ? Math.max(0, status.getDbSizeQuota()) : scraped.quotaBytes(),
+                status.getHeader().getRevision(),
                 scraped == null ? null : autopilot);
     }
 
@@ -231,9 +246,10 @@ final class Probe implements AutoCloseable {
     /** Why it told no more, and what to try; empty if it told all. */
     String error() {
         if (failure == null) return "";
+        if (scrape != null && !scrape.waitsFor().isEmpty()) return scrape.waitsFor();
         Matcher dial = DIAL_ERROR.matcher(failure.description());
         if (dial.matches()) return dial.group(1) + "; " + failure.hint();
-        if (failure.code() == Code.DEADLINE_EXCEEDED) return "timed out";
+        if (failure.code() == Code.DEADLINE_EXCEEDED) return TIMED_OUT;
         if (!failure.is("etcdserver: user name is empty")) return failure.text();
         return config.credentials().login()
                 ? "authentication is on, and a login needs a quorum"

@@ -61,6 +61,11 @@ public final class Scrape {
         return ID.matcher(id).matches() ? Long.parseUnsignedLong(id, 16) : 0;
     }
 
+    /** What holds the member back at its start; empty if nothing does. */
+    String waitsFor() {
+        return info("binnacle_waiting", "reason");
+    }
+
     boolean learner() {
         return gauge("etcd_server_is_learner") == 1;
     }

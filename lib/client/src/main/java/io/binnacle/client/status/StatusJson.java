@@ -28,9 +28,9 @@ public final class StatusJson {
                 .toString();
     }
 
-    /** The object of its status, with the checkup's verdict and findings and some more fields. */
-    public static String of(Checkup checkup) {
-        JsonWriter json = begin(checkup.status(), checkup.verdict(), checkup.findings(), checkup);
+    /** The object of its status, with the checkup's verdict, these findings and some more fields. */
+    public static String of(Checkup checkup, List<Finding> findings) {
+        JsonWriter json = begin(checkup.status(), checkup.verdict(), findings, checkup);
         Trend trend = checkup.trend().orElse(null);
         if (trend == null) {
             json.field("trend", null);

@@ -13,6 +13,7 @@ import io.binnacle.client.etcd.ClientConfig;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -215,12 +217,10 @@ final class Survey implements AutoCloseable {
                 gaps.add(new Finding(verdict, "endpoint", "no status from " + probe.endpoint() + ": " + probe.error()));
             } else if (answered().noneMatch(probe::equals)
                     || members.stream().noneMatch(each -> each.id() == probe.memberId())) {
-                gaps.add(new Finding(
-                        Verdict.UNKNOWN,
-                        "endpoint",
-                        probe.endpoint() + " is not of this cluster: " + stranger(probe) + ". Check --endpoints"));
+                gaps.add(foreign(probe, members));
             }
         }
+        if (members.isEmpty() && given.stream().anyMatch(Probe::isMute)) gaps.add(unstarted());
         if (listed().isEmpty() && !members.isEmpty()) {
             boolean learners = members.stream().allMatch(MemberStatus::learner);
             gaps.add(new Finding(
@@ -230,5 +230,31 @@ final class Survey implements AutoCloseable {
                             + (learners ? ". Add a voter to --endpoints" : "")));
         }
         return gaps;
+    }
+
+    /** Two clusters that list the same address were one. Otherwise the endpoint is a slip. */
+    private Finding foreign(Probe probe, List<MemberStatus> members) {
+        String text = probe.endpoint() + " is not of this cluster: " + stranger(probe);
+        boolean related = probe.members().stream()
+                .anyMatch(theirs -> members.stream()
+                        .anyMatch(ours -> !Collections.disjoint(ours.peerUrls(), theirs.getPeerURLsList())));
+        boolean split =
+                related && probe.state() == State.HEALTHY && members.stream().anyMatch(MemberStatus::commits);
+        return split
+                ? new Finding(Verdict.CRITICAL, "leaders", text + ". Both take writes: stop the one that is not wanted")
+                : new Finding(Verdict.UNKNOWN, "endpoint", text + ". Check --endpoints");
+    }
+
+    /** One such endpoint may be a member that is merely cut off from the others. */
+    private Finding unstarted() {
+        String mute = given.stream().filter(Probe::isMute).map(Probe::endpoint).collect(Collectors.joining(", "));
+        return new Finding(
+                given.size() > 1 ? Verdict.CRITICAL : Verdict.UNKNOWN,
+                "quorum",
+                "connections to " + mute
+                        + " open, but get no answer. A member does that from its start until it finds a quorum. Bring"
+                        + " back a majority of the voters. Only if they are lost for good, recover from a survivor's"
+                        + " directory",
+                "binnacle recover --data-dir=DIRECTORY");
     }
 }

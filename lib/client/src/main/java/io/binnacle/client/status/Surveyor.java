@@ -9,15 +9,20 @@ import io.binnacle.base.status.MemberStatus;
 import io.binnacle.base.status.Sample;
 import io.binnacle.base.status.Space;
 import io.binnacle.client.ChannelSettings;
+import io.binnacle.client.Endpoint;
 import io.binnacle.client.HttpPage;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.client.etcd.RpcFailure;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,5 +126,18 @@ public record Surveyor(ClientConfig config, Transports transports, Console conso
 
     ChannelSettings transport(String endpoint) throws CommandFailure {
         return transports.of(config.at(List.of(endpoint)), console);
+    }
+
+    /** Whether the port of this URL takes a connection within the given time. */
+    public static boolean isOpen(String url, long nanos) {
+        Endpoint endpoint = Endpoint.of(url);
+        if (endpoint.socketFile()) return false;
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            int millis = Math.clamp(TimeUnit.NANOSECONDS.toMillis(nanos), 1, Integer.MAX_VALUE);
+            socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), millis);
+            return true;
+        } catch (IOException closed) {
+            return false;
+        }
     }
 }

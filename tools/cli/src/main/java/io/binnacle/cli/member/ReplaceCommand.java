@@ -15,6 +15,7 @@ import io.binnacle.base.status.ClusterStatus;
 import io.binnacle.base.status.MemberStatus;
 import io.binnacle.base.url.UrlCheck;
 import io.binnacle.cli.status.Examination;
+import io.binnacle.cli.status.PastedFlags;
 import io.binnacle.client.Code;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.Rpc;
@@ -116,7 +117,7 @@ public final class ReplaceCommand {
             switch (change) {
                 case Step.Remove(MemberStatus old) -> {
                     // The cluster is about to forget the URLs, so they are printed first.
-                    if (said.isEmpty()) say("If this is interrupted, go on with: " + replacement.command());
+                    if (said.isEmpty()) say("If this is interrupted, go on with: " + resumption());
                     client.unary(
                             Rpc.memberRemove(),
                             MemberRemoveRequest.newBuilder().setID(old.id()).build(),
@@ -169,7 +170,11 @@ public final class ReplaceCommand {
     }
 
     private CommandFailure unfinished(String reason) {
-        return CommandFailure.of(1, printable(reason + ". To go on: " + replacement.command()));
+        return CommandFailure.of(1, printable(reason + ". To go on: " + resumption()));
+    }
+
+    private String resumption() {
+        return new PastedFlags(call).apply(replacement.command());
     }
 
     /** Prints lines, unless they were the last that it printed. */

@@ -3,18 +3,12 @@ package io.binnacle.cli.recover;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.status.ClusterStatus;
 import io.binnacle.base.status.MemberStatus;
-import io.binnacle.client.Endpoint;
 import io.binnacle.client.status.Surveyor;
 import io.binnacle.member.apply.Member;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 
 /**
  * What is heard of a survivor's peers.
@@ -39,7 +33,7 @@ record SignsOfLife(boolean quorum, Set<Long> running, Set<Long> listening) {
         for (Member member : survivor.others()) {
             ids.add(member.id());
             all.addAll(member.clientUrls());
-            if (peerPorts && member.peerUrls().stream().anyMatch(url -> isOpen(url, surveyor.reachNanos()))) {
+            if (peerPorts && member.peerUrls().stream().anyMatch(url -> Surveyor.isOpen(url, surveyor.reachNanos()))) {
                 listening.add(member.id());
             }
         }
@@ -56,17 +50,5 @@ record SignsOfLife(boolean quorum, Set<Long> running, Set<Long> listening) {
             quorum |= member.commits() || member.state() == MemberStatus.State.UNCHECKED;
         }
         return new SignsOfLife(quorum, running, listening);
-    }
-
-    private static boolean isOpen(String url, long nanos) {
-        Endpoint endpoint = Endpoint.of(url);
-        if (endpoint.socketFile()) return false;
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            int millis = Math.clamp(TimeUnit.NANOSECONDS.toMillis(nanos), 1, Integer.MAX_VALUE);
-            socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), millis);
-            return true;
-        } catch (IOException closed) {
-            return false;
-        }
     }
 }

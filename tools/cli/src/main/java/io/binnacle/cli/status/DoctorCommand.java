@@ -6,6 +6,7 @@ import io.binnacle.base.command.Flag;
 import io.binnacle.base.command.FlagType;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.status.Checkup;
+import io.binnacle.base.status.Finding;
 import io.binnacle.client.status.StatusJson;
 import io.binnacle.client.status.Surveyor;
 import io.binnacle.etcdctl.ConnectionFlags;
@@ -45,7 +46,11 @@ public final class DoctorCommand {
             Surveyor surveyor = patient.hasty();
             List<String> writers = call.flags().strings("backup-metrics");
             Checkup checkup = surveyor.checkup(observe, writers.isEmpty() ? null : surveyor.backup(writers));
-            call.out().print(json ? StatusJson.of(checkup) + "\n" : DoctorText.of(checkup));
+            PastedFlags pasted = new PastedFlags(call);
+            List<Finding> findings = checkup.findings().stream()
+                    .map(each -> each.withCure(pasted))
+                    .toList();
+            call.out().print(json ? StatusJson.of(checkup, findings) + "\n" : DoctorText.of(checkup, findings));
             return checkup.verdict();
         });
     }

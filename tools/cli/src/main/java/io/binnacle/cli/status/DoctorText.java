@@ -32,19 +32,19 @@ final class DoctorText {
         this.status = checkup.status();
     }
 
-    static String of(Checkup checkup) {
+    static String of(Checkup checkup, List<Finding> findings) {
         DoctorText report = new DoctorText(checkup);
         report.text
                 .append(StatusText.summary(checkup.status(), checkup.verdict()))
                 .append('\n');
-        report.findings();
+        report.findings(findings);
         checkup.fullest().map(MemberStatus::sample).ifPresent(report::figures);
         return report.text.toString();
     }
 
-    private void findings() {
+    private void findings(List<Finding> findings) {
         Set<String> given = new HashSet<>();
-        for (Finding finding : checkup.findings()) {
+        for (Finding finding : findings) {
             String word = finding.verdict() == Verdict.HEALTHY ? "note" : Words.of(finding.verdict());
             text.append("\n" + word + ": " + printable(finding.text()) + "\n");
             if (given.containsAll(finding.cure())) continue; // one cure often serves several findings

@@ -7,10 +7,12 @@ import io.binnacle.base.status.Backup;
 import io.binnacle.base.status.Certificate;
 import io.binnacle.base.status.Checkup;
 import io.binnacle.base.status.ClusterStatus;
+import io.binnacle.base.status.Finding;
 import io.binnacle.base.status.MemberStatus;
 import io.binnacle.base.status.MemberStatus.State;
 import io.binnacle.base.status.Sample;
 import io.binnacle.base.status.Space;
+import io.binnacle.base.status.Verdict;
 import io.binnacle.client.status.StatusJson;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +51,8 @@ class StatusFormatsTest {
             │             │       b │                      │           │
             └─────────────┴─────────┴──────────────────────┴───────────┘
             degraded: alarm 7
-            degraded: "b\\x1b does not answer at b:1: timed out"
+            degraded: "b\\x1b does not answer at b:1: timed out. \
+            Start it, and read its log. Replace it only if it is lost"
             """);
     }
 
@@ -69,18 +72,27 @@ class StatusFormatsTest {
     }
 
     @Test
-    void theDoctorGivesEachCureAndLeavesNoneToPasteThatHasControlCharacters() {
+    void theDoctorLeavesNoCureToPasteThatHasControlCharacters() {
+        var finding = new Finding(Verdict.DEGRADED, "member", "down", "binnacle member replace 'b\u001b'");
+
+        assertThat(DoctorText.of(new Checkup(STATUS, null, List.of(), null), List.of(finding)))
+                .contains("    # \"binnacle member replace 'b\\x1b'\"\n");
+    }
+
+    @Test
+    void theDoctorGivesEachCure() {
         List<Space.Prefix> prefixes = List.of(new Space.Prefix("/a/", 2, 200, 0, false));
         Checkup checkup = new Checkup(STATUS, null, prefixes, new Backup("c:1", Duration.ofMinutes(3), ""));
 
-        assertThat(DoctorText.of(checkup)).isEqualTo("""
+        assertThat(DoctorText.of(checkup, checkup.findings())).isEqualTo("""
             The cluster is degraded. Voters serving: 1 of 1, and none may fail.
 
             degraded: alarm 7
                 etcdctl alarm disarm
 
-            degraded: "b\\x1b does not answer at b:1: timed out"
-                # "binnacle member replace 'b\\x1b'"
+            degraded: "b\\x1b does not answer at b:1: timed out. \
+            Start it, and read its log. Replace it only if it is lost"
+                binnacle member replace b
 
             note: no voter may fail: it takes three to outlive one. Add members
                 binnacle member replace NEW_NAME --peer-urls=URL
@@ -95,7 +107,7 @@ class StatusFormatsTest {
             certificates  the first to expire is CN=a, at 2031-01-01T00:00:00Z
             backup        3 minutes old
             """);
-        assertThat(StatusJson.of(checkup)).endsWith("""
+        assertThat(StatusJson.of(checkup, checkup.findings())).endsWith("""
             "trend":null,"prefixes":[{"name":"/a/","keys":2,"bytes":200,"refused":false}],\
             "backup":{"source":"c:1","ageSeconds":180,"problem":""}}\
             """);
@@ -114,8 +126,9 @@ class StatusFormatsTest {
             "certificates":[{"subject":"CN=a","notBefore":"1970-01-01T00:00:00Z","notAfter":"2031-01-01T00:00:00Z",\
             "state":"valid","holders":["a","b"]}],\
             "findings":[{"verdict":"degraded","text":"alarm 7","check":"alarm","cure":["etcdctl alarm disarm"]},\
-            {"verdict":"degraded","text":"b\\u001b does not answer at b:1: timed out","check":"member",\
-            "cure":["binnacle member replace 'b\\u001b'"]}]}\
+            {"verdict":"degraded","text":"b\\u001b does not answer at b:1: timed out. \
+            Start it, and read its log. Replace it only if it is lost","check":"member",\
+            "cure":["binnacle member replace b"]}]}\
             """);
     }
 }
