@@ -64,6 +64,11 @@ public interface Disk {
      */
     long createdNanos(Path path) throws IOException;
 
+    /** How much more this process may write to the file system of a path. */
+    default long usableBytes(Path path) throws IOException {
+        return Long.MAX_VALUE;
+    }
+
     /** Names in a directory, sorted by their bytes. */
     List<String> list(Path directory) throws IOException;
 

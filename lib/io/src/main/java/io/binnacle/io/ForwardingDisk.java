@@ -45,6 +45,11 @@ public abstract class ForwardingDisk implements Disk {
     }
 
     @Override
+    public long usableBytes(Path path) throws IOException {
+        return disk.usableBytes(path);
+    }
+
+    @Override
     public List<String> list(Path directory) throws IOException {
         return disk.list(directory);
     }

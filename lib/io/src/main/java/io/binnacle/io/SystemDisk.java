@@ -125,6 +125,12 @@ public final class SystemDisk implements Disk {
     }
 
     @Override
+    public long usableBytes(Path path) {
+        boolean known = path.toFile().getTotalSpace() > 0; // some file systems report no sizes
+        return known ? path.toFile().getUsableSpace() : Long.MAX_VALUE;
+    }
+
+    @Override
     public long createdNanos(Path path) throws IOException {
         try {
             return Files.readAttributes(path, BasicFileAttributes.class)

@@ -28,6 +28,7 @@ public final class SimDisk implements Disk {
     private DiskFault.Plan plan = unused -> null;
     private LongConsumer delays = unused -> {};
     private long capacityBytes = Long.MAX_VALUE;
+    private long usableBytes = Long.MAX_VALUE;
     private long operations;
     private long filesCreated;
     private long generation;
@@ -176,6 +177,16 @@ public final class SimDisk implements Disk {
     public synchronized Object fileKey(Path path) throws IOException {
         running("stat " + path);
         return content(path, "stat");
+    }
+
+    /** Sets what {@link #usableBytes} reports. Writes fail only by a fault. */
+    public synchronized void reportUsable(long bytes) {
+        usableBytes = bytes;
+    }
+
+    @Override
+    public synchronized long usableBytes(Path path) {
+        return usableBytes;
     }
 
     @Override

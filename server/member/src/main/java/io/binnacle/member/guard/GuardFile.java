@@ -32,6 +32,7 @@ public final class GuardFile {
 
     private volatile Progress progress = Progress.NONE;
     private volatile boolean foundedAlone;
+    private volatile boolean agreed;
     private volatile long restore;
     private volatile boolean stale;
     private volatile String amnesia = "";
@@ -66,6 +67,7 @@ public final class GuardFile {
             amnesia = json.get("amnesia").text();
             loss = json.get("loss").fields().isEmpty() ? null : Loss.of(json.get("loss"));
             damage = json.get("damage").text();
+            agreed = json.get("agreed").isTrue();
             foundedAlone = json.get("foundedAlone").isTrue();
             restore = Objects.requireNonNullElse(json.get("restore").whole(), 0L);
             Progress known = Progress.of(json);
@@ -99,6 +101,16 @@ public final class GuardFile {
     public void damage(String reason) {
         damage = reason;
         save();
+    }
+
+    /** Whether the member once had the keys of all its peers. If not, a difference may be older than their copies. */
+    public boolean hasAgreed() {
+        return agreed;
+    }
+
+    /** Records that it has. The guard stores that within seconds. */
+    public void agreed() {
+        agreed = true;
     }
 
     /** Why this member must not use its id again; empty if it may. */
@@ -158,8 +170,8 @@ public final class GuardFile {
         stale = now;
     }
 
-    /** Whether {@link #save} has something to write. */
-    boolean isUnsaved() {
+    /** Whether the file on disk lacks some of this. */
+    public boolean isUnsaved() {
         return !stored.equals(fields());
     }
 
@@ -197,6 +209,7 @@ public final class GuardFile {
         JsonObject json = progress.addTo(new JsonObject().put("owner", owner));
         if (restore != 0) json.put("restore", restore);
         if (stale) json.put("copy", true);
+        if (agreed) json.put("agreed", true);
         if (foundedAlone) json.put("foundedAlone", true);
         if (!amnesia.isEmpty()) json.put("amnesia", amnesia);
         Loss found = loss;

@@ -3,6 +3,7 @@ package io.binnacle.member.repair;
 import io.binnacle.backend.Backend;
 import io.binnacle.backend.BoltBackend;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.command.HumanBytes;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
 import io.binnacle.bolt.BoltSnapshot;
@@ -87,8 +88,19 @@ final class DatabaseFetch {
         ask("POST", DatabaseDonor.OFFER, Metadata.EMPTY, answer -> poll(Offer.parse(answer.body())));
     }
 
-    private void poll(Offer offer) {
+    /** Why a database of this size must not be fetched; empty if it may. The log needs room for two more segments. */
+    static String lackOfRoom(LocalMember member, MemberWorld world, long databaseBytes) throws IOException {
+        Path directory = member.setup().storage().dataDir();
+        long neededBytes = databaseBytes + 2 * world.log().segmentBytes();
+        return world.disk().usableBytes(directory) >= neededBytes
+                ? ""
+                : "the disk of " + directory + " has less than " + HumanBytes.format(neededBytes) + " free";
+    }
+
+    private void poll(Offer offer) throws IOException {
         headers = headers.and(Metadata.of(DatabaseDonor.TRANSFER, Long.toString(offer.transfer())));
+        String lack = lackOfRoom(member, world, offer.lengthBytes());
+        if (!lack.isEmpty()) throw new IOException(lack);
         new HashPoll(member, calls)
                 .ask(
                         offer.members(),

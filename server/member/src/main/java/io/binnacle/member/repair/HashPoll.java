@@ -1,5 +1,6 @@
 package io.binnacle.member.repair;
 
+import io.binnacle.base.Bytes;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.cluster.Gathering;
@@ -16,8 +17,10 @@ import io.binnacle.rpc.Metadata;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the other members, etcd's too, for the hash of their keys. Thread-safe; the callback may run on any thread. */
@@ -39,11 +42,70 @@ final class HashPoll {
         return member.setup().timing().requestTimeoutNanos() + databaseBytes * NANOS_PER_BYTE;
     }
 
-    /** Passes on the usable answers, in the order of the members' ids. */
-    void ask(List<Member> members, long revision, long databaseBytes, Consumer<List<PeerHash>> then) {
-        List<Member> peers = members.stream()
+    /** What a peer can do for a repair. */
+    enum Role {
+        /** It runs etcd, or its autopilot is off. etcd ends no write while it hashes. */
+        ETCD,
+        /** It hashes beside its writes, but would not give its database. */
+        WITNESS,
+        /** It would give its database too. */
+        DONOR
+    }
+
+    /** Passes on the roles of the peers that answer. It asks each for a part of no transfer, which costs nothing. */
+    void roles(List<Member> members, Consumer<Map<Long, Role>> then) {
+        List<Member> peers = peers(members);
+        Map<Long, Role> roles = new ConcurrentHashMap<>();
+        Gathering gathering = new Gathering(peers.size(), () -> then.accept(roles));
+        Metadata headers = PeerGuard.headers(member.clusterId());
+        for (Member peer : peers) {
+            calls.call(
+                    peer.peerUrls(),
+                    "GET",
+                    DatabaseDonor.PART,
+                    headers,
+                    Bytes.EMPTY,
+                    timeoutNanos(member, 0),
+                    answer -> {
+                        if (answer instanceof PeerAnswer.Answered answered) {
+                            roles.put(peer.id(), role(peer, answered.status()));
+                        }
+                        gathering.arrived();
+                    });
+        }
+    }
+
+    private static Role role(Member peer, int status) {
+        if (status == 404) return Role.ETCD;
+        return status == 410 && !peer.learner() ? Role.DONOR : Role.WITNESS;
+    }
+
+    private List<Member> peers(List<Member> members) {
+        return members.stream()
                 .filter(each -> each.id() != member.id() && !each.peerUrls().isEmpty())
                 .toList();
+    }
+
+    /** Asks one member after the other, and passes on the usable answers behind the earlier ones. */
+    void askInTurn(
+            List<Member> members,
+            long revision,
+            long databaseBytes,
+            List<PeerHash> earlier,
+            Consumer<List<PeerHash>> then) {
+        if (members.isEmpty()) {
+            then.accept(earlier);
+            return;
+        }
+        ask(members.subList(0, 1), revision, databaseBytes, one -> {
+            List<PeerHash> all = Stream.concat(earlier.stream(), one.stream()).toList();
+            askInTurn(members.subList(1, members.size()), revision, databaseBytes, all, then);
+        });
+    }
+
+    /** Passes on the usable answers, in the order of the members' ids. */
+    void ask(List<Member> members, long revision, long databaseBytes, Consumer<List<PeerHash>> then) {
+        List<Member> peers = peers(members);
         Map<Long, PeerHash> answers = new ConcurrentSkipListMap<>(Long::compareUnsigned);
         Gathering gathering = new Gathering(peers.size(), () -> then.accept(List.copyOf(answers.values())));
         Metadata headers = PeerGuard.headers(member.clusterId()).and(Metadata.of(HashHttp.AUDIT, "true"));

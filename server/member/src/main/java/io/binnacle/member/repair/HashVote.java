@@ -57,6 +57,14 @@ record HashVote(List<Member> members, List<PeerHash> peers) {
         return new Finding(kind, own.keys().revision(), dissenters);
     }
 
+    /** Whether there are such voters, and each has this member's keys. */
+    boolean allAgree(Own own, Predicate<Member> which) {
+        long wanted = members.stream()
+                .filter(each -> !each.learner() && each.id() != own.id() && which.test(each))
+                .count();
+        return wanted > 0 && votes(peers, peer -> isSame(peer.keys(), own.keys())) >= wanted;
+    }
+
     /** Peers on one side agree with each other. Null if the peer's answer cannot be compared. */
     private static @Nullable Long side(Own own, PeerHash peer) {
         KeysHash theirs = peer.keys();

@@ -37,6 +37,7 @@ final class RepairPilot implements Pilot<Seen, Step> {
                 member.soundness().standsIn(),
                 audit.finding(),
                 audit.outvoted(),
+                audit.isRepairable(),
                 audit.isBlamed(),
                 checksAlarm,
                 fetches.state());

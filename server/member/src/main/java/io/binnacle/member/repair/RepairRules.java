@@ -32,6 +32,7 @@ final class RepairRules {
      * @param verdict why it refuses its clients; empty if it does not
      * @param standsIn whether it has no readable database
      * @param outvoted in how many rounds in a row
+     * @param repairable whether it once agreed with its peers, and has room and a donor
      * @param blamed whether a CORRUPT alarm names it
      * @param checksAlarm whether etcd's checks are on, which raise that alarm. If not, a person has raised it
      */
@@ -40,6 +41,7 @@ final class RepairRules {
             boolean standsIn,
             Finding finding,
             int outvoted,
+            boolean repairable,
             boolean blamed,
             boolean checksAlarm,
             Fetch fetch) {}
@@ -53,6 +55,7 @@ final class RepairRules {
         if (seen.fetch() == Fetch.RUNNING) return null;
         if (seen.fetch() == Fetch.READY) return new Step(Action.REPLACE_DATABASE, seen.verdict());
         if (outvoted && !fenced) {
+            if (!seen.repairable()) return null;
             String others = finding.dissenters().stream().map(Member::hex).collect(Collectors.joining(", "));
             return new Step(
                     Action.FENCE, "its keys differ at revision " + finding.revision() + " from those of " + others);

@@ -8,6 +8,7 @@ import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.autopilot.PilotDuty;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.cluster.PeerGuard;
+import io.binnacle.member.consensus.DatabaseMark;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.MemberWorld;
 import io.binnacle.member.consensus.Reopening;
@@ -31,9 +32,12 @@ public final class SelfRepair {
      *
      * @param checksAlarm whether etcd's own hash checks are on
      */
-    public SelfRepair(LocalMember member, MemberWorld world, PeerCalls calls, GuardFile file, boolean checksAlarm) {
+    public SelfRepair(LocalMember member, MemberWorld world, PeerCalls calls, GuardFile file, boolean checksAlarm)
+            throws IOException {
         this.member = member;
-        this.audit = new HashAudit(member, new HashPoll(member, calls), world.offload());
+        this.audit = new HashAudit(member, new HashPoll(member, calls), world, file);
+        if (member.consensus().admission().isBlank())
+            file.agreed(); // it begins with the same keys as its peers, or none
         this.donor = new DatabaseDonor(member, world.offload());
         Soundness soundness = member.soundness();
         if (!soundness.isWatched()) {
@@ -44,6 +48,10 @@ public final class SelfRepair {
             String reason = "its database is damaged; " + soundness.unreadable();
             member.autopilot().take(Action.FENCE, reason);
             file.damage(reason);
+            // The fault may have been the storage's, so the next start tries the file again, and stays fenced
+            // meanwhile.
+            if (!file.isUnsaved())
+                DatabaseMark.unreadable(world.disk(), member.setup()).clear();
         }
         soundness.fence(!file.damage().isEmpty());
         Fetches fetches = new Fetches(member, world, calls, audit.periodNanos());

@@ -67,9 +67,9 @@ class RepairRulesTest {
     void aMemberIsFencedOnlyWhenItIsOutvotedTwice() {
         Finding outvoted = new Finding(Kind.OUTVOTED, 9, List.of(1L, 2L));
 
-        assertThat(action(new Seen("", false, outvoted, 1, false, false, Fetch.POSSIBLE)))
+        assertThat(action(new Seen("", false, outvoted, 1, true, false, false, Fetch.POSSIBLE)))
                 .isEmpty();
-        assertThat(action(new Seen("", false, outvoted, 2, false, false, Fetch.POSSIBLE)))
+        assertThat(action(new Seen("", false, outvoted, 2, true, false, false, Fetch.POSSIBLE)))
                 .contains(Action.FENCE);
     }
 
@@ -78,11 +78,11 @@ class RepairRulesTest {
         Finding all = new Finding(Kind.CONFIRMED, 9, List.of());
         Finding most = new Finding(Kind.IN_MAJORITY, 9, List.of(1L));
 
-        assertThat(action(new Seen("", false, all, 0, true, true, Fetch.POSSIBLE)))
+        assertThat(action(new Seen("", false, all, 0, true, true, true, Fetch.POSSIBLE)))
                 .contains(Action.DISARM_CORRUPT);
-        assertThat(action(new Seen("", false, all, 0, true, false, Fetch.POSSIBLE)))
+        assertThat(action(new Seen("", false, all, 0, true, true, false, Fetch.POSSIBLE)))
                 .isEmpty();
-        assertThat(action(new Seen("", false, most, 0, true, true, Fetch.POSSIBLE)))
+        assertThat(action(new Seen("", false, most, 0, true, true, true, Fetch.POSSIBLE)))
                 .isEmpty();
     }
 

@@ -1,0 +1,90 @@
+package io.binnacle.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.base.Seed;
+import io.binnacle.sim.world.Host;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** A member stops serving for a repair only if the repair can succeed, and destroys no right value. */
+class RepairConditionsTest {
+
+    private static final long MANY_ROUNDS = 20 * Script.SECOND;
+
+    private final Rotten cluster = new Rotten(Seed.value(), 3, 10_000);
+    private final Script script = cluster.script;
+
+    RepairConditionsTest() throws IOException {}
+
+    @BeforeAll
+    static void quiet() {
+        Sim.quietLogs();
+    }
+
+    @Test
+    void aDifferenceThatIsOlderThanAnyAgreementIsLeftToAPerson() throws Exception {
+        Host victim = takeOver();
+        cluster.flipValues(victim, 0);
+
+        script.run(MANY_ROUNDS);
+
+        cluster.assertUntouched(script.hosts);
+    }
+
+    @Test
+    void aDirectoryThatWasTakenOverIsRepairedOnceAllHaveAgreed() throws Exception {
+        Host victim = takeOver();
+        script.run(MANY_ROUNDS);
+
+        cluster.flipValues(victim, 0);
+
+        cluster.awaitRepair(victim);
+    }
+
+    /** Restarts a follower without our own file, as on a directory that etcd has left. */
+    private Host takeOver() throws Exception {
+        Host host = script.follower();
+        host.stop();
+        host.disk().delete(Path.of("/d/data/member/guard.json"));
+        script.start(host);
+        return host;
+    }
+
+    @Test
+    void aMemberServesOnUntilItsDiskHasRoomForAnotherDatabase() {
+        Host victim = script.follower();
+        victim.disk().reportUsable(1000);
+        cluster.flipValues(victim, 0);
+        script.run(MANY_ROUNDS);
+        cluster.assertUntouched(script.hosts);
+
+        victim.disk().reportUsable(Long.MAX_VALUE);
+
+        cluster.awaitRepair(victim);
+    }
+
+    @Test
+    void aMajorityThatHasCondemnedSoundFilesServesOnThemAfterARestart() throws Exception {
+        List<Host> victims = cluster.others(script.leader());
+        for (Host host : victims) {
+            script.damaged.add(host);
+            script.member(host).soundness().unreadable("a passing fault of the storage");
+            host.stop();
+            script.start(host);
+        }
+        script.run(MANY_ROUNDS);
+        assertThat(victims).allMatch(Rotten::isFenced);
+
+        for (Host host : victims) {
+            host.stop();
+            script.start(host);
+        }
+
+        script.until("both serve", () -> victims.stream().noneMatch(Rotten::isFenced));
+        victims.forEach(cluster::assertKeys);
+    }
+}
