@@ -26,6 +26,10 @@ public final class Keyring {
     private static final Bytes ENCRYPTED = Bytes.utf8("k8s:enc:");
     private static final int LABEL_BYTES_MAX = 512;
     private static final Pattern LABEL = Pattern.compile("(k8s:enc:\\w+:v\\d+:[^:\\p{Cc}\ufffd]*):");
+    private static final Pattern LINE = Pattern.compile("yaml: (line \\d+)");
+    /** The API server still takes the older name. */
+    private static final List<String> KINDS = List.of("EncryptionConfiguration", "EncryptionConfig");
+
     private static final String SECRETBOX = "secretbox";
     private static final List<String> PROVIDERS = List.of("aescbc", "aesgcm", SECRETBOX);
     private static final int CBC_IV_BYTES = 16;
@@ -47,9 +51,11 @@ public final class Keyring {
         try {
             configuration = YamlValue.parse(TextFile.indented(file));
         } catch (YamlText.Malformed mayQuoteAKey) {
-            configuration = new YamlValue(null);
+            Matcher line = LINE.matcher(String.valueOf(mayQuoteAKey.getMessage()));
+            throw new IOException(file + " is no EncryptionConfiguration in YAML or JSON: it is malformed"
+                    + (line.find() ? " near " + line.group(1) : ""));
         }
-        if (!configuration.get("kind").text().equals("EncryptionConfiguration")) {
+        if (!KINDS.contains(configuration.get("kind").text())) {
             throw new IOException(file + " is no EncryptionConfiguration in YAML or JSON;"
                     + " give the file of the API server's --encryption-provider-config");
         }

@@ -80,7 +80,7 @@ public final class Times {
     private final Instant now;
     private final ZoneId local;
 
-    /** Takes the present, and the zone that a time without one is offered in beside UTC. */
+    /** Takes the present and this machine's zone, which decides first what an abbreviation means. */
     public Times(Instant now, ZoneId local) {
         this.now = now;
         this.local = local;
@@ -137,7 +137,8 @@ public final class Times {
                                     ? ", which is also this machine's zone"
                                     : ", or " + written(here, offset) + " for this machine's zone, " + local));
         }
-        ZoneId zone = Zones.find(name);
+        ZoneOffset own = Zones.inZone(name, local, onDay(date, clock, local));
+        ZoneId zone = own == null ? Zones.find(name) : own;
         if (zone == null) {
             throw new Unclear(text, "has no zone that is known and unambiguous: write an offset, such as +02:00");
         }

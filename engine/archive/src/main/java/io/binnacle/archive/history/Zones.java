@@ -1,9 +1,12 @@
 package io.binnacle.archive.history;
 
+import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TimeZone;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,6 +31,21 @@ final class Zones {
             .collect(Collectors.toUnmodifiableMap(zone -> zone[0], zone -> ZoneOffset.of(zone[1])));
 
     private Zones() {}
+
+    /**
+     * The offset that an abbreviation stands for in this zone, as {@code date} prints it there; null if the zone has no
+     * such name at that time.
+     */
+    static @Nullable ZoneOffset inZone(String name, ZoneId zone, LocalDateTime time) {
+        TimeZone names = TimeZone.getTimeZone(zone);
+        List<ZoneOffset> offsets = zone.getRules().getValidOffsets(time).stream()
+                .filter(offset -> {
+                    boolean summer = zone.getRules().isDaylightSavings(time.toInstant(offset));
+                    return name.equalsIgnoreCase(names.getDisplayName(summer, TimeZone.SHORT, Locale.US));
+                })
+                .toList();
+        return offsets.size() == 1 ? offsets.getFirst() : null;
+    }
 
     /** Null for a name that is unknown or ambiguous. */
     static @Nullable ZoneId find(String name) {

@@ -9,6 +9,8 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class TimesTest {
     private static final Instant NOW = Instant.parse("2026-12-26T14:00:00Z");
@@ -103,5 +105,21 @@ final class TimesTest {
                 "1m".repeat(10_000))) {
             assertThatThrownBy(() -> times.parse(text)).as(text).isInstanceOf(Times.Unclear.class);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Asia/Manila, PST, 04:00",
+        "Asia/Shanghai, CST, 04:00",
+        "America/Chicago, CST, 18:00",
+        "Asia/Kolkata, IST, 06:30",
+        "Asia/Jerusalem, IST, 10:00",
+        "Europe/Berlin, PST, 20:00",
+        "Europe/Berlin, CEST, 10:00"
+    })
+    void theMachinesZoneDecidesFirstWhatAnAbbreviationMeans(ZoneId machine, String name, String utc)
+            throws Times.Unclear {
+        assertThat(new Times(NOW, machine).parse("Fri Dec 25 12:00:00 " + name + " 2026"))
+                .isEqualTo("2026-12-25T" + utc + ":00Z");
     }
 }

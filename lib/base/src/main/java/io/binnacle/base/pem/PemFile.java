@@ -59,6 +59,15 @@ public final class PemFile {
         return blocks(text).stream().map(Block::label).toList();
     }
 
+    /** The revocation lists in the input, in DER; empty if it has none, or is still being written. */
+    public static List<Bytes> revocationLists(Bytes text) {
+        if (endsInsideBlock(text)) return List.of();
+        return blocks(text).stream()
+                .filter(block -> block.label().equals("X509 CRL"))
+                .map(Block::der)
+                .toList();
+    }
+
     /** Whether the last block has no end, as in a file that is still being written. */
     static boolean endsInsideBlock(Bytes text) {
         String latin = latin(text);

@@ -3,6 +3,7 @@ package io.binnacle.rpc.netty;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.pem.CertifiedKey;
 import io.binnacle.base.pem.Der;
+import io.binnacle.base.pem.PemFile;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -13,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Checks certificates against a revocation list, a DER file (RFC 5280 §5.1). As in etcd, only serial numbers are
+ * Checks certificates against revocation lists in DER or PEM (RFC 5280 §5.1). As in etcd, only serial numbers are
  * compared; the list's issuer, signature, dates and extensions are ignored. Pure functions apart from reading the file.
  */
 public final class Revocations {
@@ -31,7 +32,10 @@ public final class Revocations {
      */
     static String find(Path file, List<X509Certificate> presented) {
         try {
-            Set<BigInteger> revoked = serials(CertifiedKey.read(file));
+            Bytes content = CertifiedKey.read(file);
+            List<Bytes> lists = PemFile.revocationLists(content);
+            Set<BigInteger> revoked = new HashSet<>();
+            for (Bytes der : lists.isEmpty() ? List.of(content) : lists) revoked.addAll(serials(der));
             for (X509Certificate certificate : presented) {
                 if (!revoked.contains(certificate.getSerialNumber())) continue;
                 String serial = certificate.getSerialNumber().toString(16); // printed as whole bytes

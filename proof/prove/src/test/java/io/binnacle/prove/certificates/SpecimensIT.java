@@ -227,7 +227,7 @@ final class SpecimensIT {
     }
 
     @Test
-    void revocationListsAreReadAsByEtcd() throws Exception {
+    void revocationListsAreReadAsByEtcdAndAlsoInPem() throws Exception {
         OpenSsl openssl = specimens.openssl;
         Issued root = specimens.root;
         Issued lost = specimens.under(root);
@@ -240,7 +240,8 @@ final class SpecimensIT {
                 new Listed("no entries", der(openssl.revoking(root, "")), true, true),
                 new Listed("stale", der(openssl.revoking(root, stale, lost)), false, true),
                 new Listed("of a nameless stranger", der(openssl.revoking(stranger, "", lost)), false, true),
-                new Listed("PEM", Bytes.utf8(usual), false, false),
+                new Listed("PEM", Bytes.utf8(usual), false, true),
+                new Listed("PEM, cut short", Bytes.utf8(usual + usual.substring(0, 100)), false, false),
                 new Listed("cut short", der(usual).slice(0, 100), false, false),
                 new Listed("a certificate", der(lost.certificate()), false, false),
                 new Listed("an empty file", Bytes.EMPTY, false, false));
@@ -252,13 +253,14 @@ final class SpecimensIT {
             try (ServerProcess process =
                     member.launch(server(ours), "--client-crl-file=" + file, "--peer-crl-file=" + file)) {
                 awaitServing(process);
-                if (ours) assertThat(process.log().lines()).anyMatch(line -> line.contains("must be a DER file"));
+                if (ours)
+                    assertThat(process.log().lines()).anyMatch(line -> line.contains("must be a DER or PEM file"));
                 for (Listed each : lists) {
                     Files.write(file, each.file.toByteArray());
                     for (int port : List.of(member.clientPort(), member.peerPort())) {
                         softly.assertThat(List.of(admits(named, port), admits(other, port)))
                                 .as("%s, ours: %s", each.name, ours)
-                                .containsExactly(each.named, each.other);
+                                .containsExactly(each.named, each.other && (ours || !each.name.equals("PEM")));
                     }
                 }
             }

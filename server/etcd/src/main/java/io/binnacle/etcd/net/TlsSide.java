@@ -280,7 +280,7 @@ public final class TlsSide {
         LOG.atWarn()
                 .addKeyValue("file", flags.revocations())
                 .addKeyValue("error", flaw)
-                .log("the revocation list must be a DER file; until it is, all certificates are refused");
+                .log("the revocation list must be a DER or PEM file; until it is, all certificates are refused");
     }
 
     private void refused(String remote, String serverName, List<X509Certificate> presented, String why) {

@@ -123,7 +123,7 @@ public enum StoreFlags {
         if (provider == null) {
             refuseBucketFlags(values);
             opener = mustExist -> {
-                Path folder = url == null ? underHome(values, console, container) : console.file(container);
+                Path folder = url == null ? underHome(values, console, container) : StoreUrl.folder(container, console);
                 return open(folder, prefix, mustExist || (this == SOURCE && url != null));
             };
         } else {

@@ -1,10 +1,14 @@
 package io.binnacle.etcdbrctl.store;
 
 import io.binnacle.base.command.CommandFailure;
+import io.binnacle.base.command.Console;
 import io.binnacle.cloud.Provider;
 import io.binnacle.etcdbrctl.cli.Options;
+import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -22,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 record StoreUrl(@Nullable Provider provider, String container, String path, String endpoint) {
     private static final Pattern SCHEME = Pattern.compile("(?s)([A-Za-z][A-Za-z0-9+.-]*):(//)?(.*)");
     private static final Pattern AZURE_HOST = Pattern.compile("[a-z0-9]+\\.blob\\.core\\.[a-z.]+");
+    /** What a shell, scp or Windows would read otherwise: {@code ~/a}, {@code $HOME/a}, {@code host:/a}, quotes. */
+    private static final Pattern NOT_PLAIN = Pattern.compile("[~$%\"'\\\\\\s]|[^/]*:");
     /** Each provider's name is a scheme too. */
     private static final Map<String, Provider> OTHER_SCHEMES =
             Map.of("gs", Provider.GCS, "az", Provider.ABS, "azure", Provider.ABS, "azblob", Provider.ABS);
@@ -31,6 +37,17 @@ record StoreUrl(@Nullable Provider provider, String container, String path, Stri
         Matcher url = SCHEME.matcher(text);
         if (!url.matches()) return false;
         return url.group(2) != null || url.group(1).matches("(?i)file|https?") || provider(url.group(1)) != null;
+    }
+
+    /** The folder with this name. One that does not look like a local path is used only if it exists already. */
+    static Path folder(String name, Console console) throws IOException {
+        Path folder = console.file(name);
+        if (Path.of(name).isAbsolute() || !NOT_PLAIN.matcher(name).lookingAt() || Files.exists(folder)) return folder;
+        String home = console.environment().getOrDefault("HOME", "");
+        if (!home.isEmpty() && (name + "/").startsWith("~/")) return console.file(home + name.substring(1));
+        throw new IOException(
+                "the store's name does not look like a local folder: write its full path, mount a remote folder first,"
+                        + " or begin with ./ if it is meant as it stands");
     }
 
     private static @Nullable Provider provider(String scheme) {

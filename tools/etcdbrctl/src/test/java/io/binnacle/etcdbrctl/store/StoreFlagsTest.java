@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class StoreFlagsTest {
     @TempDir
@@ -49,6 +50,7 @@ final class StoreFlagsTest {
         "SOURCE, --storage-provider=Local --store-prefix=a, home/old/a, true",
         "SOURCE, --storage-provider=S3 --source-store-folder=here, here, true",
         "PRIMARY, --store=here/./s3:x --storage-provider=local, here/./s3:x, true",
+        "PRIMARY, --store=~/backups, home/backups, true",
         "SOURCE, --store=s3://b/p --source-store=here, here, true",
         "SECONDARY, --secondary-store=file:///a%20b/ --secondary-store-prefix=c, /a b/c, true",
         "SECONDARY, --storage-provider=Local --store-prefix=a, home/default.bkp, false"
@@ -165,5 +167,17 @@ final class StoreFlagsTest {
         Files.createDirectory(folder.resolve("b/p"));
         settings.openExisting().close();
         assertThatThrownBy(read(StoreFlags.SOURCE, "--source-store=typo")::open).hasMessageContaining("does not exist");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"host:/backups", "me@host:backups", "~me/backups", "~/backups", "$HOME/b", "C:\\b", "'/b'"})
+    void whatIsNoPlainPathIsAFolderOnlyIfThatExists(String name) throws Exception {
+        StoreSettings settings = read(StoreFlags.PRIMARY, "--store=" + name);
+        assertThatThrownBy(settings::open).hasMessageContaining("does not look like a local folder");
+
+        Path existing = Files.createDirectories(folder.resolve(name));
+        try (ObjectStore store = settings.open()) {
+            assertThat(store.location()).isEqualTo(existing.toString());
+        }
     }
 }
