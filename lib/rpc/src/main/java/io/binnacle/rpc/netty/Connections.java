@@ -228,7 +228,8 @@ final class Connections {
     /** Closes every socket without a last word. */
     void abort() {
         draining = true;
-        for (Channel channel : open.keySet()) channel.eventLoop().execute(() -> cut(channel));
+        // Responses travel through the loop's own queue, and would overtake a task in Netty's.
+        for (Channel channel : open.keySet()) loops.of(channel.eventLoop()).execute(() -> cut(channel));
     }
 
     /** Closes a socket behind the back of its handlers, which would say goodbye. */
