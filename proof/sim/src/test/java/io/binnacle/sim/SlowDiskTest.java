@@ -140,10 +140,12 @@ class SlowDiskTest {
 
         follower.kill(true);
         follower.disk().faults(_ -> null);
+        leader.kill(false);
         script.start(follower);
-        script.run(SECOND);
 
+        script.until("its vote elects a leader", script.member(follower)::isReady);
         assertThat(script.deaths).isEmpty();
+        script.start(leader);
         script.converged();
     }
 

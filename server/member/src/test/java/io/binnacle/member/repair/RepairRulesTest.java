@@ -31,7 +31,6 @@ class RepairRulesTest {
         "A - -, UNCLEAR",
         "A B B, OUTVOTED",
         "A B Be, OUTVOTED",
-        "A Be Be, DISPUTED",
         "A B Bs, DISPUTED",
         "As A B, DISPUTED",
         "As As A, CONFIRMED",
@@ -84,6 +83,11 @@ class RepairRulesTest {
                 .isEmpty();
         assertThat(action(new Seen("", false, most, 0, true, true, true, Fetch.POSSIBLE)))
                 .isEmpty();
+    }
+
+    @Test
+    void etcdMembersAloneOutvoteNobody() {
+        onlyAMajorityOfAllVotersDecides("A Be Be", Kind.DISPUTED);
     }
 
     private static Optional<Action> action(Seen seen) {
