@@ -32,6 +32,7 @@ import io.binnacle.prove.transcript.Replayer;
 import io.binnacle.prove.transcript.Report;
 import io.binnacle.prove.transcript.Scenario;
 import io.binnacle.prove.transcript.Selection;
+import io.binnacle.prove.twins.TwinsProof;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +68,7 @@ enum Proof {
     PARTITION(10, 1),
     KUBERNETES(KubernetesProof.SCENARIOS, 1),
     INCIDENTS(1, 1),
+    TWINS(200, 1),
     ROTATION(100, 100),
     BACKUP(1_000, 100);
 
@@ -110,6 +112,7 @@ enum Proof {
                 case TRANSCRIPTS -> transcripts(server, directory);
                 case CTL -> ctl(newer, server, directory);
                 case TOOLS -> tools(newer, server);
+                case TWINS -> new TwinsProof(server, newer, directory, seed).run();
                 case GOLDEN -> golden(newer, server, directory);
                 case DAMAGE -> damage(newer, server, directory);
                 case KILL -> new KillProof(server, directory, seed).run(count);

@@ -39,7 +39,7 @@ public final class Prove {
                 rolling (4 swaps of all members), partition (10 rounds of cut networks),
                 kubernetes (seeds 1 to 5: stacked, move, external, figures, watch progress),
                 rotation (100 new certificates), extremes (1000000 requests), backup (1000 restored revisions),
-                incidents (20 of them on both servers); without it, all
+                incidents (20 of them on both servers), twins (200 scripts of mishaps beside etcd); without it, all
           --ordinary-network runs in a separate network namespace, with 1,500-byte packets and small buffers
           --server etcd runs the proof on real etcd 3.7, to validate the proof itself
           --server slow delays the syncs of each of our members by 0 to 60 ms, anew every second

@@ -1,0 +1,124 @@
+package io.binnacle.prove.twins;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/** What operators do to directories and members. */
+final class DataMishaps {
+    /** Members tell each other of their progress every 2 s, and store that within 2 s. */
+    private static final int NOTICED_SECONDS = 5;
+
+    private DataMishaps() {}
+
+    /** Restores all hosts, at once or in turn beside the old members. */
+    static void restore(Site site, List<Host> order, SplittableRandom random) throws IOException, Site.Failed {
+        prepareRestore(site, order, random);
+        boolean inTurn = random.nextBoolean();
+        if (!inTurn) order.forEach(Host::kill);
+        for (Host host : order) {
+            site.restore(host);
+            if (inTurn) site.during(NOTICED_SECONDS, () -> {});
+        }
+    }
+
+    /** Restores two hosts. The third boots on its old data, and is restored later. */
+    static void oldMemberReturns(Site site, List<Host> order, SplittableRandom random) throws IOException, Site.Failed {
+        prepareRestore(site, order, random);
+        order.forEach(Host::kill);
+        List<Host> restored = order.subList(0, 2);
+        for (Host host : restored) site.restore(host);
+        site.observe("two are restored", restored);
+        order.getLast().start();
+        site.during(2 * NOTICED_SECONDS, () -> {});
+        site.observe("an old member runs", restored);
+        site.restore(order.getLast());
+    }
+
+    private static void prepareRestore(Site site, List<Host> order, SplittableRandom random) throws Site.Failed {
+        Set<String> saved = site.save(order.getFirst());
+        site.write(order.getFirst(), NOTICED_SECONDS);
+        site.owed.retainAll(saved);
+        if (random.nextInt(3) == 0) site.token = "token" + random.nextInt();
+    }
+
+    /** Puts some or all hosts back on images of different ages. The newest data starts first. */
+    static void rollBack(Site site, List<Host> order, SplittableRandom random) throws IOException, Site.Failed {
+        List<Host> victims = order.subList(0, Math.min(order.size(), random.nextInt(1, 5)));
+        boolean ofDisks = random.nextInt(4) > 0;
+        Set<String> kept = Set.of();
+        for (Host host : victims) {
+            kept = Set.copyOf(site.owed);
+            site.during(1, () -> {}); // a member may answer before its own log has the write
+            host.takeImage(ofDisks);
+            site.write(order.getLast(), NOTICED_SECONDS);
+        }
+        if (victims.size() > 1) site.owed.retainAll(kept);
+        order.forEach(Host::kill);
+        for (Host host : victims) host.revertToImage();
+        for (Host host : order.reversed()) {
+            host.start();
+            site.during(3, () -> {});
+        }
+    }
+
+    /** Runs a cluster of one, with its own name and token, at the address of a member that is down. */
+    static void reuseAddress(Site site, List<Host> order, SplittableRandom random) throws IOException, Site.Failed {
+        Host host = order.getFirst();
+        Set<String> kept = Set.copyOf(site.owed);
+        site.owed.clear();
+        host.start(
+                "--name=other",
+                "--data-dir=" + site.spare.data(),
+                "--initial-cluster=other=" + host.peerUrl(),
+                "--initial-cluster-token=other" + random.nextInt(),
+                "--initial-cluster-state=new");
+        site.observe("a stranger has the address", List.of(host));
+        site.owed.clear();
+        site.owed.addAll(kept);
+        host.start();
+        site.spare.wipe();
+    }
+
+    /** Runs an empty machine with a member's flags, while that member is restarted. */
+    static void cloneHost(Site site, List<Host> order, SplittableRandom random) throws IOException, Site.Failed {
+        Host original = order.getFirst();
+        site.spare.start(original.identity().toArray(String[]::new));
+        original.kill();
+        site.write(order.getLast(), random.nextInt(3, 12));
+        original.start();
+        site.observe("a clone runs", order);
+        site.spare.wipe();
+    }
+
+    /** Forces a cluster of one, perhaps beside the old members, and lets it grow again. */
+    static void force(Site site, List<Host> order, SplittableRandom random) throws IOException, Site.Failed {
+        Host survivor = order.getFirst();
+        Set<String> kept = Set.copyOf(site.owed);
+        site.write(survivor, 2);
+        site.owed.retainAll(kept); // it drops what it does not know to be committed
+        order.forEach(Host::kill);
+        survivor.start("--force-new-cluster");
+        site.observe("forced", List.of(survivor));
+        if (random.nextBoolean()) site.except(survivor).forEach(Host::start);
+        survivor.start();
+        site.observe("restarted without the flag", List.of(survivor));
+        site.except(survivor).forEach(Host::kill);
+        site.join(order.subList(0, 2));
+        site.join(order);
+    }
+
+    static void replaceInTurn(Site site, List<Host> order, SplittableRandom random) throws IOException, Site.Failed {
+        for (Host host : order.subList(0, random.nextInt(1, order.size() + 1))) {
+            String id = Long.toHexString(host.status().getHeader().getMemberId());
+            List<Host> cluster = new ArrayList<>(site.except(host));
+            host.kill();
+            site.observe(host.name + " is down", cluster);
+            site.etcdctl(cluster.getFirst(), "member", "remove", id);
+            cluster.add(host);
+            site.join(cluster);
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package io.binnacle.prove.twins;
+
+import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.base.Check;
+import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.process.Directories;
+import io.binnacle.prove.process.Repository;
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.ToolRun;
+import io.binnacle.prove.process.Waiting;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** A machine with an address, a disk and a supervisor that restarts its member. Not thread-safe. */
+final class Host implements AutoCloseable {
+    static final int QUOTA_BYTES = 16_000_000;
+
+    private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final String GUARD = "member/guard.json";
+
+    final String name;
+    private final Path directory;
+    private final ServerCommand server;
+    private final int clientPort = ServerSetup.freePort();
+    private final int peerPort = ServerSetup.freePort();
+    final EtcdClient client = EtcdClient.impatient(address(), Duration.ofSeconds(1));
+    private List<String> identity = List.of();
+    private @Nullable ServerProcess process;
+    private long launchedNanos;
+
+    Host(String name, Path directory, ServerCommand server) throws IOException {
+        this.name = name;
+        this.directory = Files.createDirectories(directory);
+        this.server = server.under(
+                Repository.root().resolve("proof/interop/slowsync").toString(),
+                directory.resolve("delay").toString());
+    }
+
+    String address() {
+        return ServerSetup.LOOPBACK + ":" + clientPort;
+    }
+
+    String peerUrl() {
+        return "http://" + ServerSetup.LOOPBACK + ":" + peerPort;
+    }
+
+    Path data() {
+        return directory.resolve("data");
+    }
+
+    /** The flags that both the server and a restore take. */
+    List<String> identity() {
+        return identity;
+    }
+
+    void configure(List<Host> cluster, String token) {
+        identity = List.of(
+                "--name=" + name,
+                "--initial-advertise-peer-urls=" + peerUrl(),
+                "--initial-cluster-token=" + token,
+                cluster.stream()
+                        .map(each -> each.name + "=" + each.peerUrl())
+                        .collect(Collectors.joining(",", "--initial-cluster=", "")));
+    }
+
+    /** Starts the member. The flags override its usual ones, until it is killed. */
+    void start(String... flags) {
+        List<String> all = new ArrayList<>(
+                List.of("--advertise-client-urls=http://" + address(), "--quota-backend-bytes=" + QUOTA_BYTES));
+        all.addAll(List.of(flags));
+        launch(new ServerSetup(data(), ServerSetup.LOOPBACK, clientPort, peerPort, identity, all));
+    }
+
+    private void launch(ServerSetup setup) {
+        kill();
+        launchedNanos = System.nanoTime();
+        process = ServerProcess.launch(server, setup);
+    }
+
+    void supervise() {
+        if (process != null && process.exit() != null && System.nanoTime() - launchedNanos > RESTART_NANOS) {
+            launch(process.setup());
+        }
+    }
+
+    boolean hasStartedSince(long nanos) {
+        return launchedNanos - nanos > 0;
+    }
+
+    void kill() {
+        if (process != null) process.kill();
+        process = null;
+    }
+
+    void wipe() throws IOException {
+        kill();
+        if (Files.exists(data())) Directories.delete(data());
+    }
+
+    /**
+     * Copies the data of the running member at one instant.
+     *
+     * @param ofDisk whether it keeps the times of creation, as a disk snapshot does. A hard link stands for that
+     */
+    void takeImage(boolean ofDisk) throws IOException {
+        String pid = Long.toString(Check.present(process).pid());
+        Path image = directory.resolve("image");
+        ToolRun.of(List.of("kill", "-STOP", pid)).output();
+        try {
+            Waiting.until(
+                    "the member to stop",
+                    Duration.ofSeconds(30),
+                    () -> ToolRun.of(List.of("ps", "-Lo", "state=", pid))
+                            .output()
+                            .lines()
+                            .allMatch("T"::equals));
+            ToolRun.of(List.of("cp", "-a", "--sparse=always", data().toString(), image.toString()))
+                    .output();
+            if (ofDisk && Files.deleteIfExists(image.resolve(GUARD))) {
+                Files.createLink(image.resolve(GUARD), data().resolve(GUARD));
+            }
+        } finally {
+            ToolRun.of(List.of("kill", "-CONT", pid)).output();
+        }
+    }
+
+    void revertToImage() throws IOException {
+        wipe();
+        Files.move(directory.resolve("image"), data());
+    }
+
+    void delaySyncs(Duration delay) throws IOException {
+        Path next = Files.writeString(directory.resolve("next"), Long.toString(delay.toNanos() / 1000));
+        Files.move(next, directory.resolve("delay"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    StatusResponse status() {
+        return EtcdClient.await("the status of " + name, client::status);
+    }
+
+    boolean leads() {
+        return client.status() instanceof Answer.Done<StatusResponse>(var status)
+                && status.getLeader() == status.getHeader().getMemberId();
+    }
+
+    String log() {
+        return process == null ? "" : process.log().tail(3);
+    }
+
+    @Override
+    public void close() {
+        kill();
+        client.close();
+    }
+}

@@ -1,0 +1,138 @@
+package io.binnacle.prove.twins;
+
+import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
+import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
+import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
+import io.binnacle.api.etcdserverpb.WatchCreateRequest;
+import io.binnacle.api.etcdserverpb.WatchRequest;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.process.Waiting;
+import io.binnacle.prove.wire.OpenCall;
+import io.binnacle.prove.wire.Outcome;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** What disks, a leader's death and a full quota do to running clients. */
+final class LoadMishaps {
+    private static final Duration STALL = Duration.ofMinutes(1);
+    private static final String LEASED = "leased";
+    private static final int PATIENT_WRITERS = 64;
+    private static final int VALUE_BYTES = 30_000;
+
+    private LoadMishaps() {}
+
+    /** A follower's disk stalls for longer than a lease lasts whose holder has only that endpoint. */
+    static void stallOne(Site site, List<Host> order, SplittableRandom random) throws IOException, Site.Failed {
+        Host leader = site.leader(order);
+        Host victim = site.except(leader).get(random.nextInt(2));
+        var renewal = LeaseKeepAliveRequest.newBuilder().setID(lease(victim, 8)).build();
+        OpenCall holder = victim.client.open("/etcdserverpb.Lease/LeaseKeepAlive");
+        site.during(1, () -> {}); // etcd renews nothing if the stall catches a commit of its database
+        victim.delaySyncs(STALL);
+        site.during(14, () -> {
+            site.put(leader);
+            holder.send(renewal.toByteArray());
+            holder.receive(Duration.ofSeconds(1));
+        });
+        holder.cancel();
+        victim.delaySyncs(Duration.ZERO);
+        site.observe("the renewed lease lives", isLeased(leader));
+    }
+
+    /** All disks stall, as on shared storage. No member could serve a watch better than another. */
+    static void stallAll(Site site, List<Host> order, SplittableRandom random) throws IOException, Site.Failed {
+        Host host = order.getFirst();
+        OpenCall watch = host.client.open("/etcdserverpb.Watch/Watch");
+        watch.send(WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(Kv.bytes("quiet")))
+                .build()
+                .toByteArray());
+        site.observe("the watch begins", watch.receive(Duration.ofSeconds(10)) instanceof Outcome.Message);
+        for (Host each : order) each.delaySyncs(STALL);
+        site.write(host, random.nextInt(6, 12));
+        for (Host each : order) each.delaySyncs(Duration.ZERO);
+        site.observe("the watch is open", watch.receive(Duration.ZERO) instanceof Outcome.Silence);
+        watch.cancel();
+    }
+
+    /** The leader's disk is slow for a while, and nobody renews a lease. */
+    static void slowLeader(Site site, List<Host> order, SplittableRandom random) throws IOException, Site.Failed {
+        Host leader = site.leader(order);
+        lease(leader, 14);
+        site.write(leader, 4);
+        leader.delaySyncs(Duration.ofMillis(random.nextInt(100, 200)));
+        site.write(leader, 8);
+        leader.delaySyncs(Duration.ZERO);
+        site.write(leader, 5);
+        site.observe("the abandoned lease has ended", !isLeased(leader));
+    }
+
+    /** The leader dies under writers that wait for the server's own timeout. */
+    static void killLeader(Site site, List<Host> order, SplittableRandom random) throws Site.Failed {
+        Host leader = site.leader(order);
+        List<Host> rest = site.except(leader);
+        Host through = rest.get(random.nextInt(2));
+        lease(through, 600);
+        site.write(through, 2);
+        try (EtcdClient patient = EtcdClient.impatient(through.address(), Duration.ofSeconds(20));
+                ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
+            patient.awaitReads();
+            leader.kill();
+            for (int writer = 0; writer < PATIENT_WRITERS; writer++) {
+                writers.execute(() -> patient.put(Kv.put("patient", "v").build()));
+            }
+            site.leader(rest);
+            site.observe("under a new leader", rest);
+        }
+        leader.start();
+    }
+
+    /** The store lives at 85 to 99% of its quota, through a restart, until the operator follows etcd's runbook. */
+    static void fill(Site site, List<Host> order, SplittableRandom random) throws Site.Failed {
+        Host host = order.getFirst();
+        String prefix = Site.PREFIX + "large";
+        long wantedBytes = Host.QUOTA_BYTES / 100L * random.nextInt(85, 100);
+        for (int number = 0;
+                number < Host.QUOTA_BYTES / VALUE_BYTES && host.status().getDbSize() < wantedBytes;
+                number++) {
+            host.client.put(Kv.put(prefix + number, "x".repeat(VALUE_BYTES)).build());
+            Waiting.pause(Duration.ofMillis(15)); // the size is that of the last commit
+        }
+        site.observe("nearly full", order);
+        order.forEach(Host::start);
+        site.observe("restarted", order);
+        site.write(host, 3);
+        site.observe("still nearly full", order);
+        site.etcdctl(host, "del", "--prefix", prefix);
+        site.etcdctl(
+                host,
+                "compaction",
+                "--physical",
+                Long.toString(host.status().getHeader().getRevision()));
+        site.etcdctl(host, "defrag", "--cluster");
+    }
+
+    /** Grants a lease, attaches a key, and returns its id. */
+    private static long lease(Host through, int seconds) {
+        var grant = LeaseGrantRequest.newBuilder().setTTL(seconds).build();
+        long id = EtcdClient.await(
+                        "a lease",
+                        () -> through.client.call("/etcdserverpb.Lease/LeaseGrant", grant, LeaseGrantResponse.parser()))
+                .getID();
+        EtcdClient.await(
+                "a put",
+                () -> through.client.put(Kv.put(LEASED, "v").setLease(id).build()));
+        return id;
+    }
+
+    private static boolean isLeased(Host host) {
+        return EtcdClient.await("a read", () -> host.client.range(Kv.get(LEASED).build()))
+                        .getCount()
+                > 0;
+    }
+}

@@ -1,0 +1,42 @@
+package io.binnacle.prove.twins;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** What a script is composed of. Each begins and ends with three members that serve. */
+enum Mishap {
+    RESTORE(DataMishaps::restore),
+    OLD_MEMBER_RETURNS(DataMishaps::oldMemberReturns),
+    ROLLBACK(DataMishaps::rollBack),
+    REUSED_ADDRESS(DataMishaps::reuseAddress),
+    CLONE(DataMishaps::cloneHost),
+    FORCED_CLUSTER(DataMishaps::force),
+    REPLACEMENTS(DataMishaps::replaceInTurn),
+    ONE_DISK_STALLS(LoadMishaps::stallOne),
+    ALL_DISKS_STALL(LoadMishaps::stallAll),
+    SLOW_LEADER(LoadMishaps::slowLeader),
+    DEAD_LEADER(LoadMishaps::killLeader),
+    NEARLY_FULL(LoadMishaps::fill);
+
+    /** Both sites get the same order of hosts and the same numbers, so a play must not draw by what it sees. */
+    interface Play {
+        void on(Site site, List<Host> order, SplittableRandom random) throws IOException, Site.Failed;
+    }
+
+    @SuppressWarnings("ImmutableEnumChecker") // a reference to a static method has no state
+    private final Play play;
+
+    Mishap(Play play) {
+        this.play = play;
+    }
+
+    void play(Site site, SplittableRandom random) throws IOException, Site.Failed {
+        List<Host> order = new ArrayList<>(site.hosts);
+        Collections.shuffle(order, random);
+        play.on(site, order, random);
+        site.observe("after " + this, site.hosts);
+    }
+}

@@ -1,0 +1,33 @@
+package io.binnacle.prove.twins;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * What one site showed at one point of a script.
+ *
+ * @param failure why it did not serve as it should; empty if it did
+ * @param lost how many acknowledged writes are gone that the script has not destroyed
+ * @param took how long it was until the last host served
+ * @param slack by how much it may be later than its twin, since elections are random and processes must start
+ */
+record Observation(String point, String failure, int lost, Duration took, Duration slack) {
+
+    boolean isGood() {
+        return failure.isEmpty() && lost == 0;
+    }
+
+    /** How this breaks the law, given what etcd showed at the same point, if it came so far; empty if it does not. */
+    Optional<String> breach(Optional<Observation> etcd) {
+        if (lost > 0) return Optional.of(toString());
+        return etcd.filter(Observation::isGood)
+                .filter(twin -> !isGood() || took.compareTo(twin.took.plus(slack)) > 0)
+                .map(twin -> this + ", but on etcd " + twin);
+    }
+
+    @Override
+    public String toString() {
+        return point + ": "
+                + (lost > 0 ? lost + " writes lost" : failure.isEmpty() ? took.toMillis() + " ms" : failure);
+    }
+}
