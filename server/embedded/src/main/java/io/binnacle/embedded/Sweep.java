@@ -11,6 +11,7 @@ import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.backend.Backend;
 import io.binnacle.backend.DefragmentJob;
 import io.binnacle.base.Bytes;
 import io.binnacle.member.apply.AuthView;
@@ -81,7 +82,8 @@ final class Sweep {
         propose(Kind.COMPACTION, compaction);
         settle();
         for (LocalMember member : members) {
-            if (member.database().quota().admits(member.backend().sizeBytes())) continue;
+            Backend backend = member.backend(); // its file does not show the writes that wait for a commit
+            if (member.database().quota().admits(Math.max(backend.sizeBytes(), backend.usedBytes()))) continue;
             propose(member, Kind.COMPACTION, compaction.setPhysical(true)); // answered once the member has finished it
             settle();
             DefragmentJob job = member.database().defragment();
