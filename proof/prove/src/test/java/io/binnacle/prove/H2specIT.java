@@ -30,11 +30,13 @@ final class H2specIT {
     /**
      * Cases in which the codec deviates from h2spec, whether or not etcd's does too. A request on a closed stream
      * terminates that stream rather than the connection, and a response may already be in flight when an illegal frame
-     * follows its request.
+     * follows its request: a request that is not gRPC is refused at its head, and later frames are then ignored.
      */
     private static final List<String> OURS = List.of(
             "closed: Sends a HEADERS frame",
             "half closed (remote): Sends a HEADERS frame",
+            "Sends a HEADERS frame that contains a pseudo-header field as trailers",
+            "Sends a second HEADERS frame without the END_STREAM flag",
             "Sends stream identifier that is numerically smaller than previous");
 
     @Test
