@@ -29,8 +29,8 @@ public final class OurServer {
 
     /**
      * The server's command, or empty if it has not been built. {@code BINNACLE_SERVER} overrides the launcher, and the
-     * property {@code server.jvm.options} adds options for its JVM. With {@code BINNACLE_AOT=now}, the first call builds
-     * the class cache, which can take a minute.
+     * property {@code server.jvm.options} adds options for its JVM. With {@code BINNACLE_AOT=now}, the first call
+     * builds the class cache, which can take a minute.
      */
     public static Optional<ServerCommand> find() {
         String named = System.getenv().getOrDefault("BINNACLE_SERVER", "");
