@@ -89,6 +89,6 @@ final class Leavers implements Addresses {
         throw new Violation(
                 "membership",
                 "host " + leader.host().number() + " is the leader in term "
-                        + leader.member().consensus().leadership().term() + " after its member was removed");
+                        + leader.member().raft().leadership().term() + " after its member was removed");
     }
 }

@@ -1,7 +1,7 @@
 package io.binnacle.sim;
 
 import io.binnacle.api.etcdserverpb.Member;
-import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.setup.MemberSetup;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.binnacle.base.Check;
 import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
-import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.raft.Message;
 import io.binnacle.sim.check.FinalChecks;
@@ -286,7 +286,7 @@ final class Simulation implements Cluster, LifeWatcher {
         long newest = -1;
         for (Host host : hosts) {
             Life life = host.life();
-            if (life == null || !life.member().isReady() || !retention.isDone(life)) return false;
+            if (life == null || !life.member().health().isReady() || !retention.isDone(life)) return false;
             long index = life.member().published().appliedIndex();
             if (applied >= 0 && applied != index) return false;
             applied = index;
@@ -302,11 +302,11 @@ final class Simulation implements Cluster, LifeWatcher {
             states.add(host.number() + ": "
                     + (life == null
                             ? "down"
-                            : "ready " + life.member().isReady() + ", applied "
+                            : "ready " + life.member().health().isReady() + ", applied "
                                     + life.member().published().appliedIndex() + ", revision "
                                     + life.member().published().kv().revision() + " above "
                                     + life.member().published().kv().compactRevision() + ", "
-                                    + life.member().consensus().leadership()));
+                                    + life.member().raft().leadership()));
         }
         return states + ", leases live " + workload.records().leasesLive() + ", watched " + workload.knownRevision();
     }
@@ -462,7 +462,7 @@ final class Simulation implements Cluster, LifeWatcher {
         steadyNanos = Math.max(steadyNanos, world.now());
         leader = hosts.contains(life.host()) ? life.host() : null;
         world.note("leader host " + life.host().number() + " term "
-                + life.member().consensus().leadership().term());
+                + life.member().raft().leadership().term());
     }
 
     @Override

@@ -12,11 +12,11 @@ import io.binnacle.bolt.BoltSnapshot;
 import io.binnacle.io.ReadAhead;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.apply.Lease;
+import io.binnacle.member.applyloop.Published;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.consensus.MemberLimits;
-import io.binnacle.member.consensus.MemberSetup;
-import io.binnacle.member.consensus.MemberWorld;
-import io.binnacle.member.consensus.Published;
+import io.binnacle.member.setup.MemberLimits;
+import io.binnacle.member.setup.MemberSetup;
+import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.member.start.MemberStart;
 import io.binnacle.member.start.StartError;
 import io.binnacle.member.transport.RemoteCluster;
@@ -68,7 +68,7 @@ final class WholeState {
 
     /** Whether everything a member has applied is in its file. */
     static boolean isDurable(Host host) {
-        return member(host).backend().uncommittedBytes() == 0;
+        return member(host).database().backend().uncommittedBytes() == 0;
     }
 
     private static LocalMember member(Host host) {
@@ -79,7 +79,7 @@ final class WholeState {
 
     private static Map<String, String> stored(LocalMember member) {
         Map<String, String> pairs = new TreeMap<>();
-        Published now = member.hold();
+        Published now = member.database().hold();
         try {
             BackendView view = now.kv().backend();
             for (Bucket bucket : Bucket.values()) {
@@ -168,7 +168,7 @@ final class WholeState {
     /** A member's in-memory state, by name. */
     private static Map<String, String> known(LocalMember member) {
         Map<String, String> known = new LinkedHashMap<>();
-        Published now = member.hold();
+        Published now = member.database().hold();
         try {
             known.put("revision", now.kv().revision() + " above " + now.kv().compactRevision());
             known.put("hash", member.database().hash(0).toString());
@@ -179,7 +179,7 @@ final class WholeState {
                         String.valueOf(KvExecutor.pair(now.kv(), key, now.kv().revision())));
                 return true;
             });
-            for (Lease lease : member.leases().all()) {
+            for (Lease lease : member.published().leases().all()) {
                 known.put(
                         "lease " + lease.id(),
                         lease.ttlSeconds() + " s, " + lease.checkpointedSeconds() + " s left, keys " + lease.keys());
@@ -188,7 +188,7 @@ final class WholeState {
                     "users",
                     now.auth().enabled() + " " + now.auth().revision() + " "
                             + now.auth().users() + now.auth().roles());
-            known.put("alarms", member.alarms().active().toString());
+            known.put("alarms", member.published().alarms().toString());
             known.put("members", now.membership().toString());
         } finally {
             now.kv().release();

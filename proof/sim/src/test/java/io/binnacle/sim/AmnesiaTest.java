@@ -55,7 +55,7 @@ class AmnesiaTest {
         var member = script.member(wiped);
 
         assertThat(end(wiped)).contains("calls it as a peer", "binnacle member replace " + id);
-        assertThat(member.consensus().leaderChanges()).isZero();
+        assertThat(member.raft().leaderChanges()).isZero();
         assertThat(value(c)).isEqualTo("old");
         script.isolate(wiped, true);
         startAlone(wiped);
@@ -94,7 +94,7 @@ class AmnesiaTest {
         var member = script.member(a);
 
         assertThat(end(a)).contains("calls it as a peer");
-        assertThat(member.consensus().leaderChanges()).isZero();
+        assertThat(member.raft().leaderChanges()).isZero();
     }
 
     @Test
@@ -140,8 +140,7 @@ class AmnesiaTest {
 
         three.until("it stops", () -> three.deaths.containsKey(wiped));
         assertThat(three.deaths.get(wiped)).hasMessageContaining("must not use its id again");
-        assertThat(three.member(three.hosts.getLast()).consensus().leaderChanges())
-                .isZero();
+        assertThat(three.member(three.hosts.getLast()).raft().leaderChanges()).isZero();
     }
 
     @Test
@@ -157,7 +156,7 @@ class AmnesiaTest {
         script.start(b);
 
         script.run(50 * SECOND);
-        assertThat(script.member(b).readiness().waitsFor()).contains("rolled back");
+        assertThat(script.member(b).health().waitsFor()).contains("rolled back");
         assertNothingLost();
         assertThat(value(b)).isEqualTo("new");
     }
@@ -172,8 +171,8 @@ class AmnesiaTest {
         b.replaceDisk(image);
         script.start(b);
         script.run(90 * SECOND);
-        assertThat(script.member(c).consensus().leadership().leader()).isZero();
-        String reason = script.member(b).readiness().waitsFor();
+        assertThat(script.member(c).raft().leadership().leader()).isZero();
+        String reason = script.member(b).health().waitsFor();
 
         b.disk()
                 .open(Path.of(reason.split("run: touch ", 2)[1]), Disk.Open.CREATE_NEW)
@@ -193,7 +192,7 @@ class AmnesiaTest {
         }
 
         script.run(10 * SECOND);
-        assertThat(script.hosts).allMatch(host -> script.member(host).isReady());
+        assertThat(script.hosts).allMatch(host -> script.member(host).health().isReady());
         assertThat(value(a)).isEqualTo("on disk 3");
         script.converged();
     }
@@ -204,7 +203,7 @@ class AmnesiaTest {
         script.start(c);
         script.start(a);
         script.run(50 * SECOND);
-        assertThat(script.member(a).isReady()).isFalse();
+        assertThat(script.member(a).health().isReady()).isFalse();
 
         assertThat(value(a)).isEqualTo("on disk 3");
         script.start(b);
@@ -220,7 +219,7 @@ class AmnesiaTest {
 
         script.run(30 * SECOND);
 
-        assertThat(script.member(a).consensus().leadership().leader())
+        assertThat(script.member(a).raft().leadership().leader())
                 .as("a leader without the newest log")
                 .isZero();
         script.start(c);
@@ -268,7 +267,7 @@ class AmnesiaTest {
             b.kill(false);
             script.start(b);
             script.run(20 * SECOND);
-            assertThat(script.member(c).consensus().leadership().leader()).isZero();
+            assertThat(script.member(c).raft().leadership().leader()).isZero();
         }
 
         assertNothingLost();
@@ -291,7 +290,7 @@ class AmnesiaTest {
         a.kill(false);
         move(b);
         script.run(10 * SECOND);
-        assertThat(script.member(b).isReady()).isFalse();
+        assertThat(script.member(b).health().isReady()).isFalse();
 
         b.kill(false);
         b.disk().delete(GUARD);
@@ -376,7 +375,8 @@ class AmnesiaTest {
 
     private String value(Host host) {
         script.until(
-                "host " + host.number() + " serves", () -> script.member(host).isReady());
+                "host " + host.number() + " serves",
+                () -> script.member(host).health().isReady());
         return script.get(host, "k").getKvs(0).getValue().toStringUtf8();
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.base.Check;
-import io.binnacle.member.consensus.ApplyLoop;
+import io.binnacle.member.applyloop.ApplyLoop;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
 import java.io.IOException;
@@ -40,7 +40,7 @@ class FalseAlarmTest {
                 12 * Script.SECOND);
         script.compact(leader, emptied);
         script.run(12 * Script.SECOND);
-        assertThat(script.member(leader).alarms().active().raised())
+        assertThat(script.member(leader).published().alarms().raised())
                 .as("alarms")
                 .isEmpty();
     }

@@ -422,15 +422,14 @@ class KnownInconsistenciesTest {
                 MemberRemoveResponse.parser());
         script.hosts.remove(removed);
         script.puts(script.leader(), "k", 10);
-        long term = script.member(script.leader()).consensus().leadership().term();
+        long term = script.member(script.leader()).raft().leadership().term();
 
         script.hosts.add(removed);
         script.start(removed);
         script.hosts.remove(removed);
         script.until("it has ended", () -> script.deaths.containsKey(removed));
 
-        assertThat(script.member(script.leader()).consensus().leadership().term())
-                .isEqualTo(term);
+        assertThat(script.member(script.leader()).raft().leadership().term()).isEqualTo(term);
         script.converged();
     }
 

@@ -213,7 +213,7 @@ class KnownLeaseFaultsTest {
             script.start(again);
             script.converged();
             for (Host host : script.hosts) {
-                assertThat(script.member(host).leases().find(id))
+                assertThat(script.member(host).published().leases().find(id))
                         .isNotNull()
                         .satisfies(lease -> assertThat(lease.keys()).hasSize(1));
                 assertThat(timeToLive(script, host, id)).isPositive();
@@ -225,7 +225,7 @@ class KnownLeaseFaultsTest {
 
             script.converged();
             for (Host host : script.hosts) {
-                assertThat(script.member(host).leases().find(id)).isNull();
+                assertThat(script.member(host).published().leases().find(id)).isNull();
                 assertThat(script.get(host, "leased").getCount()).isZero();
             }
         }
@@ -277,7 +277,8 @@ class KnownLeaseFaultsTest {
         script.until(
                 "the lease has ended on all members",
                 () -> script.hosts.stream()
-                        .allMatch(host -> script.member(host).leases().find(7) == null));
+                        .allMatch(
+                                host -> script.member(host).published().leases().find(7) == null));
 
         script.until(
                 "its key is gone everywhere",

@@ -9,7 +9,7 @@ import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
-import io.binnacle.member.consensus.MemberLimits;
+import io.binnacle.member.setup.MemberLimits;
 import io.binnacle.mvcc.StoreLimits;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Bounds;
@@ -31,7 +31,7 @@ final class LargeEntryTest {
         Host leader = script.hosts.getFirst();
         fill(script, script.leader());
         script.lead(leader);
-        long term = script.member(leader).consensus().leadership().term();
+        long term = script.member(leader).raft().leadership().term();
         long began = script.world.now();
         DeleteRangeRequest all = DeleteRangeRequest.newBuilder()
                 .setKey(Script.utf8("k"))
@@ -52,7 +52,7 @@ final class LargeEntryTest {
                         answered -> assertThat(((DeleteRangeResponse) answered.response()).getDeleted())
                                 .isEqualTo(KEYS));
         assertThat(script.leader()).isSameAs(leader);
-        assertThat(script.member(leader).consensus().leadership().term())
+        assertThat(script.member(leader).raft().leadership().term())
                 .as("no election")
                 .isEqualTo(term);
         script.converged();

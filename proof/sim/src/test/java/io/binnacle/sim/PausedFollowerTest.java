@@ -42,7 +42,7 @@ class PausedFollowerTest {
             for (Host host : hosts) {
                 if (Objects.requireNonNull(host.life())
                         .member()
-                        .consensus()
+                        .raft()
                         .leadership()
                         .local()) {
                     return host;

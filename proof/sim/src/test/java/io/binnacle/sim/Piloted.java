@@ -91,7 +91,7 @@ final class Piloted {
 
     static boolean votes(Host host) {
         Life life = host.life();
-        if (life == null || !life.member().isReady()) return false;
+        if (life == null || !life.member().health().isReady()) return false;
         Member self = life.member().membership().member(life.member().id());
         return self != null && !self.learner();
     }

@@ -118,7 +118,7 @@ class RandomMishapTest {
     }
 
     private static List<Long> named(Script script, Host host) {
-        return script.member(host).alarms().active().raised().stream()
+        return script.member(host).published().alarms().raised().stream()
                 .map(AlarmMember::getMemberID)
                 .toList();
     }

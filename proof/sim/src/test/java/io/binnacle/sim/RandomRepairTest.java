@@ -100,7 +100,9 @@ class RandomRepairTest {
 
         void awaitCure() {
             if (mayBeOverwritten) {
-                script.until("the victim serves", () -> script.member(victim).isReady() && !Rotten.isFenced(victim));
+                script.until(
+                        "the victim serves",
+                        () -> script.member(victim).health().isReady() && !Rotten.isFenced(victim));
                 cluster.assertKeys(victim);
                 script.converged();
             } else {
@@ -120,7 +122,8 @@ class RandomRepairTest {
         }
 
         boolean isSecondHand(Host host) {
-            return host.life() != null && script.member(host).soundness().isSecondHand();
+            return host.life() != null
+                    && script.member(host).database().origin().isSecondHand();
         }
 
         Host any() {

@@ -10,7 +10,7 @@ import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.base.Check;
-import io.binnacle.member.consensus.ApplyLoop;
+import io.binnacle.member.applyloop.ApplyLoop;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;

@@ -3,6 +3,7 @@ package io.binnacle.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Seed;
+import io.binnacle.member.health.DatabaseMark;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -72,7 +73,7 @@ class RepairConditionsTest {
         List<Host> victims = cluster.others(script.leader());
         for (Host host : victims) {
             script.damaged.add(host);
-            script.member(host).soundness().unreadable("a passing fault of the storage");
+            DatabaseMark.unreadable(host.disk(), script.member(host).setup()).set("a passing fault of the storage");
             host.stop();
             script.start(host);
         }

@@ -15,8 +15,7 @@ import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
-import io.binnacle.member.consensus.Consensus;
-import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.start.StartError;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.fault.Rot;
@@ -62,7 +61,7 @@ class RepairTest {
         Host leader = script.leader();
         Host victim = script.follower();
         long id = script.member(victim).id();
-        long term = script.member(victim).consensus().leadership().term();
+        long term = script.member(victim).raft().leadership().term();
         cluster.flipValues(victim, 0);
         assertThat(script.get(victim, "k0").getKvs(0).getValue().toStringUtf8()).isNotEqualTo(Rotten.VALUE);
 
@@ -77,7 +76,7 @@ class RepairTest {
         cluster.awaitRepair(victim);
         assertThat(victim.lives()).isOne();
         assertThat(script.member(victim).id()).isEqualTo(id);
-        assertThat(script.member(victim).consensus().leadership().term()).isEqualTo(term);
+        assertThat(script.member(victim).raft().leadership().term()).isEqualTo(term);
         assertThat(cluster.actions(victim)).containsExactly("unfence");
         cluster.assertUntouched(cluster.others(victim));
     }
@@ -129,7 +128,7 @@ class RepairTest {
         script.start(behind);
         script.until(
                 "the victim leads",
-                () -> script.member(victim).consensus().leadership().local());
+                () -> script.member(victim).raft().leadership().local());
         script.run(MANY_ROUNDS);
 
         assertThat(script.net.snapshots()).as("snapshots sent").isZero();
@@ -192,7 +191,7 @@ class RepairTest {
         script.start(victim);
         script.puts(sound, "other", 3);
         script.run(MANY_ROUNDS);
-        assertThat(script.member(victim).soundness().standsIn()).isTrue();
+        assertThat(script.member(victim).health().standsIn()).isTrue();
         assertThat(Rotten.exists(victim, Rotten.KEPT))
                 .as("replaced on one member's word")
                 .isFalse();
@@ -263,7 +262,7 @@ class RepairTest {
         Life life = Check.present(victim.life());
         life.hold(
                 life.agents().stream()
-                        .filter(Consensus.class::isInstance)
+                        .filter(agent -> agent.name().equals("consensus"))
                         .findFirst()
                         .orElseThrow(),
                 MANY_ROUNDS);
@@ -361,8 +360,11 @@ class RepairTest {
         heir.stop();
         script.puts(leader, "other", 30);
         script.start(heir);
-        script.until("it has a copy", () -> script.member(heir).soundness().isSecondHand());
-        script.until("it is confirmed", () -> !script.member(heir).soundness().isSecondHand());
+        script.until(
+                "it has a copy", () -> script.member(heir).database().origin().isSecondHand());
+        script.until(
+                "it is confirmed",
+                () -> !script.member(heir).database().origin().isSecondHand());
 
         cluster.flipValues(leader, 0);
 
@@ -401,9 +403,9 @@ class RepairTest {
 
         script.until(
                 "an alarm is raised",
-                () -> script.member(leader).alarms().active().corrupt());
+                () -> script.member(leader).published().alarms().corrupt());
         script.run(4 * SECOND);
-        assertThat(script.member(leader).alarms().active().raised())
+        assertThat(script.member(leader).published().alarms().raised())
                 .extracting(AlarmMember::getMemberID)
                 .containsExactly(id);
 

@@ -88,7 +88,7 @@ class RestoredClusterTest {
             restoreInPlace(temp, script, host);
             script.run(10 * SECOND);
             if (host.number() > 1) continue;
-            assertThat(script.member(host).readiness().waitsFor()).contains("Restore that member too");
+            assertThat(script.member(host).health().waitsFor()).contains("Restore that member too");
         }
 
         script.converged();
@@ -112,7 +112,7 @@ class RestoredClusterTest {
         script.run(20 * SECOND);
 
         assertThat(script.deaths).isEmpty();
-        assertThat(script.member(old).readiness().waitsFor()).contains("this member still has the data from before");
+        assertThat(script.member(old).health().waitsFor()).contains("this member still has the data from before");
         restoreInPlace(temp, script, old);
         script.converged();
         assertThat(script.get(old, "since").getCount()).isOne();

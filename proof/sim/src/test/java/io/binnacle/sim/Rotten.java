@@ -66,7 +66,7 @@ final class Rotten {
 
     static boolean isFenced(Host host) {
         Life life = host.life();
-        return life != null && life.member().soundness().isDamaged();
+        return life != null && life.member().health().state().isDamaged();
     }
 
     void awaitFence(Host host) {
@@ -77,7 +77,7 @@ final class Rotten {
     void awaitRepair(Host host) {
         script.until(
                 "host " + host.number() + " is repaired on seed " + script.world.seed(),
-                () -> exists(host, KEPT) && script.member(host).isReady() && !isFenced(host));
+                () -> exists(host, KEPT) && script.member(host).health().isReady() && !isFenced(host));
         assertKeys(host);
         script.converged();
     }

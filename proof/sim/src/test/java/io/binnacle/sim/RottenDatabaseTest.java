@@ -117,7 +117,8 @@ class RottenDatabaseTest {
     private static long rotOwn(Script script, Host victim) {
         fill(script);
         script.until(
-                "its database has them", () -> script.member(victim).backend().consistentIndex() >= KEYS);
+                "its database has them",
+                () -> script.member(victim).database().backend().consistentIndex() >= KEYS);
         victim.kill(false);
         long position = flip(script, victim, DATABASE);
         script.start(victim);
@@ -159,14 +160,14 @@ class RottenDatabaseTest {
     }
 
     private static List<AlarmMember> alarms(Script script, Host host) {
-        return script.member(host).alarms().active().raised();
+        return script.member(host).published().alarms().raised();
     }
 
     /** Returns null if the member stops in the meantime. */
     private static @Nullable Integer hash(Script script, Host host) {
         script.until(
                 "it serves or ends",
-                () -> host.life() == null || script.member(host).isReady());
+                () -> host.life() == null || script.member(host).health().isReady());
         if (host.life() == null) return null;
         Rpc.Answer<HashKVResponse> answer =
                 script.ask(host, "Maintenance/HashKV", HashKVRequest.getDefaultInstance(), HashKVResponse.parser());

@@ -17,7 +17,7 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.sim.check.Invariants;
 import io.binnacle.sim.check.Loyalty;
@@ -174,7 +174,8 @@ final class Script implements LifeWatcher {
         until(
                 "all members serve",
                 () -> hosts.stream()
-                        .allMatch(host -> host.life() != null && member(host).isReady()));
+                        .allMatch(host ->
+                                host.life() != null && member(host).health().isReady()));
     }
 
     void run(long nanos) {
@@ -219,9 +220,9 @@ final class Script implements LifeWatcher {
         long term = 0;
         for (Host host : hosts) {
             Life life = host.life();
-            if (life == null || !life.member().consensus().leadership().local()) continue;
-            if (life.member().consensus().leadership().term() <= term) continue;
-            term = life.member().consensus().leadership().term();
+            if (life == null || !life.member().raft().leadership().local()) continue;
+            if (life.member().raft().leadership().term() <= term) continue;
+            term = life.member().raft().leadership().term();
             leader = host;
         }
         return leader;

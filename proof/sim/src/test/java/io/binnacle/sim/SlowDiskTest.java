@@ -12,7 +12,7 @@ import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.consensus.MemberLimits;
+import io.binnacle.member.setup.MemberLimits;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.Host;
@@ -73,14 +73,14 @@ class SlowDiskTest {
         slow(leader, SLOW);
         write(follower, 6 * SECOND);
         Host next = script.leader();
-        long term = script.member(next).consensus().leadership().term();
+        long term = script.member(next).raft().leadership().term();
         assertThat(next).isNotEqualTo(leader);
 
         write(follower, 10 * SECOND);
         for (Host host : script.hosts) slow(host, host.equals(next) ? 2 * SLOW : SLOW);
         write(follower, 10 * SECOND);
 
-        assertThat(script.member(next).consensus().leadership().term()).isEqualTo(term);
+        assertThat(script.member(next).raft().leadership().term()).isEqualTo(term);
         assertThat(actions(leader)).containsExactly("hand-over-slow");
         assertThat(actions(next)).isEmpty();
     }
@@ -94,7 +94,7 @@ class SlowDiskTest {
         delay(leader, DATABASE, 40 * SECOND);
         write(follower, 5 * SECOND);
 
-        assertThat(script.member(leader).diskHealth().isStalled()).isTrue();
+        assertThat(script.member(leader).health().isDiskStalled()).isTrue();
         assertThat(script.leader()).isEqualTo(leader);
         assertThat(script.ask(leader, "KV/Put", put("v"), PutResponse.parser())).isInstanceOf(Rpc.Answered.class);
         assertThat(actions(leader)).isEmpty();
@@ -135,7 +135,7 @@ class SlowDiskTest {
         write(leader, 2 * SECOND + SECOND / 2);
         LocalMember ahead = script.member(follower);
         assertThat(ahead.published().appliedIndex())
-                .isGreaterThan(ahead.backend().consistentIndex() + 10);
+                .isGreaterThan(ahead.database().backend().consistentIndex() + 10);
         write(leader, 3 * SECOND); // the peers ask how far it is
 
         follower.kill(true);
@@ -143,7 +143,7 @@ class SlowDiskTest {
         leader.kill(false);
         script.start(follower);
 
-        script.until("its vote elects a leader", script.member(follower)::isReady);
+        script.until("its vote elects a leader", script.member(follower).health()::isReady);
         assertThat(script.deaths).isEmpty();
         script.start(leader);
         script.converged();
@@ -155,11 +155,11 @@ class SlowDiskTest {
         script.puts(follower, "k", 5);
         LocalMember stopped = script.member(follower);
         long applied = stopped.published().appliedIndex();
-        assertThat(stopped.durableIndex()).isLessThan(applied);
+        assertThat(stopped.applying().durableIndex()).isLessThan(applied);
 
         follower.stop();
 
-        assertThat(stopped.backend().consistentIndex()).isEqualTo(applied);
+        assertThat(stopped.database().backend().consistentIndex()).isEqualTo(applied);
     }
 
     @Test
@@ -168,11 +168,11 @@ class SlowDiskTest {
         delay(follower, LOG, 600 * SECOND);
         String value = "x".repeat(1 << 20);
         long bound = MemberLimits.DEFAULT.logBytes() >> 20;
-        long before = script.member(follower).consensus().committed();
+        long before = script.member(follower).raft().committed();
 
         for (int put = 0; put < bound + 8; put++) script.put(leader, "k", value);
 
-        assertThat(script.member(follower).consensus().committed() - before).isBetween(1L, bound + 2);
+        assertThat(script.member(follower).raft().committed() - before).isBetween(1L, bound + 2);
     }
 
     @Test
@@ -196,12 +196,12 @@ class SlowDiskTest {
                 .isInstanceOf(Rpc.Failed.class)
                 .asString()
                 .contains("UNAVAILABLE", "the disk of this member has stalled");
-        assertThat(stalled.diskHealth().isDead()).isFalse();
+        assertThat(stalled.health().isDiskDead()).isFalse();
         assertThat(actions(leader)).containsExactlyInAnyOrder("shed-clients", "hand-over");
         leader.disk().faults(_ -> null);
-        script.until("it is given up", stalled.diskHealth()::isDead);
+        script.until("it is given up", stalled.health()::isDiskDead);
 
-        script.until("the disk works", () -> !stalled.diskHealth().isStalled());
+        script.until("the disk works", () -> !stalled.health().isDiskStalled());
         script.put(leader, "k", "back");
         script.converged();
     }
@@ -217,7 +217,7 @@ class SlowDiskTest {
 
         for (int step = 0; step < 150; step++) {
             script.run(SECOND / 10);
-            assertThat(script.member(follower).diskHealth().isStalled()).isFalse();
+            assertThat(script.member(follower).health().isDiskStalled()).isFalse();
         }
     }
 

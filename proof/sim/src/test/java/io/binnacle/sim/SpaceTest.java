@@ -71,7 +71,7 @@ final class SpaceTest {
         assertThat(fill(number -> EVENTS + "ns" + number % 3 + "/" + number))
                 .isEqualTo(NO_SPACE + ": the prefix /registry/events/ is full");
 
-        assertThat(member().alarms().active().raised()).isEmpty();
+        assertThat(member().published().alarms().raised()).isEmpty();
         assertThat(script.ask(host, "KV/Txn", nested(EVENTS + "new"), TxnResponse.parser()))
                 .isInstanceOf(Rpc.Failed.class);
         assertThat(put(EVENTS + "ns0/0", LARGE + 100)).as("marked for deletion").isEmpty();
@@ -96,7 +96,7 @@ final class SpaceTest {
         for (int number = 0; number < 250; number++) burst.add(send("/jobs/one/" + number, LARGE));
         script.until("all are answered", () -> burst.stream().allMatch(each -> each.answer != null));
 
-        assertThat(member().alarms().active().raised()).isEmpty();
+        assertThat(member().published().alarms().raised()).isEmpty();
         assertThat(put("/jobs/one/more", 1)).endsWith("the prefix /jobs/one/ is full");
         assertThat(put("/jobs/two/more", 1)).isEmpty();
     }
@@ -124,7 +124,7 @@ final class SpaceTest {
                 .as("actions without room")
                 .doesNotContain("compact", "disarm")
                 .doesNotHaveDuplicates();
-        assertThat(member().alarms().active().noSpace()).isTrue();
+        assertThat(member().published().alarms().noSpace()).isTrue();
 
         script.compact(host, member().published().kv().revision());
         script.run(7 * SECOND);
@@ -140,7 +140,7 @@ final class SpaceTest {
         script.compact(host, member().published().kv().revision());
 
         restart(Mode.SELF, 1_000_000);
-        script.until("the alarm is over", () -> !member().alarms().active().noSpace());
+        script.until("the alarm is over", () -> !member().published().alarms().noSpace());
 
         assertThat(actions()).as("in order").containsExactly("defragment", "disarm");
         assertThat(put("/a/hot", LARGE)).isEmpty();
@@ -179,7 +179,7 @@ final class SpaceTest {
         assertThat(put("other", 64)).isEqualTo(NO_SPACE);
         assertThat(actions()).as("actions before the operator").isEmpty();
 
-        script.until("the alarm is over", () -> !member().alarms().active().noSpace());
+        script.until("the alarm is over", () -> !member().published().alarms().noSpace());
         assertThat(actions()).contains("compact", "disarm");
     }
 
@@ -191,7 +191,7 @@ final class SpaceTest {
         script.compact(host, delete(EVENTS));
         script.run(30 * SECOND);
 
-        assertThat(member().alarms().active().noSpace()).isTrue();
+        assertThat(member().published().alarms().noSpace()).isTrue();
         assertThat(actions()).isEmpty();
     }
 
@@ -210,7 +210,7 @@ final class SpaceTest {
         script.run(3 * PATIENCE);
 
         assertThat(actions()).containsExactly("defragment");
-        assertThat(member().backend().sizeBytes()).isLessThan(200_000);
+        assertThat(member().database().backend().sizeBytes()).isLessThan(200_000);
     }
 
     @Test
@@ -257,14 +257,14 @@ final class SpaceTest {
             script.must(host, "Maintenance/Alarm", raise, AlarmResponse.parser());
         }
         script.run(20 * SECOND);
-        assertThat(member().alarms().active().raised()).hasSize(2);
+        assertThat(member().published().alarms().raised()).hasSize(2);
 
         MemberRemoveRequest remove =
                 MemberRemoveRequest.newBuilder().setID(other).build();
         script.must(host, "Cluster/MemberRemove", remove, MemberRemoveResponse.parser());
         script.run(20 * SECOND);
 
-        assertThat(member().alarms().active().raised())
+        assertThat(member().published().alarms().raised())
                 .extracting(AlarmMember::getMemberID)
                 .containsExactly(member().id());
     }
@@ -274,7 +274,7 @@ final class SpaceTest {
         restart(selfWith(Action.HOLD_WRITES), -1);
         put("/registry/leases/node", 500);
         script.run(2 * SECOND);
-        Check.present(host.life()).hold(member().consensus(), SECOND);
+        Check.present(host.life()).hold(member().agents().core().getFirst(), SECOND);
         List<Script.Pending<PutResponse>> flood = new ArrayList<>();
         for (int number = 0; number < 1_000; number++) flood.add(send(EVENTS + number, 100));
         script.run(SECOND / 2);
@@ -333,7 +333,7 @@ final class SpaceTest {
 
     @Test
     void aStoreThatStartsNearlyFullIsRefusedOnlyWhatGrowsFromThenOn() throws Exception {
-        for (int number = 0; member().backend().usedBytes() < QUOTA / 100 * 91; number++) {
+        for (int number = 0; member().database().backend().usedBytes() < QUOTA / 100 * 91; number++) {
             put("/registry/secrets/" + number, LARGE);
         }
         restart(selfWith(Action.REFUSE_PREFIX), QUOTA);

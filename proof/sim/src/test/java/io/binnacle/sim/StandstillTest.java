@@ -39,7 +39,7 @@ class StandstillTest {
         script.puts(script.leader(), "a", 10);
 
         assertThat(member.published().appliedIndex()).isEqualTo(applied);
-        assertThat(member.consensus().committed()).isGreaterThanOrEqualTo(applied + 10);
+        assertThat(member.raft().committed()).isGreaterThanOrEqualTo(applied + 10);
 
         script.converged();
         assertThat(script.get(host, "a").getKvs(0).getVersion()).isEqualTo(11);

@@ -17,8 +17,8 @@ import io.binnacle.base.Check;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.member.apply.Member;
+import io.binnacle.member.autopilot.membership.MembershipRoute;
 import io.binnacle.member.cluster.PeerGuard;
-import io.binnacle.member.membership.PetitionRoute;
 import io.binnacle.member.peer.PeerAnswer;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.world.Host;
@@ -173,7 +173,7 @@ class TurnoverTest {
         script.start(c);
 
         script.until("it is listed there", () -> listed().equals(List.of(ELSEWHERE)));
-        assertThat(script.member(c).isReady()).isFalse();
+        assertThat(script.member(c).health().isReady()).isFalse();
         script.net.heal();
         script.converged();
         cluster.assertNothingChanges();
@@ -275,7 +275,7 @@ class TurnoverTest {
                 .call(
                         List.of(Setups.peerUrl(1)),
                         "POST",
-                        PetitionRoute.PATH,
+                        MembershipRoute.PATH,
                         headers,
                         Bytes.utf8(body),
                         9 * SECOND,

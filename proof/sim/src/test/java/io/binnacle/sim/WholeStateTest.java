@@ -46,8 +46,8 @@ class WholeStateTest {
     /** Writes directly to the backend, bypassing the log. */
     private void write(Bucket bucket, Bytes key, Bytes value) {
         script.member(host).applying().onApply(() -> {
-            script.member(host).backend().put(bucket, key, value);
-            script.member(host).backend().maintained();
+            script.member(host).database().backend().put(bucket, key, value);
+            script.member(host).database().backend().maintained();
         });
         script.run(Script.SECOND);
         script.put(script.leader(), "k", "so that it is published");

@@ -88,7 +88,7 @@ final class Members {
         // Fewer vote once members were removed.
         long voters = connected.stream()
                 .map(Node::local)
-                .filter(LocalMember::isReady)
+                .filter(member -> member.health().isReady())
                 .mapToLong(member -> member.membership().voters())
                 .min()
                 .orElse(all.size());
@@ -112,10 +112,10 @@ final class Members {
         for (Node candidate : connected) {
             LocalMember local = candidate.local();
             boolean followed = connected.stream()
-                    .allMatch(member -> member.local().consensus().leadership().leader() == local.id());
+                    .allMatch(member -> member.local().raft().leadership().leader() == local.id());
             if (followed
                     && local.published().appliedTerm()
-                            == local.consensus().leadership().term()) {
+                            == local.raft().leadership().term()) {
                 return candidate;
             }
         }
@@ -149,7 +149,7 @@ final class Members {
         Set<Long> ours = all.stream().map(Node::id).collect(Collectors.toSet());
         return all.stream()
                 .map(Node::local)
-                .filter(LocalMember::isReady)
+                .filter(member -> member.health().isReady())
                 .anyMatch(member -> !ours.equals(
                         member.membership().members().stream().map(Member::id).collect(Collectors.toSet())));
     }

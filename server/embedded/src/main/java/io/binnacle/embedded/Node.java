@@ -115,13 +115,13 @@ final class Node {
         long now = faults.nanoTime();
         local().agents().wakeCore();
         Wait.until("the leases to expire", () -> isHindered() || !hasLeaseDue(now));
-        long committed = local().consensus().committed();
+        long committed = local().raft().committed();
         Wait.until("their keys to go", () -> isHindered() || local().published().appliedIndex() >= committed);
     }
 
     /** Only a leader's leases are ever due. */
     private boolean hasLeaseDue(long nanos) {
-        return local().leases().all().stream().anyMatch(lease -> lease.remainingNanos(nanos) < 0);
+        return local().published().leases().all().stream().anyMatch(lease -> lease.remainingNanos(nanos) < 0);
     }
 
     /** Whether a fault or an alarm may keep this member's writes from being applied. */
@@ -130,7 +130,7 @@ final class Node {
         return !connected.contains(this)
                 || !members.hasMajority()
                 || connected.stream().anyMatch(member -> member.faults.syncDelayNanos() > 0)
-                || !local().alarms().active().raised().isEmpty();
+                || !local().published().alarms().raised().isEmpty();
     }
 
     void makeLeader() {

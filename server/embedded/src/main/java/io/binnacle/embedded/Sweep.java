@@ -19,7 +19,6 @@ import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Lease;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
-import io.binnacle.member.consensus.LinearizableRead;
 import io.binnacle.member.consensus.LocalMember;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -55,7 +54,7 @@ final class Sweep {
         for (String role : auth.roles().keySet()) {
             propose(Kind.AUTH_ROLE_DELETE, AuthRoleDeleteRequest.newBuilder().setRole(role));
         }
-        for (AlarmMember alarm : leader.alarms().active().raised()) {
+        for (AlarmMember alarm : leader.published().alarms().raised()) {
             propose(
                     Kind.ALARM,
                     AlarmRequest.newBuilder()
@@ -66,11 +65,11 @@ final class Sweep {
         propose(
                 Kind.DELETE_RANGE,
                 DeleteRangeRequest.newBuilder().setKey(EVERY_KEY).setRangeEnd(EVERY_KEY));
-        for (Lease lease : List.copyOf(leader.leases().all())) {
+        for (Lease lease : List.copyOf(leader.published().leases().all())) {
             propose(Kind.LEASE_REVOKE, LeaseRevokeRequest.newBuilder().setID(lease.id()));
         }
         settle();
-        if (leader.header().revision() > 1) dropHistory();
+        if (leader.published().kv().revision() > 1) dropHistory();
         catchUp();
         return refusal;
     }
@@ -78,11 +77,11 @@ final class Sweep {
     /** The quota counts free pages too, so a database that has come near it is also shrunk. */
     private void dropHistory() {
         CompactionRequest.Builder compaction =
-                CompactionRequest.newBuilder().setRevision(leader.header().revision());
+                CompactionRequest.newBuilder().setRevision(leader.published().kv().revision());
         propose(Kind.COMPACTION, compaction);
         settle();
         for (LocalMember member : members) {
-            Backend backend = member.backend(); // its file does not show the writes that wait for a commit
+            Backend backend = member.database().backend(); // its file does not show the writes that wait for a commit
             if (member.database().quota().admits(Math.max(backend.sizeBytes(), backend.usedBytes()))) continue;
             propose(member, Kind.COMPACTION, compaction.setPhysical(true)); // answered once the member has finished it
             settle();
@@ -116,17 +115,9 @@ final class Sweep {
     private void catchUp() {
         for (LocalMember member : members) {
             inFlight.incrementAndGet();
-            member.readBarrier(new LinearizableRead() {
-                @Override
-                public void ready() {
-                    inFlight.decrementAndGet();
-                }
-
-                @Override
-                public void refused(Refusal why) {
-                    refusal = why;
-                    inFlight.decrementAndGet();
-                }
+            member.raft().readBarrier(() -> inFlight.decrementAndGet(), why -> {
+                refusal = why;
+                inFlight.decrementAndGet();
             });
         }
         settle();

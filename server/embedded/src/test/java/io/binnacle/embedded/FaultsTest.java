@@ -59,9 +59,9 @@ class FaultsTest {
             first.restart();
             assertThat(etcd.leader()).isNotEqualTo(first);
             first.makeLeader();
-            long term = Api.local(second).consensus().leadership().term();
+            long term = Api.local(second).raft().leadership().term();
             first.kill();
-            assertThat(Api.local(second).consensus().leadership().term()).isEqualTo(term);
+            assertThat(Api.local(second).raft().leadership().term()).isEqualTo(term);
             second.kill();
             assertThatIllegalStateException().isThrownBy(etcd::leader).withMessageContaining("etcd1 (stopped)");
         }
@@ -78,7 +78,7 @@ class FaultsTest {
             member.slowDisk(Duration.ofHours(1));
             Socket syncing = unansweredPut(member, "sync");
             Wait.until(
-                    "the write to arrive", () -> Api.local(member).consensus().pendingProposals() > 0);
+                    "the write to arrive", () -> Api.local(member).proposals().pending() > 0);
             member.pause();
             Socket waiting = unansweredPut(member, "lost");
             try (waiting) {

@@ -21,7 +21,7 @@ final class BootDefragmentation {
     static void begin(LocalMember member, long megabytes) {
         if (megabytes == 0) return;
         long threshold = megabytes > Long.MAX_VALUE >> MEGABYTE_BITS ? Long.MAX_VALUE : megabytes << MEGABYTE_BITS;
-        Backend backend = member.backend();
+        Backend backend = member.database().backend();
         long size = backend.sizeBytes();
         long used = backend.sizeInUseBytes();
         if (size - used >= threshold) {

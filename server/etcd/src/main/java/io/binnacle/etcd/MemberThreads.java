@@ -9,7 +9,7 @@ import io.binnacle.io.Offload;
 import io.binnacle.io.VirtualThreadOffload;
 import io.binnacle.io.Waker;
 import io.binnacle.member.consensus.MemberClosed;
-import io.binnacle.member.consensus.MemberThread;
+import io.binnacle.member.setup.MemberThread;
 import io.binnacle.member.wiring.WiredMember;
 import java.util.ArrayList;
 import java.util.EnumMap;

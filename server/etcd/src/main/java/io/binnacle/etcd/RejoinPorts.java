@@ -5,9 +5,9 @@ import io.binnacle.etcd.http.PlainAnswers;
 import io.binnacle.etcd.net.ClientListeners;
 import io.binnacle.etcd.net.HostShares;
 import io.binnacle.etcd.net.TlsSide;
-import io.binnacle.member.membership.AddressProof;
-import io.binnacle.member.membership.Rejoin;
-import io.binnacle.member.start.Place;
+import io.binnacle.member.autopilot.membership.AddressProof;
+import io.binnacle.member.autopilot.membership.Rejoin;
+import io.binnacle.member.start.NewIdentity;
 import io.binnacle.member.start.StartError;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;
@@ -25,7 +25,7 @@ import java.util.List;
 record RejoinPorts(ServerConfig config, RpcLoops loops, HostShares shares, TlsSide peerTls, TlsSide clientTls) {
 
     /** Keeps the ports open until the member has its new place. */
-    Place await(Rejoin rejoin, AddressProof proof) throws StartError, IOException, InterruptedException {
+    NewIdentity await(Rejoin rejoin, AddressProof proof) throws StartError, IOException, InterruptedException {
         List<RpcServer> open = new ArrayList<>();
         try {
             HttpHandler probes = exchange -> answer(exchange, rejoin);

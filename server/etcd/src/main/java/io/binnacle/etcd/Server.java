@@ -28,7 +28,7 @@ import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.cluster.CompactionPolicy;
 import io.binnacle.member.cluster.LeadershipHandover;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.consensus.MemberListener;
+import io.binnacle.member.setup.MemberListener;
 import io.binnacle.member.start.DataDirectory;
 import io.binnacle.member.start.StartError;
 import io.binnacle.member.wiring.WiredMember;
@@ -113,7 +113,7 @@ public final class Server implements AutoCloseable {
                     offload,
                     this::bind);
             this.peers = peerSide.bind(wired, this::bind);
-            meetPeers(restarted && !member.consensus().admission().isEmpty()); // a rejoin has emptied it
+            meetPeers(restarted && !member.raft().admission().isEmpty()); // a rejoin has emptied it
 
             threads.start(wired);
             BootDefragmentation.begin(member, config.storage().bootstrapDefragMegabytes());
@@ -156,8 +156,8 @@ public final class Server implements AutoCloseable {
      * @throws StartError if the TLS files are unusable
      */
     public void serveWhenReady() throws StartError, InterruptedException {
-        if (member.readiness().awaitReadyOrWaiting()) clients.serveProbes();
-        member.readiness().await();
+        if (member.health().awaitReadyOrWaiting()) clients.serveProbes();
+        member.health().awaitReady();
         LOG.info("ready to serve client requests");
         clients.encrypt();
         LOG.atInfo().addKeyValue("service", "").addKeyValue("status", "SERVING").log("grpc service status changed");

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -155,5 +156,10 @@ public final class Json {
         } catch (NumberFormatException other) {
             return null; // as documented
         }
+    }
+
+    /** The whole number in a field of this object; 0 if it has none. */
+    public long wholeOrZero(String field) {
+        return Objects.requireNonNullElse(get(field).whole(), 0L);
     }
 }

@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * What a member's autopilot may do, has done and sees. As JSON it is the member's page {@value #PATH}; fields may be
@@ -78,22 +77,22 @@ public record AutopilotStatus(String mode, Duration patience, List<Taken> action
                     time(each), each.get("action").text(), each.get("reason").text()));
         }
         Space space = new Space(
-                number(json, "liveBytes"),
-                number(json, "growthBytesPerHour"),
-                Duration.ofSeconds(number(json, "trendSeconds")),
+                json.wholeOrZero("liveBytes"),
+                json.wholeOrZero("growthBytesPerHour"),
+                Duration.ofSeconds(json.wholeOrZero("trendSeconds")),
                 json.get("prefixes").elements().stream()
                         .map(AutopilotStatus::prefix)
                         .toList());
         return new AutopilotStatus(
-                json.get("mode").text(), Duration.ofSeconds(number(json, "patienceSeconds")), actions, space);
+                json.get("mode").text(), Duration.ofSeconds(json.wholeOrZero("patienceSeconds")), actions, space);
     }
 
     private static Space.Prefix prefix(Json json) {
         return new Space.Prefix(
                 json.get("name").text(),
-                number(json, "keys"),
-                number(json, "bytes"),
-                number(json, "limitBytes"),
+                json.wholeOrZero("keys"),
+                json.wholeOrZero("bytes"),
+                json.wholeOrZero("limitBytes"),
                 json.get("refused").isTrue());
     }
 
@@ -103,9 +102,5 @@ public record AutopilotStatus(String mode, Duration patience, List<Taken> action
         } catch (DateTimeParseException wrong) {
             throw new BadJson("an action has no valid time");
         }
-    }
-
-    private static long number(Json json, String name) {
-        return Objects.requireNonNullElse(json.get(name).whole(), 0L);
     }
 }

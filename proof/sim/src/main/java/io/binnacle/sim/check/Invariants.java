@@ -1,7 +1,7 @@
 package io.binnacle.sim.check;
 
+import io.binnacle.member.applyloop.Published;
 import io.binnacle.member.consensus.Leadership;
-import io.binnacle.member.consensus.Published;
 import io.binnacle.mvcc.Event;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.sim.world.Life;
@@ -35,8 +35,8 @@ public final class Invariants {
      * checking is disabled.
      */
     public boolean look(Life life, boolean judges) {
-        Leadership leadership = life.member().consensus().leadership();
-        if (judges && !life.member().soundness().standsIn()) judge(life, leadership);
+        Leadership leadership = life.member().raft().leadership();
+        if (judges && !life.member().health().standsIn()) judge(life, leadership);
         return leadership.local() && leads(leadership.term(), life.member().id(), judges);
     }
 
@@ -45,7 +45,7 @@ public final class Invariants {
         Place before = places.get(life);
         // A database from an earlier run may be ahead of the start of the log. Until replay reaches its index, the
         // state belongs to a later entry.
-        long floor = before == null ? life.member().backend().consistentIndex() : before.floor();
+        long floor = before == null ? life.member().database().backend().consistentIndex() : before.floor();
         Place here = new Place(now.appliedIndex(), now.kv().revision(), leadership.term(), floor);
         places.put(life, here);
         if (before != null

@@ -44,7 +44,7 @@ public final class Loyalty {
         if (movesToItsTerm(message)) forget(life, message.term());
         switch (message.type()) {
             case APP, HEARTBEAT -> {
-                Leadership known = life.member().consensus().leadership();
+                Leadership known = life.member().raft().leadership();
                 if (known.term() == message.term() && known.leader() == message.from()) {
                     leaders.put(life, new Heard(message.from(), message.term(), nowNanos));
                 }

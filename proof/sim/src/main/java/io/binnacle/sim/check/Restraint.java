@@ -44,7 +44,7 @@ public final class Restraint {
         for (Action action : ACTIONS) {
             if (autopilot.count(action) == 0) continue;
             boolean allowed = autopilot.settings().mode().compareTo(action.mode()) >= 0;
-            if (action == Action.FENCE && !life.member().soundness().standsIn()) allowed = false; // no value rots
+            if (action == Action.FENCE && !life.member().health().standsIn()) allowed = false; // no value rots
             boolean byClients = action == Action.HOLD_WRITES || (fillsUp && FOR_SPACE.contains(action));
             if (allowed && (byClients || !Collections.disjoint(causes(action), struck))) continue;
             throw new Violation(

@@ -272,8 +272,8 @@ public final class Faults {
         unlessOver(nanos, () -> {
             Life life = host.life();
             if (life == null || looks == 0) return;
-            boolean ahead =
-                    life.member().published().appliedIndex() > life.member().durableIndex();
+            boolean ahead = life.member().published().appliedIndex()
+                    > life.member().applying().durableIndex();
             var _ = ahead ? kill(host, true) : failPowerAhead(host, SECOND / 50, looks - 1);
         });
         return true;

@@ -90,7 +90,7 @@ final class MemoryLoss {
 
     void begin() {
         long applied = before.published().appliedIndex();
-        long last = before.consensus().admission().lastIndex();
+        long last = before.raft().admission().lastIndex();
         if (kind != FaultKind.WIPE) {
             image = victim.image();
             if (stage.isDamaged(victim) || guardFile(image) == null) {
@@ -116,7 +116,7 @@ final class MemoryLoss {
 
     private static long storedIndex(Host host) {
         Life life = host.life();
-        return life == null ? 0 : life.member().backend().consistentIndex();
+        return life == null ? 0 : life.member().database().backend().consistentIndex();
     }
 
     /** How far a host's disk knows the victim to have come. */
@@ -210,7 +210,7 @@ final class MemoryLoss {
 
     private void repair() {
         Life life = victim.life();
-        if (image != null && life != null && life.member().isReady()) {
+        if (image != null && life != null && life.member().health().isReady()) {
             stage.done();
             return;
         }

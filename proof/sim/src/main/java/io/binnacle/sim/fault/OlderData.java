@@ -86,7 +86,7 @@ final class OlderData {
     private boolean all(Predicate<LocalMember> holds) {
         for (Host host : cluster.hosts()) {
             Life life = host.life();
-            if (life == null || !life.member().isReady() || !holds.test(life.member())) return false;
+            if (life == null || !life.member().health().isReady() || !holds.test(life.member())) return false;
         }
         return true;
     }

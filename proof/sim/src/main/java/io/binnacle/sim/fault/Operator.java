@@ -114,7 +114,7 @@ final class Operator {
     private List<Member> listedOnPeerPort() {
         Life sole = cluster.hosts().size() == 1 ? cluster.hosts().getFirst().life() : null;
         if (sole == null
-                || sole.member().isReady()
+                || sole.member().health().isReady()
                 || sole.member().membership().voters() == 1) {
             return List.of();
         }
@@ -142,7 +142,7 @@ final class Operator {
     }
 
     private void awaitReady(Host host, long id, Joined then) {
-        if (host.life() != null && host.life().member().isReady()) {
+        if (host.life() != null && host.life().member().health().isReady()) {
             then.as(host, id);
         } else {
             later(() -> awaitReady(host, id, then));

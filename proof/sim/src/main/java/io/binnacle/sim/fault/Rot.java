@@ -60,8 +60,8 @@ public final class Rot {
     static boolean serves(Host host) {
         Life life = host.life();
         return life != null
-                && life.member().isReady()
-                && !life.member().soundness().isDamaged();
+                && life.member().health().isReady()
+                && !life.member().health().state().isDamaged();
     }
 
     /** Whether all pages of the host's database are in order. */

@@ -92,7 +92,7 @@ final class Turnover {
     }
 
     boolean loseMemory(Host host, FaultKind kind) {
-        if (host.life() == null || !host.life().member().isReady() || !mayReplace()) return false;
+        if (host.life() == null || !host.life().member().health().isReady() || !mayReplace()) return false;
         replacing = true;
         loss = new MemoryLoss(world, cluster, net, new LossStage(), kind, host);
         loss.begin();

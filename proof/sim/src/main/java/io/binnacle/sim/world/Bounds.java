@@ -1,6 +1,6 @@
 package io.binnacle.sim.world;
 
-import io.binnacle.member.consensus.MemberLimits;
+import io.binnacle.member.setup.MemberLimits;
 import io.binnacle.mvcc.StoreLimits;
 import java.util.SplittableRandom;
 

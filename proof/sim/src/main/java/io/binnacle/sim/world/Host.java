@@ -8,9 +8,9 @@ import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.cluster.CompactionPolicy;
-import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.start.Loss;
-import io.binnacle.member.start.Place;
+import io.binnacle.member.start.NewIdentity;
 import io.binnacle.member.start.StartError;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Metadata;
@@ -173,7 +173,7 @@ public final class Host {
         open(setup, null);
     }
 
-    private void open(MemberSetup setup, @Nullable Place granted) {
+    private void open(MemberSetup setup, @Nullable NewIdentity granted) {
         endRejoin();
         joined |= setup.cluster().joinsExisting() || granted != null;
         try {

@@ -10,12 +10,12 @@ import io.binnacle.io.WatchedDisk;
 import io.binnacle.io.sim.PowerLost;
 import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.consensus.MemberListener;
-import io.binnacle.member.consensus.MemberSetup;
-import io.binnacle.member.consensus.MemberThread;
-import io.binnacle.member.consensus.MemberWorld;
 import io.binnacle.member.guard.AmnesiaGuard;
-import io.binnacle.member.start.Place;
+import io.binnacle.member.setup.MemberListener;
+import io.binnacle.member.setup.MemberSetup;
+import io.binnacle.member.setup.MemberThread;
+import io.binnacle.member.setup.MemberWorld;
+import io.binnacle.member.start.NewIdentity;
 import io.binnacle.member.start.StartError;
 import io.binnacle.member.wiring.MemberHost;
 import io.binnacle.member.wiring.MemberSettings;
@@ -101,7 +101,7 @@ public final class Life implements PeerPort {
             Host host,
             PeerNet net,
             MemberSetup setup,
-            @Nullable Place granted,
+            @Nullable NewIdentity granted,
             LifeWatcher watcher,
             SplittableRandom random)
             throws StartError, IOException {
@@ -279,13 +279,13 @@ public final class Life implements PeerPort {
         WatchHub watches = wired.watches();
         Map<String, Integer> held = new TreeMap<>();
         held.put("calls", calls.size());
-        held.put("items queued in the core", member.waiting());
+        held.put("items queued in the core", member.agents().waiting());
         held.put("tasks and timers", loops.stream().mapToInt(SimLoop::pending).sum());
         held.put("watch streams", watches.streams());
         held.put("watchers", watches.watchers());
         held.put("slow watchers", watches.slowWatchers());
         held.put("undelivered revisions", watches.pending());
-        held.put("pins of old file states", member.backend().openStates() - 1);
+        held.put("pins of old file states", member.database().backend().openStates() - 1);
         held.values().removeIf(count -> count == 0);
         return held;
     }
@@ -429,7 +429,7 @@ public final class Life implements PeerPort {
     @Nullable
     ClientCall call(ClientLink link, String path, Metadata headers, long timeoutNanos, Replies replies) {
         RpcMethod method = methods.get(path);
-        if (method == null || !member.isReady()) {
+        if (method == null || !member.health().isReady()) {
             Status refused = method == null
                     ? new Status(Code.UNIMPLEMENTED, "unknown method " + path)
                     : new Status(Code.UNAVAILABLE, "connection refused");

@@ -154,7 +154,7 @@ public final class PeerNet {
                 world.after(random.nextLong(REDIAL_NANOS), () -> called.inbox().called(caller));
             });
         }
-        world.after(life.member().isReady() ? 20 * REDIAL_NANOS : REDIAL_NANOS, () -> dial(member, life));
+        world.after(life.member().health().isReady() ? 20 * REDIAL_NANOS : REDIAL_NANOS, () -> dial(member, life));
     }
 
     /** Whether a host could open a connection to another now. */

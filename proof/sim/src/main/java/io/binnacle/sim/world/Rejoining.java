@@ -2,12 +2,12 @@ package io.binnacle.sim.world;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.io.sim.PowerLost;
-import io.binnacle.member.consensus.MemberSetup;
-import io.binnacle.member.membership.AddressProof;
-import io.binnacle.member.membership.Rejoin;
+import io.binnacle.member.autopilot.membership.AddressProof;
+import io.binnacle.member.autopilot.membership.Rejoin;
 import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.start.Loss;
-import io.binnacle.member.start.Place;
+import io.binnacle.member.start.NewIdentity;
 import io.binnacle.member.start.StartError;
 import io.binnacle.rpc.Metadata;
 import java.io.IOException;
@@ -24,7 +24,7 @@ final class Rejoining implements PeerPort {
     private final List<String> peerUrls;
     private final AddressProof proof;
     private final Rejoin rejoin;
-    private final Consumer<Place> granted;
+    private final Consumer<NewIdentity> granted;
     private final Consumer<Exception> failed;
     private boolean ended;
 
@@ -34,7 +34,7 @@ final class Rejoining implements PeerPort {
             PeerNet net,
             MemberSetup setup,
             Loss loss,
-            Consumer<Place> granted,
+            Consumer<NewIdentity> granted,
             Consumer<Exception> failed)
             throws IOException {
         this.world = world;
@@ -64,24 +64,24 @@ final class Rejoining implements PeerPort {
     }
 
     void ask() {
-        if (!ended) rejoin.ask(response -> world.at(host.pausedUntilNanos(), () -> hear(response)));
+        if (!ended) rejoin.ask(response -> world.at(host.pausedUntilNanos(), () -> onResponse(response)));
     }
 
-    private void hear(PeerAnswer response) {
+    private void onResponse(PeerAnswer response) {
         if (ended) return;
         long pauseNanos;
         try {
-            pauseNanos = rejoin.hear(response);
+            pauseNanos = rejoin.onResponse(response);
             if (host.disk().isOff()) throw new PowerLost("a machine");
         } catch (StartError | IOException why) {
             failed.accept(why);
             return;
         }
-        Place place = rejoin.place();
-        if (place == null) {
+        NewIdentity identity = rejoin.identity();
+        if (identity == null) {
             world.at(Math.max(world.now() + pauseNanos, host.pausedUntilNanos()), this::ask);
         } else {
-            granted.accept(place);
+            granted.accept(identity);
         }
     }
 

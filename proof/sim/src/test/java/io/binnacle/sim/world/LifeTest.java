@@ -6,7 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.PowerLost;
-import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.raft.Message;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ class LifeTest {
         host.start(setup());
         world.runUntil(TimeUnit.SECONDS.toNanos(3));
         Life life = Objects.requireNonNull(host.life());
-        assertThat(life.member().isReady()).isTrue();
+        assertThat(life.member().health().isReady()).isTrue();
 
         host.disk().faults(operation -> operation.kind().mutates() ? new DiskFault.PowerLoss() : null);
         assertThat(life.receive(new byte[4096], written -> {}))

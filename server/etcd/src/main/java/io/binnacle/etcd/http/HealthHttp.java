@@ -6,10 +6,9 @@ import io.binnacle.base.status.Space;
 import io.binnacle.etcd.metrics.Metrics;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.applyloop.Published;
 import io.binnacle.member.autopilot.Mode;
-import io.binnacle.member.consensus.LinearizableRead;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.consensus.Published;
 import io.binnacle.rpc.HttpExchange;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -52,11 +51,11 @@ final class HealthHttp {
         Map<String, List<String>> query = query(exchange);
         boolean serializable = query.getOrDefault("serializable", List.of()).contains("true");
         String reason = alarmReason(query.getOrDefault("exclude", List.of()));
-        if (reason.isEmpty() && !serializable && member.soundness().isDamaged()) reason = "DATABASE DAMAGED";
-        String wait = member.readiness().waitsFor();
+        if (reason.isEmpty() && !serializable && member.health().state().isDamaged()) reason = "DATABASE DAMAGED";
+        String wait = member.health().waitsFor();
         if (reason.isEmpty() && !serializable && !wait.isEmpty()) reason = "WAITING:" + wait;
         if (reason.isEmpty() && diskFails(serializable)) reason = "DISK STALLED";
-        if (reason.isEmpty() && !serializable && member.consensus().leadership().leader() == 0) {
+        if (reason.isEmpty() && !serializable && member.raft().leadership().leader() == 0) {
             reason = "RAFT NO LEADER";
         }
         if (!reason.isEmpty() || serializable) {
@@ -71,7 +70,7 @@ final class HealthHttp {
     }
 
     private String alarmReason(List<String> excluded) {
-        for (AlarmMember alarm : member.alarms().active().raised()) {
+        for (AlarmMember alarm : member.published().alarms().raised()) {
             boolean known = alarm.getAlarm() != AlarmType.UNRECOGNIZED;
             String name = known ? alarm.getAlarm().name() : "UNKNOWN";
             if (excluded.contains(name)) continue;
@@ -126,7 +125,7 @@ final class HealthHttp {
     /** A probe of liveness fails later than one of readiness: a restart seldom cures a disk. */
     private boolean diskFails(boolean liveness) {
         if (member.autopilot().settings().mode() == Mode.OFF) return false;
-        return liveness ? member.diskHealth().isDead() : member.diskHealth().isStalled();
+        return liveness ? member.health().isDiskDead() : member.health().isDiskStalled();
     }
 
     private static void exclude(Set<String> wanted, List<String> excluded) {
@@ -144,7 +143,7 @@ final class HealthHttp {
     private String run(String check) {
         return switch (check) {
             case "data_corruption" -> corruption();
-            case "linearizable_read" -> member.readiness().waitsFor(); // if that is empty, the read decides
+            case "linearizable_read" -> member.health().waitsFor(); // if that is empty, the read decides
             case "serializable_read" -> readLocally("");
             case "non_learner" -> isLearner() ? "not supported for learner" : OK;
             default -> throw new IllegalArgumentException(check);
@@ -152,8 +151,8 @@ final class HealthHttp {
     }
 
     private String corruption() {
-        if (member.alarms().active().corrupt()) return "alarm activated: CORRUPT";
-        return member.soundness().isDamaged() ? "the database is damaged" : OK;
+        if (member.published().alarms().corrupt()) return "alarm activated: CORRUPT";
+        return member.health().state().isDamaged() ? "the database is damaged" : OK;
     }
 
     private boolean isLearner() {
@@ -163,7 +162,7 @@ final class HealthHttp {
 
     /** A local read, which fails only if the store does. */
     private String readLocally(String prefix) {
-        Published now = member.hold();
+        Published now = member.database().hold();
         try {
             return now.kv().revision() > 0 ? OK : prefix + "the store has no revision";
         } finally {
@@ -172,17 +171,10 @@ final class HealthHttp {
     }
 
     private void readLinearizably(String prefix, Refusal onTimeout, Consumer<String> then) {
-        member.readBarrier(new LinearizableRead() {
-            @Override
-            public void ready() {
-                then.accept(readLocally(prefix));
-            }
-
-            @Override
-            public void refused(Refusal why) {
-                then.accept(prefix + (why == Refusal.TIMEOUT ? onTimeout : why).text());
-            }
-        });
+        member.raft()
+                .readBarrier(
+                        () -> then.accept(readLocally(prefix)),
+                        why -> then.accept(prefix + (why == Refusal.TIMEOUT ? onTimeout : why).text()));
     }
 
     private void answerProbe(HttpExchange exchange, Map<String, String> results, boolean verbose) {

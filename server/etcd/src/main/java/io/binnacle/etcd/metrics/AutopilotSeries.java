@@ -5,7 +5,7 @@ import io.binnacle.base.status.Space.Prefix;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.autopilot.Autopilot;
-import io.binnacle.member.consensus.Readiness;
+import io.binnacle.member.health.Health;
 import io.binnacle.member.wiring.WiredMember;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -19,12 +19,12 @@ final class AutopilotSeries {
     private AutopilotSeries() {}
 
     static void health(Series series, WiredMember wired) {
-        waiting(series, wired.member().readiness());
+        waiting(series, wired.member().health());
         series.read(
                 "binnacle_damaged",
                 "gauge",
                 "Whether the member refuses clients because its database is damaged. 1 if it does, 0 otherwise.",
-                () -> wired.member().soundness().isDamaged() ? 1 : 0);
+                () -> wired.member().health().state().isDamaged() ? 1 : 0);
         series.read(
                 "binnacle_hash_mismatch",
                 "gauge",
@@ -32,9 +32,9 @@ final class AutopilotSeries {
                 () -> wired.repair().seesMismatch() ? 1 : 0);
     }
 
-    private static void waiting(Series series, Readiness readiness) {
+    private static void waiting(Series series, Health health) {
         series.family(out -> {
-            String reason = readiness.waitsFor();
+            String reason = health.waitsFor();
             if (reason.isEmpty()) return;
             Series.head(out, WAITING, "gauge", "1 while the member is held back at its start, with the reason.");
             Series.line(out, WAITING, "reason=\"" + Series.escaped(reason) + "\"", 1);

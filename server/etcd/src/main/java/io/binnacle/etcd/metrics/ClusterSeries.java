@@ -19,12 +19,12 @@ final class ClusterSeries {
                 "etcd_server_has_leader",
                 "gauge",
                 "Whether or not a leader exists. 1 is existence, 0 is not.",
-                () -> member.consensus().leadership().leader() == 0 ? 0 : 1);
+                () -> member.raft().leadership().leader() == 0 ? 0 : 1);
         series.read(
                 "etcd_server_is_leader",
                 "gauge",
                 "Whether or not this member is a leader. 1 if is, 0 otherwise.",
-                () -> member.consensus().leadership().local() ? 1 : 0);
+                () -> member.raft().leadership().local() ? 1 : 0);
         series.read(
                 "etcd_server_is_learner",
                 "gauge",
@@ -34,12 +34,12 @@ final class ClusterSeries {
                 "etcd_server_leader_changes_seen_total",
                 "counter",
                 "The number of leader changes seen.",
-                () -> member.consensus().leaderChanges());
+                () -> member.raft().leaderChanges());
         series.read(
                 "etcd_server_proposals_committed_total",
                 "gauge",
                 "The total number of consensus proposals committed.",
-                () -> member.consensus().committed());
+                () -> member.raft().committed());
         series.read(
                 "etcd_server_proposals_applied_total",
                 "gauge",
@@ -49,7 +49,7 @@ final class ClusterSeries {
                 "etcd_server_proposals_pending",
                 "gauge",
                 "The current number of pending proposals to commit.",
-                () -> member.consensus().pendingProposals());
+                () -> member.proposals().pending());
     }
 
     /** Registers the ids and versions of the member and its cluster. */

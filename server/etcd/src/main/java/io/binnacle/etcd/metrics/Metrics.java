@@ -75,12 +75,12 @@ public final class Metrics {
                 "binnacle_alarms",
                 "gauge",
                 "Current number of alarms in the cluster.",
-                () -> member.alarms().active().raised().size());
+                () -> member.published().alarms().raised().size());
         series.read(
                 "binnacle_leases",
                 "gauge",
                 "Current number of leases.",
-                () -> member.leases().all().size());
+                () -> member.published().leases().all().size());
         healthSuccess = series.counter("etcd_server_health_success", "The total number of successful health checks");
         healthFailures = series.counter("etcd_server_health_failures", "The total number of failed health checks");
         series.family(rpc);
@@ -183,7 +183,7 @@ public final class Metrics {
                 "binnacle_disk_stalled",
                 "gauge",
                 "Whether a write or sync has not ended for three election timeouts.",
-                () -> member.diskHealth().isStalled() ? 1 : 0);
+                () -> member.health().isDiskStalled() ? 1 : 0);
         series.read(
                 "binnacle_disk_leader_transfers_total",
                 "counter",

@@ -89,22 +89,22 @@ final class StoreSeries {
     }
 
     private static void database(Series series, LocalMember member) {
-        BackendCounts counts = member.backend().counts();
+        BackendCounts counts = member.database().backend().counts();
         series.read(
                 "etcd_mvcc_db_total_size_in_bytes",
                 "gauge",
                 "Total size of the underlying database physically allocated in bytes.",
-                () -> member.backend().sizeBytes());
+                () -> member.database().backend().sizeBytes());
         series.read(
                 "etcd_mvcc_db_total_size_in_use_in_bytes",
                 "gauge",
                 "Total size of the underlying database logically in use in bytes.",
-                () -> member.backend().sizeInUseBytes());
+                () -> member.database().backend().sizeInUseBytes());
         series.read(
                 "etcd_mvcc_db_open_read_transactions",
                 "gauge",
                 "The number of currently open read transactions",
-                () -> member.backend().openStates());
+                () -> member.database().backend().openStates());
         series.histogram(
                 "etcd_disk_backend_commit_duration_seconds",
                 "The latency distributions of commit called by backend.",
@@ -130,12 +130,12 @@ final class StoreSeries {
                 "etcd_disk_defrag_inflight",
                 "gauge",
                 "Whether or not defrag is active on the member. 1 means active, 0 means not.",
-                () -> member.backend().defragmenting() ? 1 : 0);
+                () -> member.database().backend().defragmenting() ? 1 : 0);
         series.read(
                 "binnacle_backend_uncommitted_bytes",
                 "gauge",
                 "Bytes waiting to be written to the database file.",
-                () -> member.backend().uncommittedBytes());
+                () -> member.database().backend().uncommittedBytes());
     }
 
     private static void snapshots(Series series, MemberCounts counts) {

@@ -92,8 +92,8 @@ final class HttpListeners {
 
     void raise(AlarmType type, boolean raised) throws Exception {
         boolean is = type == AlarmType.NOSPACE
-                ? member.alarms().active().noSpace()
-                : member.alarms().active().corrupt();
+                ? member.published().alarms().noSpace()
+                : member.published().alarms().corrupt();
         if (is == raised) return;
         AlarmRequest request = AlarmRequest.newBuilder()
                 .setMemberID(member.id())

@@ -1,6 +1,6 @@
 package io.binnacle.member.autopilot;
 
-/** An action that a {@link Pilot} wants to take. Implementations are values, and add what the action needs. */
+/** An action that some rules ask for. Implementations are values, and add what the action needs. */
 public interface Decision {
 
     /** Its kind. */

@@ -6,7 +6,6 @@ import io.binnacle.base.command.GoDuration;
 import io.binnacle.io.Agent;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
-import io.binnacle.member.cluster.LeaderDuty.Round;
 import io.binnacle.member.consensus.LocalMember;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -23,7 +22,7 @@ import org.slf4j.spi.LoggingEventBuilder;
  * compacts to the oldest sample, which is one period old: first after one period, then every period or hour. Revision
  * mode checks every five minutes.
  */
-public final class AutoCompactor implements LeaderDuty.Task {
+public final class AutoCompactor extends Duty {
 
     private static final Logger LOG = LoggerFactory.getLogger(AutoCompactor.class);
     private static final long INTERVAL_NANOS_MAX = TimeUnit.HOURS.toNanos(1);
@@ -57,11 +56,10 @@ public final class AutoCompactor implements LeaderDuty.Task {
         Object kept();
     }
 
-    private final LocalMember member;
     private final Schedule schedule;
 
     private AutoCompactor(LocalMember member, Schedule schedule) {
-        this.member = member;
+        super("auto-compactor", member, schedule.stepNanos());
         this.schedule = schedule;
         sample();
     }
@@ -74,33 +72,27 @@ public final class AutoCompactor implements LeaderDuty.Task {
                 Optional.of(new Periods(nanos, member.clock().nanoTime()));
             case CompactionPolicy.Revisions(long count) -> Optional.of(new Revisions(count));
         };
-        return chosen.map(schedule ->
-                new LeaderDuty("auto-compactor", member, schedule.stepNanos(), new AutoCompactor(member, schedule)));
+        return chosen.map(schedule -> new AutoCompactor(member, schedule));
     }
 
     @Override
-    public void lead(Round round) {
+    protected void round() {
         long began = member.clock().nanoTime();
-        long revision = schedule.due(began, member.published().kv().revision());
+        long revision = leads() ? schedule.due(began, member.published().kv().revision()) : 0;
         if (revision == 0) {
             sample();
             return;
         }
         line(LOG.atInfo(), revision).log("starting auto " + schedule.name() + " compaction");
-        Consumer<Outcome> finished = round.await(outcome -> {
+        Consumer<Outcome> finished = await(outcome -> {
             finish(revision, began, outcome);
             sample();
-            round.repeatIn(schedule.stepNanos());
+            repeatIn(schedule.stepNanos());
         });
-        round.propose(Kind.COMPACTION, new Compaction(revision, false).encoded(), finished::accept);
+        propose(Kind.COMPACTION, new Compaction(revision, false).encoded(), finished);
     }
 
-    /** A follower keeps its samples, so that it can go on as the next leader. */
-    @Override
-    public void follow() {
-        sample();
-    }
-
+    /** A follower takes samples too, so that it can go on as the next leader. */
     private void sample() {
         schedule.begun(member.published().kv().revision());
     }

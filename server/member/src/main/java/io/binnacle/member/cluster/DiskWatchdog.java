@@ -5,18 +5,17 @@ import io.binnacle.io.Agent;
 import io.binnacle.io.WatchedDisk;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.autopilot.Action;
-import io.binnacle.member.consensus.DiskHealth;
-import io.binnacle.member.consensus.Leadership;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.consensus.MemberListener;
-import io.binnacle.raft.NodeId;
+import io.binnacle.member.health.Health;
+import io.binnacle.member.health.MemberState;
+import io.binnacle.member.setup.MemberListener;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices a write or sync that does not end. Heartbeats need no disk, so the others cannot tell. The member then gives
- * up leading, and may send its clients away until the disk answers. Runs on a thread of its own.
+ * Notices a write or sync that does not end. Heartbeats need no disk, so the other members cannot tell. Runs on a
+ * thread of its own, since the core may be the one that waits.
  */
 public final class DiskWatchdog implements Agent {
 
@@ -31,8 +30,6 @@ public final class DiskWatchdog implements Agent {
     private long dueNanos;
     /** What the listener was last told. A damaged database sends the clients away too. */
     private boolean shedding;
-    /** Once in a stall, or members whose disks all stall would pass leadership around for ever. */
-    private volatile boolean transferred;
 
     /** Watches a member's disk, and tells the listener when it begins and ceases to shed clients. */
     public DiskWatchdog(LocalMember member, WatchedDisk disk, MemberListener listener) {
@@ -52,40 +49,28 @@ public final class DiskWatchdog implements Agent {
         long now = member.clock().nanoTime();
         if (now - dueNanos < 0) return 0;
         dueNanos = now + PERIOD_NANOS;
-        DiskHealth health = member.diskHealth();
-        boolean stalled = health.isStalled();
-        boolean shed = health.sheds();
-        long waitedNanos = health.waitedNanos();
-        boolean mayShed = shed || member.autopilot().mayTake(Action.SHED_CLIENTS);
-        boolean dispensable = member.membership().voters() > 2;
-        health.waited(disk.look() * PERIOD_NANOS, mayShed && dispensable);
-        if (health.isStalled() != stalled) {
-            log(!stalled, Math.max(waitedNanos, health.waitedNanos()));
-            transferred = false;
-        }
-        if (health.sheds() && !shed) member.autopilot().take(Action.SHED_CLIENTS, reason());
-        if (shedding != (health.sheds() || member.soundness().isDamaged())) {
-            shedding = !shedding;
-            listener.sheds(shedding);
-        }
-        if (health.isStalled() && dispensable && !transferred) transfer();
+        Health health = member.health();
+        boolean stalled = health.isDiskStalled();
+        long waitedNanos = health.diskWaitNanos();
+        boolean mayShed = member.autopilot().allows(Action.SHED_CLIENTS) && isDispensable(member);
+        health.diskWaits(disk.look() * PERIOD_NANOS, mayShed);
+        if (health.isDiskStalled() != stalled) log(!stalled, Math.max(waitedNanos, health.diskWaitNanos()));
+        MemberState state = health.state();
+        boolean shedsForDisk = state instanceof MemberState.Stalled && !state.mayServe();
+        if (shedding == (shedsForDisk || state.isDamaged())) return 0;
+        if (shedsForDisk) member.autopilot().take(Action.SHED_CLIENTS, reason(health));
+        shedding = !shedding;
+        listener.sheds(shedding);
         return 0;
     }
 
-    private void transfer() {
-        Leadership now = member.consensus().leadership();
-        if (!now.local() || !member.autopilot().allows(Action.HAND_OVER)) return;
-        LeadershipHandover.successor(member, heir -> {
-            if (heir == NodeId.NONE || transferred || !member.autopilot().take(Action.HAND_OVER, reason())) return;
-            transferred = true;
-            member.counts().slowDiskTransfers.increment();
-            member.raft().transferLeadership(heir, now.term());
-        });
+    /** Whether the other voters are a quorum. If not, none of them could do better than a member that has stalled. */
+    static boolean isDispensable(LocalMember member) {
+        return member.membership().voters() > 2;
     }
 
-    private String reason() {
-        return "its disk has not answered for "
-                + GoDuration.format(member.diskHealth().waitedNanos());
+    static String reason(Health health) {
+        return "its disk has not answered for " + GoDuration.format(health.diskWaitNanos());
     }
 
     private void log(boolean stalled, long nanos) {

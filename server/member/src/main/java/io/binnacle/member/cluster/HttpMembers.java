@@ -10,7 +10,6 @@ import io.binnacle.api.leasepb.LeaseInternalRequest;
 import io.binnacle.api.leasepb.LeaseInternalResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.Json;
-import io.binnacle.base.json.JsonObject;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.peer.PeerAnswer;
@@ -19,7 +18,6 @@ import io.binnacle.rpc.Metadata;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,12 +27,10 @@ public final class HttpMembers implements OtherMembers {
     private static final Metadata PROTOBUF = Metadata.of("Content-Type", "application/protobuf");
 
     private final PeerCalls calls;
-    private final long clusterId;
 
-    /** Creates a client for a member of the given cluster. */
-    public HttpMembers(PeerCalls calls, long clusterId) {
+    /** Sends through {@code calls}. */
+    public HttpMembers(PeerCalls calls) {
         this.calls = calls;
-        this.clusterId = clusterId;
     }
 
     /** Parses a response; throws if it is unusable. */
@@ -93,40 +89,6 @@ public final class HttpMembers implements OtherMembers {
                             versions.get("etcdcluster").text()));
                 },
                 then);
-    }
-
-    @Override
-    public void hashKv(Member of, long revision, long timeoutNanos, Consumer<Reply<KeysHash>> then) {
-        Metadata headers = Metadata.of("Content-Type", "application/json", "X-Etcd-Cluster-ID", Member.hex(clusterId));
-        Bytes body = (revision == 0 ? new JsonObject() : new JsonObject().put("revision", revision)).toBytes();
-        ask(of, "GET", HashHttp.PATH, headers, body, timeoutNanos, HttpMembers::hashOf, then);
-    }
-
-    /**
-     * Reads a response to {@link HashHttp#PATH}.
-     *
-     * @throws IOException if it is malformed
-     */
-    public static Reply<KeysHash> hashOf(Answered answer) throws IOException {
-        String text = answer.body().toUtf8();
-        if (answer.status() == 400 && text.contains("mvcc: required revision has been compacted")) {
-            return new Reply.Refused<>(Refusal.COMPACTED);
-        }
-        if (answer.status() == 400 && text.contains("mvcc: required revision is a future revision")) {
-            return new Reply.Refused<>(Refusal.FUTURE_REVISION);
-        }
-        if (answer.status() != 200) return unknown(answer);
-        Json hash = Json.parse(answer.body());
-        return new Reply.Got<>(new KeysHash(
-                number(hash.get("header").get("revision")),
-                (int) number(hash.get("hash")),
-                number(hash.get("compact_revision")),
-                number(hash.get("hash_revision"))));
-    }
-
-    /** Zero-valued fields are omitted. */
-    private static long number(Json field) {
-        return Objects.requireNonNullElse(field.whole(), 0L);
     }
 
     @Override

@@ -37,7 +37,7 @@ public final class InitialPeerCheck {
             throws StartError, InterruptedException {
         Local local = new Local(
                 member.published().auth().enabled(),
-                !member.alarms().active().raised().isEmpty(),
+                !member.published().alarms().raised().isEmpty(),
                 member.setup().cluster().learnersMax(),
                 v2);
         SemVer cluster = member.membership().clusterVersion();

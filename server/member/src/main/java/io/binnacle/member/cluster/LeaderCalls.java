@@ -115,8 +115,7 @@ public final class LeaderCalls {
 
     /** The leader, if there is one and its address is known. */
     private @Nullable Member leader() {
-        Member leader =
-                member.membership().member(member.consensus().leadership().leader());
+        Member leader = member.membership().member(member.raft().leadership().leader());
         return leader == null || leader.peerUrls().isEmpty() ? null : leader;
     }
 }

@@ -8,7 +8,6 @@ import io.binnacle.member.apply.Leases;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.cluster.OtherMembers.LeaseTimes;
-import io.binnacle.member.consensus.LinearizableRead;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.rpc.Loop;
 import java.util.List;
@@ -35,7 +34,7 @@ public final class LeaderLeases {
      * found.
      */
     public void renew(Loop loop, long id, Consumer<Reply<Long>> then) {
-        if (!member.consensus().leadership().local()) {
+        if (!member.raft().leadership().local()) {
             leader.renewLease(loop, id, then);
             return;
         }
@@ -45,7 +44,7 @@ public final class LeaderLeases {
                 id,
                 () -> renewKnown(loop, id, then),
                 () -> then.accept(new Reply.Refused<>(Refusal.NOT_PRIMARY)));
-        if (member.leases().find(id) != null) {
+        if (member.published().leases().find(id) != null) {
             renew.run();
         } else { // the grant may not be applied yet
             caughtUp(loop, renew, then);
@@ -57,7 +56,7 @@ public final class LeaderLeases {
      * waits for apply, and leases must not expire because a member is overloaded.
      */
     static void whenSure(LocalMember member, Loop loop, long id, Runnable then, Runnable refused) {
-        if (member.raft().leadsSurely() && member.leases().find(id) != null) {
+        if (member.raft().leadsSurely() && member.published().leases().find(id) != null) {
             then.run();
         } else {
             whenConfirmed(member, loop, then, refused);
@@ -69,21 +68,11 @@ public final class LeaderLeases {
      * noticing, and runs {@code refused} instead if that fails.
      */
     static void whenConfirmed(LocalMember member, Loop loop, Runnable then, Runnable refused) {
-        if (!member.consensus().leadership().local()) {
+        if (!member.raft().leadership().local()) {
             then.run();
             return;
         }
-        member.readBarrier(new LinearizableRead() {
-            @Override
-            public void ready() {
-                loop.execute(then);
-            }
-
-            @Override
-            public void refused(Refusal why) {
-                loop.execute(refused);
-            }
-        });
+        member.raft().readBarrier(() -> loop.execute(then), why -> loop.execute(refused));
     }
 
     private <T> void caughtUp(Loop loop, Runnable next, Consumer<Reply<T>> then) {
@@ -119,7 +108,8 @@ public final class LeaderLeases {
      * other members may not have applied its grant yet.
      */
     static Leases.Renewal renewHere(LocalMember member, long id) {
-        Leases.Renewal renewal = member.leases().renew(id, member.clock().nanoTime());
+        Leases.Renewal renewal =
+                member.published().leases().renew(id, member.clock().nanoTime());
         return renewal instanceof Leases.Renewal.Unknown && !member.raft().leadsSurely()
                 ? new Leases.Renewal.NotPrimary()
                 : renewal;
@@ -145,7 +135,7 @@ public final class LeaderLeases {
 
     /** Reports a lease's remaining TTL. A missing lease is rejected as not found. */
     public void times(Loop loop, long id, boolean keys, Consumer<Reply<LeaseTimes>> then) {
-        if (!member.consensus().leadership().local()) {
+        if (!member.raft().leadership().local()) {
             leader.leaseTimes(loop, id, keys, then);
             return;
         }
@@ -163,8 +153,8 @@ public final class LeaderLeases {
      */
     static Reply<LeaseTimes> timesHere(LocalMember member, long id, boolean keys) {
         // read first: a primary has applied all entries of earlier leaders
-        boolean primary = member.leases().primary();
-        Lease lease = member.leases().find(id);
+        boolean primary = member.published().leases().primary();
+        Lease lease = member.published().leases().find(id);
         if (lease == null) {
             return new Reply.Refused<>(
                     primary && member.raft().leadsSurely() ? Refusal.LEASE_NOT_FOUND : Refusal.LEADER_CHANGED);
@@ -174,7 +164,7 @@ public final class LeaderLeases {
                 lease.remainingNanos(member.clock().nanoTime()));
         // Checked last: a leader deposed in the meantime has suspended expiry, which makes the remaining time
         // meaningless.
-        if (!member.leases().primary()) return new Reply.Refused<>(Refusal.LEADER_CHANGED);
+        if (!member.published().leases().primary()) return new Reply.Refused<>(Refusal.LEADER_CHANGED);
         return new Reply.Got<>(new LeaseTimes(left, lease.ttlSeconds(), attached));
     }
 }

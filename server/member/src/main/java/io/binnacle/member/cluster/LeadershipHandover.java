@@ -29,7 +29,7 @@ public final class LeadershipHandover {
      */
     public void run() {
         if (member.membership().member(member.id()) == null) return; // removed, or never joined
-        Leadership now = member.consensus().leadership();
+        Leadership now = member.raft().leadership();
         long leader = now.leader();
         if (!now.local()) {
             log("skipped leadership transfer; local server is not leader", leader);
@@ -84,7 +84,7 @@ public final class LeadershipHandover {
 
     /** Reports the best voter that no alarm blames, or {@link NodeId#NONE}. Calls back on any thread. */
     static void successor(LocalMember member, LongConsumer then) {
-        member.raft().heir(voter -> !member.alarms().active().blames(voter), then);
+        member.raft().heir(voter -> !member.published().alarms().blames(voter), then);
     }
 
     private boolean awaitLeader(long id) {

@@ -20,14 +20,6 @@ public interface OtherMembers {
     record Versions(String server, String cluster) {}
 
     /**
-     * A member's hash of the keys at a revision.
-     *
-     * @param current the member's revision when it responded
-     * @param compacted the compact revision used for the hash, -1 before the first compaction
-     */
-    record KeysHash(long current, int hash, long compacted, long revision) {}
-
-    /**
      * The leader's view of a lease.
      *
      * @param ttlSeconds remaining TTL
@@ -37,9 +29,6 @@ public interface OtherMembers {
 
     /** Fetches a member's versions. */
     void versions(Member of, long timeoutNanos, Consumer<Reply<Versions>> then);
-
-    /** Fetches a member's key hash at a revision, 0 meaning the latest. Rejected for a compacted or future revision. */
-    void hashKv(Member of, long revision, long timeoutNanos, Consumer<Reply<KeysHash>> then);
 
     /** Asks the leader to promote a learner. {@code token} is the client's auth token, or null. */
     void promote(Member leader, long id, @Nullable String token, long timeoutNanos, Consumer<Reply<List<Member>>> then);

@@ -32,7 +32,7 @@ public final class PeerGuard {
         return PeerHttp.allow(method, exchange -> {
             if (!Member.hex(member.clusterId()).equals(exchange.headers().get(CLUSTER))) {
                 PeerHttp.error(exchange, 412, "cluster ID mismatch");
-            } else if (!member.isReady()) { // it may not have applied the entry that enables authentication
+            } else if (!member.health().isReady()) { // it may not have applied the entry that enables authentication
                 PeerHttp.error(exchange, 503, "the member is starting");
             } else if (needsCertificate() && exchange.peerCertificates().isEmpty()) {
                 PeerHttp.error(

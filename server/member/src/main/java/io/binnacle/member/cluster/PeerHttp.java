@@ -2,11 +2,9 @@ package io.binnacle.member.cluster;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.JsonObject;
-import io.binnacle.io.Offload;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.apply.SemVer;
-import io.binnacle.member.consensus.LinearizableRead;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;
@@ -19,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The peer port's non-Raft endpoints: members, versions, promotion, hashes and leases. */
+/** The peer port's non-Raft endpoints: members, versions, promotion and leases. */
 public final class PeerHttp {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerHttp.class);
@@ -30,25 +28,21 @@ public final class PeerHttp {
     private final Reconfiguration changes;
 
     private final Function<@Nullable String, @Nullable Refusal> permission;
-    private final HashHttp hashes;
+
     private final LeaseHttp leases;
 
     /**
      * Creates the handlers for a member.
      *
      * @param permission checks a token (null for none) for admin permission; returns null if granted
-     * @param offload runs full database scans
      */
     public PeerHttp(
-            LocalMember member,
-            Reconfiguration changes,
-            Function<@Nullable String, @Nullable Refusal> permission,
-            Offload offload) {
+            LocalMember member, Reconfiguration changes, Function<@Nullable String, @Nullable Refusal> permission) {
         this.member = member;
         this.changes = changes;
 
         this.permission = permission;
-        this.hashes = new HashHttp(member, offload);
+
         this.leases = new LeaseHttp(member);
     }
 
@@ -63,7 +57,6 @@ public final class PeerHttp {
                                         200, Metadata.of("Content-Type", "application/json"), versions(member))))
                 .exact("/members", allow("GET", this::members))
                 .prefix(PROMOTE, allow("POST", this::promote))
-                .exact(HashHttp.PATH, allow("GET", hashes::hash))
                 .exact("/downgrade/enabled", allow("GET", this::downgradeEnabled))
                 .exact("/leases", leases::renew)
                 .exact("/leases/internal", leases::times)
@@ -80,7 +73,8 @@ public final class PeerHttp {
                 .toBytes();
     }
 
-    static HttpHandler allow(String method, HttpHandler handler) {
+    /** Answers any other method with 405. */
+    public static HttpHandler allow(String method, HttpHandler handler) {
         return exchange -> {
             if (exchange.method().equals(method)) {
                 handler.handle(exchange);
@@ -182,21 +176,15 @@ public final class PeerHttp {
     }
 
     private void downgradeEnabled(HttpExchange exchange) {
-        member.readBarrier(new LinearizableRead() {
-            @Override
-            public void ready() {
-                exchange.loop()
-                        .execute(() -> exchange.respond(
-                                200,
-                                ofCluster("Content-Type", "text/plain"),
-                                Bytes.utf8(Boolean.toString(
-                                        member.membership().downgrade().enabled()))));
-            }
-
-            @Override
-            public void refused(Refusal why) {
-                exchange.loop().execute(() -> errorOfCluster(exchange, 500, "failed linearized read: " + why.text()));
-            }
-        });
+        member.raft()
+                .readBarrier(
+                        () -> exchange.loop()
+                                .execute(() -> exchange.respond(
+                                        200,
+                                        ofCluster("Content-Type", "text/plain"),
+                                        Bytes.utf8(Boolean.toString(
+                                                member.membership().downgrade().enabled())))),
+                        why -> exchange.loop()
+                                .execute(() -> errorOfCluster(exchange, 500, "failed linearized read: " + why.text())));
     }
 }

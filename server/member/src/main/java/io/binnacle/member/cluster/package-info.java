@@ -1,13 +1,8 @@
 /**
- * A member's cluster duties other than log replication: membership changes and their safety checks, peer-port requests
- * to the leader or to all members, the cluster version, and hash checks.
+ * A member's work beside the log: membership changes, requests to the leader, versions, compaction and hand-overs.
  *
- * <p>Entry points: {@code Reconfiguration}, {@code LeaderLeases}, the agents {@code VersionMonitor} and
- * {@code HashMonitor}, {@code AutoCompactor}, and {@code PeerHttp} for inbound peer requests. Whatever a leader does
- * periodically is a task of a {@code LeaderDuty}. Outbound requests go
- * through the {@code OtherMembers} interface so that a simulator can serve them in-process. Agents run on the core
- * thread; every other class documents the thread of its callbacks. The package depends on the {@code rpc} interfaces,
- * but not on sockets or gRPC services.
+ * <p>Whatever runs periodically is a {@code Duty} on the core thread; every other class names the thread of its
+ * callbacks. {@code PeerHttp} takes the peers' requests. The package knows no sockets and no gRPC services.
  */
 @NullMarked
 package io.binnacle.member.cluster;

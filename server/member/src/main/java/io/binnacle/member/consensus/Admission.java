@@ -1,6 +1,8 @@
 package io.binnacle.member.consensus;
 
 import io.binnacle.io.Waker;
+import io.binnacle.member.health.Health;
+import io.binnacle.member.health.LogEnd;
 import io.binnacle.member.transport.Caller;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
@@ -22,14 +24,11 @@ public final class Admission {
 
     private static final int HELD_MAX = 64;
 
-    /** What the member may do. Asked on the core thread. */
+    /** Whose messages the member takes. Asked on the core thread. */
     public interface Policy {
 
         /** Whether to take a message from this member now. */
         boolean admits(long sender);
-
-        /** Whether the member may vote for a candidate whose log ends so. It campaigns only if its own log passes. */
-        boolean supports(long lastTerm, long lastIndex);
 
         /**
          * Stops the member by throwing: a leader holds its acknowledgement of entries that its log lacks.
@@ -47,11 +46,6 @@ public final class Admission {
         }
 
         @Override
-        public boolean supports(long lastTerm, long lastIndex) {
-            return true;
-        }
-
-        @Override
         public void logLost(long leader, long index) {
             throw new IllegalStateException(StepResult.LOG_LOST.text());
         }
@@ -62,13 +56,22 @@ public final class Admission {
     private final Peers peers;
     private final Waker waker;
     private final boolean hadSnapshot;
+    private final Health health;
     private final Supplier<Policy> policy;
     /** The last short message of each sender that is not admitted. A lost vote request costs an election timeout. */
     private final Map<Long, Message> held = new LinkedHashMap<>();
 
     private long lastIndexMax = Long.MAX_VALUE;
 
-    Admission(RaftNode raft, PeerInbox inbox, Peers peers, Waker waker, boolean hadSnapshot, Supplier<Policy> policy) {
+    Admission(
+            RaftNode raft,
+            PeerInbox inbox,
+            Peers peers,
+            Waker waker,
+            boolean hadSnapshot,
+            Health health,
+            Supplier<Policy> policy) {
+        this.health = health;
         this.raft = raft;
         this.inbox = inbox;
         this.peers = peers;
@@ -77,7 +80,7 @@ public final class Admission {
         this.policy = policy;
     }
 
-    /** Acts on a policy that has become more permissive. */
+    /** Acts on a policy or a state that has become more permissive. */
     public void reconsider() {
         List<Message> waiting = List.copyOf(held.values());
         held.clear();
@@ -96,9 +99,9 @@ public final class Admission {
         return raft.lastIndex();
     }
 
-    /** The term of the log's last entry. */
-    public long lastTerm() {
-        return raft.lastTerm();
+    /** The log's last entry. */
+    public LogEnd logEnd() {
+        return new LogEnd(raft.lastTerm(), raft.lastIndex());
     }
 
     /** Whether the log holds nothing that a leader wrote. The first leader's term is 2. */
@@ -135,10 +138,10 @@ public final class Admission {
             if (isShort && held.size() < HELD_MAX) held.put(message.from(), message);
             return;
         }
-        if (message.type() == MessageType.TIMEOUT_NOW && !mayLead()) return;
+        if (message.type() == MessageType.TIMEOUT_NOW && !mayCampaign()) return;
         if (message.type() == MessageType.VOTE || message.type() == MessageType.PRE_VOTE) {
-            if (!policy.get().supports(message.logTerm(), message.index())) return;
-            if (!mayLead()) raft.forgetLeader(); // its clock stands still, so it would wait for a dead leader for ever
+            if (!health.state().mayVote(new LogEnd(message.logTerm(), message.index()))) return;
+            if (!mayCampaign()) raft.forgetLeader(); // without ticks, it would wait for a dead leader for ever
         }
         if (raft.step(message) == StepResult.LOG_LOST) policy.get().logLost(message.from(), message.commit());
     }
@@ -148,18 +151,18 @@ public final class Admission {
         return raft.role() == Role.LEADER && raft.match(sender) == RaftNode.NO_MATCH && raft.isSoleVoter();
     }
 
-    private boolean mayLead() {
-        return policy.get().supports(raft.lastTerm(), raft.lastIndex());
+    private boolean mayCampaign() {
+        return health.state().mayVote(logEnd());
     }
 
     /** Advances the core's clock. A member that may not campaign has no use for it. */
     void tick() {
-        if (mayLead()) raft.tick();
+        if (mayCampaign()) raft.tick();
     }
 
     /** A sole voter need not wait for an election timeout. */
     void campaignIfAlone() {
         boolean idle = raft.role() == Role.FOLLOWER && raft.leader() == NodeId.NONE;
-        if (idle && raft.isSoleVoter() && mayLead()) raft.campaign();
+        if (idle && raft.isSoleVoter() && mayCampaign()) raft.campaign();
     }
 }

@@ -1,21 +1,21 @@
 package io.binnacle.member.consensus;
 
-import io.binnacle.io.Clock;
 import io.binnacle.io.Waker;
+import io.binnacle.member.applyloop.AppliedWait;
+import io.binnacle.member.applyloop.ApplyLoop;
+import io.binnacle.member.logging.SlowRequests;
 
 /** Lets other threads wait for the apply loop or run tasks on it. Thread-safe unless noted otherwise. */
 public final class ApplyAccess {
 
+    private final MemberParts parts;
     private final ApplyLoop apply;
-    private final Consensus consensus;
-    private final Clock clock;
     private final Waker waker;
     private final long timeoutNanos;
 
-    ApplyAccess(ApplyLoop apply, Consensus consensus, Clock clock, Waker waker, long timeoutNanos) {
-        this.apply = apply;
-        this.consensus = consensus;
-        this.clock = clock;
+    ApplyAccess(MemberParts parts, Waker waker, long timeoutNanos) {
+        this.parts = parts;
+        this.apply = parts.apply();
         this.waker = waker;
         this.timeoutNanos = timeoutNanos;
     }
@@ -37,7 +37,7 @@ public final class ApplyAccess {
 
     /** Whether every entry this member knows to be committed is applied and readable. */
     public boolean isCaughtUp() {
-        return apply.published().appliedIndex() >= consensus.committed();
+        return apply.published().appliedIndex() >= parts.consensus().committed();
     }
 
     /**
@@ -45,9 +45,25 @@ public final class ApplyAccess {
      * timeout expires first. Returns false, without running the task, if the queue is full.
      */
     public boolean whenCaughtUp(Runnable then) {
-        long deadline = clock.nanoTime() + timeoutNanos;
-        if (!apply.whenApplied(new AppliedWait(consensus.committed(), deadline, then, late -> {}))) return false;
+        long deadline = parts.clock().nanoTime() + timeoutNanos;
+        if (!apply.whenApplied(new AppliedWait(parts.consensus().committed(), deadline, then, late -> {})))
+            return false;
         waker.wake();
         return true;
+    }
+
+    /** The last entry that is both applied and in the log on disk. Peers may hold the member to no more than this. */
+    public long durableIndex() {
+        return Math.min(apply.published().appliedIndex(), parts.logWriter().durableIndex());
+    }
+
+    /** Sets whether the log must keep its entries for a database that is being fetched. A stand-in's always does. */
+    public void holdSnapshots(boolean now) {
+        parts.snapshots().hold(now || parts.health().standsIn());
+    }
+
+    /** The log of slow requests. */
+    public SlowRequests slow() {
+        return parts.slow();
     }
 }

@@ -5,7 +5,19 @@ import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Waker;
 import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.applyloop.ApplyLoop;
+import io.binnacle.member.applyloop.PendingCalls;
+import io.binnacle.member.applyloop.Proposal;
+import io.binnacle.member.applyloop.RequestEnds;
 import io.binnacle.member.autopilot.Autopilot;
+import io.binnacle.member.health.Health;
+import io.binnacle.member.log.ChangeCommits;
+import io.binnacle.member.log.KeptLog;
+import io.binnacle.member.log.LogFetches;
+import io.binnacle.member.log.LogHandoff;
+import io.binnacle.member.log.PendingAppends;
+import io.binnacle.member.setup.MemberLimits;
+import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.MemoryStorage;
 import io.binnacle.raft.Message;
@@ -31,7 +43,7 @@ import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
  *
  * <p>Other threads only add to its inboxes and read a few volatile fields.
  */
-public final class Consensus implements Agent {
+final class Consensus implements Agent {
 
     /** Inbox capacity. Further requests are rejected with "too many requests". */
     static final int INBOX_MAX = 1 << 16;
@@ -100,7 +112,7 @@ public final class Consensus implements Agent {
             MemberSetup setup,
             RequestEnds ends,
             Autopilot autopilot,
-            Soundness soundness,
+            Health health,
             MemberLimits limits,
             Supplier<Admission.Policy> policy) {
         this.raft = raft;
@@ -114,12 +126,12 @@ public final class Consensus implements Agent {
         this.reads = new ReadBarriers(raft, clock, ends.counts(), setup.timing().requestTimeoutNanos());
         this.heartbeats = new HeartbeatWatch(clock, setup.timing().tickNanos(), ends.counts());
         this.fromPeers = fromPeers;
-        this.admission = new Admission(raft, fromPeers, peers, waker, log.firstIndex() > 1, policy);
+        this.admission = new Admission(raft, fromPeers, peers, waker, log.firstIndex() > 1, health, policy);
         this.peers = peers;
         this.transport = transport;
         this.kept = new KeptLog(raft, log, clock, setup.log(), limits.catchupBytes());
         this.fetches = new LogFetches(raft, log, handoff.writer(), kept);
-        this.transfers = new SnapshotTransfers(raft, apply, transport, clock, waker, ends.counts(), kept, soundness);
+        this.transfers = new SnapshotTransfers(raft, apply, transport, clock, waker, ends.counts(), kept, health);
         this.outbound = new Outbound(raft.id(), transport, transfers, heartbeats);
         this.changeCommits = new ChangeCommits(raft.committed(), raft.lastIndex());
         this.leader = new LeaderView(raft.id(), clock);
@@ -134,7 +146,7 @@ public final class Consensus implements Agent {
     // Callable from any thread.
 
     /** The current leadership state. */
-    public Leadership leadership() {
+    Leadership leadership() {
         return leader.leadership();
     }
 
@@ -143,27 +155,22 @@ public final class Consensus implements Agent {
     }
 
     /** The highest index known to be committed. */
-    public long committed() {
+    long committed() {
         return committed;
     }
 
-    /** The number of leader changes observed. */
-    public long leaderChanges() {
-        return leader.leaderChanges();
-    }
-
     /** The number of this member's proposals in flight. */
-    public int pendingProposals() {
+    int pendingProposals() {
         return pending.size();
     }
 
     /** The bytes of those proposals. */
-    public long pendingBytes() {
+    long pendingBytes() {
         return pending.reservedBytes();
     }
 
     /** Whether apply is so far behind the commit index that new requests are refused. */
-    public boolean overloaded() {
+    boolean overloaded() {
         return overloaded(false);
     }
 
@@ -217,7 +224,7 @@ public final class Consensus implements Agent {
     }
 
     /** What lets peers' messages reach the core. Use only on the core thread. */
-    public Admission admission() {
+    Admission admission() {
         return admission;
     }
 

@@ -36,8 +36,8 @@ final class LeaseKeeper {
 
     /** Runs one duty cycle; {@code appliedTerm} is the term of the last applied entry. */
     int doWork(long appliedTerm) {
-        Leadership now = member.consensus().leadership();
-        Leases leases = member.leases();
+        Leadership now = member.raft().leadership();
+        Leases leases = member.published().leases();
         if (leases.primary() && (!now.local() || now.term() != primaryTerm)) leases.demote();
         if (!leases.primary() && now.local() && now.term() == appliedTerm) {
             primaryTerm = appliedTerm;
@@ -47,7 +47,7 @@ final class LeaseKeeper {
         if (nanos - nextNanos < 0) return 0;
         nextNanos = nanos + PERIOD_NANOS;
         // another leader may have renewed leases that expired here
-        if (!leases.primary() || !member.consensus().leadsSurely()) return 0;
+        if (!leases.primary() || !member.raft().leadsSurely()) return 0;
         List<Long> expired = leases.takeExpired(EXPIRED_MAX, nanos);
         for (Long id : expired) revoke(id, now.term());
         return expired.size();

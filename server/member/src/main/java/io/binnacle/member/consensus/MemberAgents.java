@@ -18,7 +18,7 @@ public final class MemberAgents {
         this.waker = waker;
     }
 
-    /** The agents of {@link MemberThread#CORE}, in the order of their turns. */
+    /** The agents of {@code MemberThread.CORE}, in the order of their turns. */
     public List<Agent> core() {
         List<Agent> core = new ArrayList<>(List.of(parts.consensus()));
         core.addAll(parts.handoff().onCore());
@@ -26,7 +26,7 @@ public final class MemberAgents {
         return core;
     }
 
-    /** The agents of {@link MemberThread#WAL}. */
+    /** The agents of {@code MemberThread.WAL}. */
     public List<Agent> log() {
         return parts.handoff().onOwnThread();
     }
@@ -36,12 +36,12 @@ public final class MemberAgents {
         return parts.handoff().isAside();
     }
 
-    /** The agent of {@link MemberThread#COMPACTOR}. */
+    /** The agent of {@code MemberThread.COMPACTOR}. */
     public Agent compactor() {
         return parts.compactor();
     }
 
-    /** The agent of {@link MemberThread#LOG_FILES}. */
+    /** The agent of {@code MemberThread.LOG_FILES}. */
     public Agent logFiles() {
         return parts.logFiles();
     }
@@ -59,5 +59,10 @@ public final class MemberAgents {
     /** Whether a received snapshot is being installed. */
     public boolean installsSnapshot() {
         return parts.install().underWay();
+    }
+
+    /** The number of pending calls and related items in the core agents. Core thread only. */
+    public int waiting() {
+        return parts.consensus().waiting() + parts.apply().waiting();
     }
 }

@@ -12,8 +12,29 @@ import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.Quota;
 import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.applyloop.ApplyLoop;
+import io.binnacle.member.applyloop.PendingCalls;
+import io.binnacle.member.applyloop.ReplicaCompactor;
+import io.binnacle.member.applyloop.Replies;
+import io.binnacle.member.applyloop.RequestEnds;
+import io.binnacle.member.applyloop.StateMachine;
 import io.binnacle.member.autopilot.Autopilot;
+import io.binnacle.member.health.Health;
+import io.binnacle.member.log.LogHandoff;
+import io.binnacle.member.log.LogPurge;
+import io.binnacle.member.log.LogWriter;
+import io.binnacle.member.log.OpenLog;
 import io.binnacle.member.logging.SlowRequests;
+import io.binnacle.member.setup.MemberListener;
+import io.binnacle.member.setup.MemberSetup;
+import io.binnacle.member.setup.MemberThread;
+import io.binnacle.member.setup.MemberWorld;
+import io.binnacle.member.snapshots.AppliedPosition;
+import io.binnacle.member.snapshots.DatabaseOrigin;
+import io.binnacle.member.snapshots.Replica;
+import io.binnacle.member.snapshots.SnapshotInstall;
+import io.binnacle.member.snapshots.Snapshots;
+import io.binnacle.member.snapshots.StartState;
 import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.ConfState;
 import io.binnacle.raft.MemoryStorage;
@@ -45,9 +66,10 @@ public final class MemberAssembly {
     private final Quota quota;
     private final Autopilot autopilot;
     private final SnapFiles snapFiles;
-    private final SnapshotInstall install;
+
     private final SelfRemoval selfRemoval;
-    private final Soundness soundness;
+    private final DatabaseOrigin origin;
+    private String unreadable = "";
 
     /** Takes the open files, which the member will own. */
     public MemberAssembly(
@@ -70,8 +92,7 @@ public final class MemberAssembly {
         this.quota = new Quota(backend, setup.storage().quotaBytes());
         this.autopilot = new Autopilot(setup.autopilot(), clock);
         this.snapFiles = new SnapFiles(world.disk(), setup.storage().dataDir().resolve(DataLayout.SNAP));
-        this.soundness = new Soundness(world.disk(), setup);
-        this.install = new SnapshotInstall(backend, setup, world, counts, soundness);
+        this.origin = new DatabaseOrigin(world.disk(), setup);
         this.selfRemoval = new SelfRemoval(log.memberId(), clock, listener::removed);
     }
 
@@ -97,7 +118,7 @@ public final class MemberAssembly {
      */
     public LocalMember assembleStandIn(Replica replica, List<Entry> entries, long commit, String why)
             throws IOException {
-        soundness.standIn(why);
+        unreadable = why;
         backend.commitUpTo(0);
         backend.entryApplied(Long.MAX_VALUE, 0);
         return assemble(replica, entries, commit);
@@ -105,28 +126,28 @@ public final class MemberAssembly {
 
     private MemberParts parts(LocalMember member, Replica replica, List<Entry> entries, long commit)
             throws IOException {
-        CoreLinks links = new CoreLinks(member, listener, world.wakers().apply(MemberThread.COMPACTOR));
+        Health health = health(member);
+        SnapshotInstall install = new SnapshotInstall(backend, setup, world, counts, origin, health.standsIn());
+        CoreLinks links = links(member);
         SlowRequests slow = new SlowRequests(counts, setup.apply().slowNanos(), member::header);
         RequestEnds ends = new RequestEnds(counts, slow, setup.timing().requestTimeoutNanos());
         long snapshotIndex = log.at().index();
         int batchesMax = world.limits().logBatches();
-        LogWriter logWriter = new LogWriter(
-                log.wal(), backend, snapFiles, snapshotIndex, counts, clock, batchesMax, member::consensus);
+        LogWriter logWriter =
+                new LogWriter(log.wal(), backend, snapFiles, snapshotIndex, counts, clock, batchesMax, links);
         LogHandoff handoff = new LogHandoff(
                 logWriter, clock, world.coreWaker(), world.wakers().apply(MemberThread.WAL));
 
         Membership.State members = replica.membership().state();
         MemoryStorage memory = storage(members, entries, commit, links);
         logWriter.reached(memory.initialState().hardState().commit());
-        ApplyLoop.Position from = startPosition(memory, members);
-        Snapshots snapshots = new Snapshots(
-                backend, logWriter, world.coreWaker(), soundness, setup.log().snapshotCount(), snapshotIndex);
-        if (isLeavingItsRelease(members, backend)) snapshots.force();
+        AppliedPosition from = startPosition(memory, members);
+        Snapshots snapshots = snapshots(logWriter, members);
         StateMachine.Rules rules = new StateMachine.Rules(quota, setup.cluster().learnersMax());
         Replies replies = new Replies(backend, pending, ends, clock);
-        LeaseKeeper leases = new LeaseKeeper(member, clock, setup.timing().electionNanos());
-        ApplyLoop apply = new ApplyLoop(
-                backend, replica, from, rules, install, replies, snapshots, leases, links, listener, clock);
+
+        ApplyLoop apply =
+                new ApplyLoop(backend, replica, from, rules, install, replies, snapshots, links, listener, clock);
 
         RaftNode raft = raftNode(memory, from.index());
         PeerInbox fromPeers = new PeerInbox(
@@ -136,7 +157,7 @@ public final class MemberAssembly {
                 selfRemoval::refused,
                 install);
         Transport transport = world.transports().open(log.memberId(), log.clusterId(), fromPeers);
-        Consensus consensus = consensus(raft, memory, handoff, apply, fromPeers, transport, ends);
+        Consensus consensus = consensus(raft, memory, handoff, apply, fromPeers, transport, ends, health);
         // a bootstrapping member must first apply its own addition
         if (!log.founded()) consensus.execute(consensus.admission()::campaignIfAlone);
         Agent compactor = new ReplicaCompactor(apply, clock, world.coreWaker());
@@ -145,7 +166,9 @@ public final class MemberAssembly {
                 backend,
                 quota,
                 autopilot,
-                soundness,
+                health,
+                origin,
+                snapshots,
                 apply,
                 logWriter,
                 handoff,
@@ -159,11 +182,36 @@ public final class MemberAssembly {
                 install);
     }
 
+    private Health health(LocalMember member) {
+        return new Health(
+                setup.timing().electionNanos(),
+                unreadable,
+                () -> member.applying().durableIndex(),
+                () -> member.published().alarms().blames(member.id()));
+    }
+
+    private CoreLinks links(LocalMember member) {
+        LeaseKeeper leases = new LeaseKeeper(member, clock, setup.timing().electionNanos());
+        return new CoreLinks(member, listener, world.wakers().apply(MemberThread.COMPACTOR), leases);
+    }
+
+    private Snapshots snapshots(LogWriter writer, Membership.State members) {
+        Snapshots snapshots = new Snapshots(
+                backend,
+                writer,
+                world.coreWaker(),
+                setup.log().snapshotCount(),
+                log.at().index());
+        snapshots.hold(!unreadable.isEmpty());
+        if (isLeavingItsRelease(members, backend)) snapshots.force();
+        return snapshots;
+    }
+
     /** Skips the entries that are already in the database, up to the log's commit index. */
-    private ApplyLoop.Position startPosition(MemoryStorage memory, Membership.State members) {
+    private AppliedPosition startPosition(MemoryStorage memory, Membership.State members) {
         long commit = memory.initialState().hardState().commit();
         long applied = Math.max(log.at().index(), Math.min(backend.consistentIndex(), commit));
-        return new ApplyLoop.Position(applied, applied == 0 ? 0 : memory.term(applied), members);
+        return new AppliedPosition(applied, applied == 0 ? 0 : memory.term(applied), members);
     }
 
     private RaftNode raftNode(MemoryStorage memory, long applied) {
@@ -190,7 +238,8 @@ public final class MemberAssembly {
             ApplyLoop apply,
             PeerInbox fromPeers,
             Transport transport,
-            RequestEnds ends) {
+            RequestEnds ends,
+            Health health) {
         Peers peers = new Peers(
                 log.memberId(), transport, knownMembers(apply.published().membership()));
         return new Consensus(
@@ -207,7 +256,7 @@ public final class MemberAssembly {
                 setup,
                 ends,
                 autopilot,
-                soundness,
+                health,
                 world.limits(),
                 policy);
     }
@@ -251,7 +300,7 @@ public final class MemberAssembly {
         HardState saved = log.wal().contents().state();
         long commit = logCommit;
         // A stand-in misses changes of membership. A core that knows no voters votes, but never campaigns.
-        ConfState voters = soundness.standsIn() ? ConfState.of(List.of(), List.of()) : StartState.confStateOf(members);
+        ConfState voters = unreadable.isEmpty() ? StartState.confStateOf(members) : ConfState.of(List.of(), List.of());
         SnapshotMeta meta = new SnapshotMeta(voters, log.at().index(), log.at().term());
         storage.applySnapshot(new Snapshot(meta, null));
         storage.append(LogWriter.entriesOf(entries));

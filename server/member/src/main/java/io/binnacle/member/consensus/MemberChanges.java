@@ -2,6 +2,9 @@ package io.binnacle.member.consensus;
 
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.applyloop.PendingCalls;
+import io.binnacle.member.applyloop.Proposal;
+import io.binnacle.member.applyloop.RequestEnds;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.Message;

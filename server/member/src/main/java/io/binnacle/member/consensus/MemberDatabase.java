@@ -1,17 +1,26 @@
 package io.binnacle.member.consensus;
 
+import io.binnacle.api.etcdserverpb.AlarmRequest.AlarmAction;
+import io.binnacle.api.etcdserverpb.AlarmType;
+import io.binnacle.api.kv.RaftRequest;
+import io.binnacle.backend.Backend;
 import io.binnacle.backend.DefragmentJob;
+import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.io.Offload;
+import io.binnacle.member.apply.Alarms;
+import io.binnacle.member.apply.Identity;
+import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Quota;
 import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.applyloop.Published;
+import io.binnacle.member.snapshots.DatabaseOrigin;
 import io.binnacle.mvcc.HashAnswer;
 import io.binnacle.mvcc.MvccStore;
 import java.nio.file.Path;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Operations on a member's database as a whole: hashes, checkpoints, size and format. Thread-safe. */
@@ -23,14 +32,47 @@ public final class MemberDatabase {
     private final MemberParts parts;
     private final Path file;
     private final ApplyAccess applying;
-    private final Supplier<Published> hold;
+    private final Proposals proposals;
+    private final long memberId;
     private final Semaphore clientCheckpoints = new Semaphore(CLIENT_CHECKPOINTS_MAX);
+    private volatile boolean closed;
+    private volatile boolean lackedSpace;
 
-    MemberDatabase(MemberParts parts, Path file, ApplyAccess applying, Supplier<Published> hold) {
+    MemberDatabase(MemberParts parts, Path file, ApplyAccess applying, Proposals proposals, long memberId) {
         this.parts = parts;
         this.file = file;
         this.applying = applying;
-        this.hold = hold;
+        this.proposals = proposals;
+        this.memberId = memberId;
+    }
+
+    /** The buckets. Use only the thread-safe methods. */
+    public Backend backend() {
+        return parts.backend();
+    }
+
+    /** The keys and their revisions. Use only the thread-safe methods. */
+    public MvccStore store() {
+        return parts.apply().published().replica().store();
+    }
+
+    /** Where the database has come from. */
+    public DatabaseOrigin origin() {
+        return parts.origin();
+    }
+
+    /**
+     * Acquires the latest state. The caller must release its key-value view.
+     *
+     * @throws MemberClosed if the apply agent has stopped
+     */
+    public Published hold() {
+        // terminates: a state released before we acquire it has a successor
+        while (!closed && !parts.apply().closed()) {
+            Published now = parts.apply().published();
+            if (now.kv().acquire()) return now;
+        }
+        throw new MemberClosed();
     }
 
     /** The database size quota. */
@@ -45,7 +87,7 @@ public final class MemberDatabase {
 
     /** The storage version in the latest published state. As in etcd, {@code 3.5.0} if none is recorded. */
     public SemVer storageVersion() {
-        Published now = hold.get();
+        Published now = hold();
         try {
             SemVer version = StorageVersion.of(now.kv().backend());
             return version == null ? new SemVer(3, 5, 0) : version;
@@ -65,7 +107,7 @@ public final class MemberDatabase {
     /** Cancellable variant: polls {@code wanted} every few milliseconds and returns null once it is false. */
     public @Nullable HashAnswer hash(long revision, BooleanSupplier wanted) {
         long began = parts.clock().nanoTime();
-        Published now = hold.get();
+        Published now = hold();
         try {
             return store().hash(now.kv(), revision, pausing(wanted));
         } finally {
@@ -79,7 +121,7 @@ public final class MemberDatabase {
      * future, the hash and its revision are 0.
      */
     public HashAnswer.@Nullable Hash rehash(long revision, BooleanSupplier wanted) {
-        Published now = hold.get();
+        Published now = hold();
         try {
             HashAnswer answer = MvccStore.rehash(now.kv(), revision, pausing(wanted));
             return answer instanceof HashAnswer.Refused
@@ -115,7 +157,25 @@ public final class MemberDatabase {
         return taken;
     }
 
-    private MvccStore store() {
-        return parts.apply().published().replica().store();
+    /** Whether the member has raised NOSPACE, or started under one. If not, an alarm in its name was raised by hand. */
+    public boolean hasLackedSpace() {
+        return lackedSpace;
+    }
+
+    void caughtUp() {
+        if (parts.apply().published().alarms().noSpace()) lackedSpace = true;
+    }
+
+    /** Raises this member's NOSPACE alarm. */
+    public void raiseNoSpace(Consumer<Outcome> then) {
+        lackedSpace = true;
+        Bytes request = Alarms.request(AlarmAction.ACTIVATE, AlarmType.NOSPACE, memberId);
+        proposals.propose(RaftRequest.Kind.ALARM, request, Identity.NONE, then::accept);
+    }
+
+    void close() {
+        closed = true;
+        parts.install().reached(Long.MAX_VALUE);
+        parts.backend().close();
     }
 }

@@ -4,6 +4,7 @@ import io.binnacle.base.command.GoDuration;
 import io.binnacle.io.Clock;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.setup.MemberSetup;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

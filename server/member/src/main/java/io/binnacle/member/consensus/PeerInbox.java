@@ -2,6 +2,7 @@ package io.binnacle.member.consensus;
 
 import io.binnacle.base.HeapShares;
 import io.binnacle.io.Waker;
+import io.binnacle.member.snapshots.SnapshotInstall;
 import io.binnacle.member.transport.Caller;
 import io.binnacle.member.transport.TransportInbox;
 import io.binnacle.raft.Message;

@@ -10,6 +10,8 @@ import io.binnacle.member.apply.Completion;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.applyloop.Proposal;
+import io.binnacle.member.setup.MemberSetup;
 import org.jspecify.annotations.Nullable;
 
 /** Submits proposals to the Raft log on behalf of all other modules. Thread-safe. */
@@ -85,5 +87,15 @@ public final class Proposals {
 
     private boolean isOverloaded(Kind kind) {
         return consensus.overloaded(revocationsFavoured && kind == Kind.LEASE_REVOKE);
+    }
+
+    /** The number of this member's proposals in flight. */
+    public int pending() {
+        return consensus.pendingProposals();
+    }
+
+    /** The bytes of those proposals. */
+    public long pendingBytes() {
+        return consensus.pendingBytes();
     }
 }

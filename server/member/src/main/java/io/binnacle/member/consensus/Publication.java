@@ -4,6 +4,7 @@ import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.membershippb.Attributes;
 import io.binnacle.api.membershippb.ClusterMemberAttrSetRequest;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.command.GoDuration;
 import io.binnacle.io.Agent;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Member;
@@ -62,11 +63,11 @@ final class Publication implements Agent {
     @Override
     public int doWork() {
         MvccStore before = asked;
-        if (before != null && member.store() != before) takenOver();
-        if (!due && !member.isReady()) followLeader();
+        if (before != null && member.database().store() != before) takenOver();
+        if (!due && !member.health().isReady()) followLeader();
         if (!isDue() || member.clock().nanoTime() - notBeforeNanos < 0) return 0;
         due = false;
-        asked = member.store();
+        asked = member.database().store();
         givenTerm = 0;
         Bytes request = Bytes.of(ClusterMemberAttrSetRequest.newBuilder()
                 .setMemberID(member.id())
@@ -101,7 +102,7 @@ final class Publication implements Agent {
      * would otherwise fail only after the full request timeout. Applying it twice does no harm.
      */
     private void followLeader() {
-        Leadership now = member.consensus().leadership();
+        Leadership now = member.raft().leadership();
         if (givenTerm < 0 || now.leader() == NodeId.NONE) return;
         long nowNanos = member.clock().nanoTime();
         if (givenTerm == 0) {
@@ -127,10 +128,21 @@ final class Publication implements Agent {
     }
 
     private void succeeded() {
-        if (member.isReady()) return;
+        if (member.health().isReady()) return;
         asked = null;
         due = false;
-        member.published(attributes);
+        LOG.atInfo()
+                .addKeyValue("local-member-id", Member.hex(member.id()))
+                .addKeyValue(
+                        "local-member-attributes",
+                        "{Name:" + attributes.getName() + " ClientURLs:" + attributes.getClientUrlsList() + "}")
+                .addKeyValue("cluster-id", Member.hex(member.clusterId()))
+                .addKeyValue(
+                        "publish-timeout",
+                        GoDuration.format(member.setup().timing().requestTimeoutNanos()))
+                .log("published local member to cluster through raft");
+        member.database().caughtUp();
+        member.health().caughtUp(member.published().appliedIndex());
     }
 
     /**
@@ -138,7 +150,7 @@ final class Publication implements Agent {
      * immediately.
      */
     private void again(Refusal why) {
-        if (member.isReady() || why == Refusal.STOPPED) return;
+        if (member.health().isReady() || why == Refusal.STOPPED) return;
         LOG.atWarn()
                 .addKeyValue("local-member-id", Member.hex(member.id()))
                 .addKeyValue("error", why.toString())

@@ -1,10 +1,12 @@
 package io.binnacle.member.consensus;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.io.Clock;
 import io.binnacle.io.Waker;
 import io.binnacle.member.apply.Completion;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.applyloop.Proposal;
 import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.Role;
@@ -26,12 +28,74 @@ public final class RaftControl {
     private final Proposals proposals;
     private final Transport transport;
     private final Waker waker;
+    private final Clock clock;
+    private final long timeoutNanos;
 
-    RaftControl(Consensus consensus, Proposals proposals, Transport transport, Waker waker) {
+    RaftControl(
+            Consensus consensus,
+            Proposals proposals,
+            Transport transport,
+            Waker waker,
+            Clock clock,
+            long timeoutNanos) {
         this.consensus = consensus;
         this.proposals = proposals;
         this.transport = transport;
         this.waker = waker;
+        this.clock = clock;
+        this.timeoutNanos = timeoutNanos;
+    }
+
+    /** Who leads, as this member sees it. */
+    public Leadership leadership() {
+        return consensus.leadership();
+    }
+
+    /** How often this member has seen a new leader. */
+    public long leaderChanges() {
+        return consensus.leaderView().leaderChanges();
+    }
+
+    /** The highest index known to be committed. */
+    public long committed() {
+        return consensus.committed();
+    }
+
+    /** What lets peers' messages reach the core. Use only on the core thread. */
+    public Admission admission() {
+        return consensus.admission();
+    }
+
+    /**
+     * Signals when a linearizable read may proceed: immediately if the local state includes every acknowledged write,
+     * otherwise after a read index round. {@code reader} is called once, on this thread or an agent's.
+     */
+    public void readBarrier(LinearizableRead reader) {
+        if (consensus.readsLocally()) {
+            reader.ready();
+            return;
+        }
+        long deadline = clock.nanoTime() + timeoutNanos;
+        if (consensus.execute(() -> consensus.reads().add(reader, deadline))) {
+            waker.wake();
+        } else {
+            reader.refused(Refusal.TOO_MANY_REQUESTS);
+        }
+    }
+
+    /** The same, with a function for each outcome. */
+    public void readBarrier(Runnable ready, Consumer<Refusal> refused) {
+        readBarrier(new LinearizableRead() {
+            @Override
+            public void ready() {
+                ready.run();
+            }
+
+            @Override
+            public void refused(Refusal why) {
+                refused.accept(why);
+            }
+        });
     }
 
     /**
@@ -58,7 +122,7 @@ public final class RaftControl {
     }
 
     /**
-     * Asks the leader, local or remote, to transfer leadership to a voter. Check {@link Consensus#leadership} for the
+     * Asks the leader, local or remote, to transfer leadership to a voter. Check {@link #leadership} for the
      * result.
      */
     public void transferLeadership(long to) {

@@ -5,6 +5,8 @@ import io.binnacle.base.command.GoDuration;
 import io.binnacle.io.Clock;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.applyloop.AppliedWait;
+import io.binnacle.member.applyloop.ApplyLoop;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.ReadState;
 import io.binnacle.raft.core.RaftNode;

@@ -6,6 +6,7 @@ import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.autopilot.Autopilot;
+import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.Role;
 import io.binnacle.raft.core.RaftNode;

@@ -7,6 +7,11 @@ import io.binnacle.io.Clock;
 import io.binnacle.io.Waker;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.MemberCounts;
+import io.binnacle.member.applyloop.ApplyLoop;
+import io.binnacle.member.health.Health;
+import io.binnacle.member.log.KeptLog;
+import io.binnacle.member.snapshots.AppliedPosition;
+import io.binnacle.member.snapshots.StartState;
 import io.binnacle.member.transport.SnapshotSource;
 import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.Message;
@@ -44,7 +49,7 @@ final class SnapshotTransfers {
     private final Waker waker;
     private final MemberCounts counts;
     private final KeptLog kept;
-    private final Soundness soundness;
+    private final Health health;
     private final Queue<Prepared> prepared = new ConcurrentLinkedQueue<>(); // bounded by the open transfers
     private final AtomicInteger open = new AtomicInteger();
     private volatile boolean closed;
@@ -57,8 +62,8 @@ final class SnapshotTransfers {
             Waker waker,
             MemberCounts counts,
             KeptLog kept,
-            Soundness soundness) {
-        this.soundness = soundness;
+            Health health) {
+        this.health = health;
         this.counts = counts;
         this.raft = raft;
         this.apply = apply;
@@ -83,13 +88,13 @@ final class SnapshotTransfers {
 
     /** Runs on the apply agent, between entries. */
     private void pin(Message wanted) {
-        boolean damaged = soundness.isDamaged()
-                || apply.published().replica().alarms().active().blames(wanted.from());
-        if (damaged || !apply.databaseIsThere()) { // the latter: it is ahead of the index the snapshot would claim
+
+        if (health.isSuspect()
+                || !apply.databaseIsThere()) { // the latter: it is ahead of the index the snapshot would claim
             offer(new Prepared(wanted, null));
             return;
         }
-        ApplyLoop.Position at = apply.position();
+        AppliedPosition at = apply.position();
         Bytes document = StartState.document(at.members());
         Snapshot snapshot =
                 new Snapshot(new SnapshotMeta(StartState.confStateOf(at.members()), at.index(), at.term()), document);

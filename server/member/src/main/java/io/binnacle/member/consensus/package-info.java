@@ -1,12 +1,8 @@
 /**
- * The agents around the consensus core. They accept proposals and reads, persist and apply entries, and return the
- * outcomes.
+ * Drives the Raft core: takes proposals, reads and peers' messages, and passes entries to the log and the apply loop.
  *
- * <p>{@code Consensus} drives {@code raft}, {@code LogWriter} the log and {@code ApplyLoop} the state. They exchange
- * work through bounded queues, so they can run on separate threads, on a shared thread or in a simulator.
- * {@code MemberAssembly} builds them from an open database and log. This is the only place where Raft and storage meet.
- * Other members are reached through {@code member.transport}, which hides the networking. The rest of the process uses
- * {@code LocalMember}.
+ * <p>{@code MemberAssembly} builds the agents from an open database and log. They exchange work through bounded queues,
+ * so they can share a thread or run in a simulator. The rest of the process uses the ports of {@code LocalMember}.
  */
 @NullMarked
 package io.binnacle.member.consensus;

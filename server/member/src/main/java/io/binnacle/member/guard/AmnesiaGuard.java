@@ -1,12 +1,13 @@
 package io.binnacle.member.guard;
 
-import io.binnacle.io.Agent;
 import io.binnacle.io.Offload;
 import io.binnacle.member.apply.Member;
+import io.binnacle.member.cluster.Duty;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.consensus.Admission;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.consensus.MemberWorld;
+import io.binnacle.member.health.LogEnd;
+import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.member.start.StartError;
 import io.binnacle.member.transport.Caller;
 import java.io.IOException;
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * The core agent that decides what a member may do between its start and its catching up, and ends it with
+ * Decides what a member may do between its start and its catching up, and ends it with
  * {@link Amnesia} if it proves to have lost its memory.
  *
  * <ol>
@@ -25,7 +26,7 @@ import java.util.function.BooleanSupplier;
  *       on checking new peers, since a host with the old data may boot at any time.
  * </ol>
  */
-public final class AmnesiaGuard implements Agent, Admission.Policy {
+public final class AmnesiaGuard extends Duty implements Admission.Policy {
 
     /** Peers dial every 100 ms. */
     public static final long LISTEN_NANOS = 250_000_000L;
@@ -42,13 +43,12 @@ public final class AmnesiaGuard implements Agent, Admission.Policy {
      */
     public record Listening(long nanos, BooleanSupplier connected) {}
 
-    private final LocalMember member;
     private final Admission admission;
     private final GuardFile file;
     private final Offload offload;
     private final Listening listening;
-    private final Questions questions;
-    private final Verdict verdict;
+
+    private final DataLoss dataLoss;
     private final PeerCheck peers;
     private final FormerPeers formerPeers;
     private final Quarantine quarantine;
@@ -61,7 +61,7 @@ public final class AmnesiaGuard implements Agent, Admission.Policy {
     private boolean started;
     private boolean caughtUp;
     private long startedNanos;
-    private long dueNanos;
+
     private long saveNanos;
     private volatile boolean saving;
     /** As of the last look, for the peers. */
@@ -74,31 +74,32 @@ public final class AmnesiaGuard implements Agent, Admission.Policy {
      */
     public AmnesiaGuard(LocalMember member, MemberWorld world, GuardFile file, PeerCalls calls, Listening listening)
             throws StartError, IOException {
-        this.member = member;
-        this.admission = member.consensus().admission();
+        super("amnesia-guard", member, member.setup().timing().tickNanos());
+        this.admission = member.raft().admission();
         this.file = file;
         this.offload = world.offload();
         this.listening = listening;
-        this.verdict = new Verdict(member, file);
+        this.dataLoss = new DataLoss(member, file);
         if (admission.isBlank() && !admission.isEmpty() && file.restore() == 0) {
             file.restored(member.clock().wallMillis());
         }
-        verdict.check();
-        this.log = LogEnd.of(admission);
+        dataLoss.check();
+        this.log = admission.logEnd();
         this.notice = new WaitNotice(member, world.disk(), file);
-        this.questions = new Questions(member, calls);
-        this.peers = new PeerCheck(member, file, questions);
-        this.formerPeers = new FormerPeers(member, file, questions);
-        this.quarantine = new Quarantine(member, file, questions, peers);
-        this.replayIndex = member.consensus().committed();
+        PeerQueries queries = new PeerQueries(member, calls, this);
+        this.peers = new PeerCheck(member, file, queries);
+        this.formerPeers = new FormerPeers(member, file, queries);
+        this.quarantine = new Quarantine(member, file, queries, peers);
+        this.replayIndex = member.raft().committed();
         this.forced = member.setup().cluster().forceNewCluster() && !admission.isEmpty();
         // After a crash in its first moments, a founder knows its voters only once it has replayed its log.
         boolean founds = admission.isEmpty() && admission.peers().isEmpty();
         boolean alone = (admission.isSoleVoter() || founds) && !forced;
         this.listens = alone && listening.nanos() > 0 && (admission.isBlank() || file.isStale());
         if (alone && admission.isEmpty()) file.foundedAlone(true);
-        this.dueNanos = member.clock().nanoTime();
-        this.saveNanos = dueNanos;
+        member.health().listens(listens);
+        this.saveNanos = member.clock().nanoTime();
+        repeatIn(0);
     }
 
     @Override
@@ -108,13 +109,8 @@ public final class AmnesiaGuard implements Agent, Admission.Policy {
     }
 
     @Override
-    public boolean supports(long lastTerm, long lastIndex) {
-        return caughtUp || (!listens && quarantine.supports(new LogEnd(lastTerm, lastIndex)));
-    }
-
-    @Override
     public void logLost(long leader, long index) {
-        throw verdict.of(
+        throw dataLoss.of(
                 member.id(),
                 List.of(),
                 peers.report(leader),
@@ -123,34 +119,30 @@ public final class AmnesiaGuard implements Agent, Admission.Policy {
     }
 
     @Override
-    public String name() {
-        return "amnesia-guard";
+    protected void turn() {
+        if (!isNeeded()) return;
+        if (!started) startedNanos = member.clock().nanoTime();
+        started = true;
+        for (Caller caller = admission.nextCaller(); caller != null; caller = admission.nextCaller()) called(caller);
+        if (!caughtUp && member.health().isReady()) {
+            caughtUp = true;
+            saveNanos = member.clock().nanoTime();
+            admission.reconsider();
+        }
+        if (file.isStale() && member.health().isDurablyReady()) {
+            file.stale(false);
+            save(member.clock().nanoTime());
+        }
     }
 
     @Override
-    public int doWork() throws IOException {
-        int work = questions.deliver();
-        if (!isReplayed()) return work;
+    protected void round() throws IOException {
         long now = member.clock().nanoTime();
-        if (!started) startedNanos = now;
-        started = true;
-        for (Caller caller = admission.nextCaller(); caller != null; caller = admission.nextCaller()) called(caller);
-        if (!caughtUp && member.isReady()) {
-            caughtUp = true;
-            saveNanos = now;
-            admission.reconsider();
-        }
-        if (file.isStale() && member.readiness().isDurable()) {
-            file.stale(false);
-            save(now);
-        }
-        if (now - dueNanos < 0) return work;
-        dueNanos = now + (caughtUp ? SAVE_NANOS : member.setup().timing().tickNanos());
-        log = LogEnd.of(admission);
+        if (caughtUp) repeatIn(SAVE_NANOS);
+        log = admission.logEnd();
         if (caughtUp || !forced) peers.askAll();
         if (now - saveNanos >= 0) save(now);
         if (!caughtUp) holdBack(now);
-        return work + 1;
     }
 
     private void holdBack(long now) throws IOException {
@@ -165,17 +157,19 @@ public final class AmnesiaGuard implements Agent, Admission.Policy {
 
     /** What this member tells its peers. Thread-safe. */
     PeerReport report() {
-        return new PeerReport(withOwn(file.progress()), file.isStale(), !member.isReady(), file.restore(), log);
+        return new PeerReport(
+                withOwn(file.progress()), file.isStale(), !member.health().isReady(), file.restore(), log);
     }
 
     /** Entries of the first term come from the flags or a restore, and the member has promised nobody to keep them. */
     private Progress withOwn(Progress known) {
         return member.published().appliedTerm() > 1
-                ? known.with(member.id(), member.durableIndex(), file.restore())
+                ? known.with(member.id(), member.applying().durableIndex(), file.restore())
                 : known;
     }
 
-    private boolean isReplayed() {
+    @Override
+    protected boolean isNeeded() {
         return started || member.published().appliedIndex() >= replayIndex;
     }
 
@@ -188,13 +182,14 @@ public final class AmnesiaGuard implements Agent, Admission.Policy {
         boolean busy = saving || listening.connected().getAsBoolean();
         long leftNanos = startedNanos + listening.nanos() - now;
         if (leftNanos > 0) {
-            dueNanos = now + leftNanos;
+            repeatIn(leftNanos);
         } else if (!formerPeers.waitsFor().isEmpty() && !notice.isReleased()) {
             formerPeers.ask();
         } else if (!busy
                 || now - startedNanos >= LISTEN_NANOS_MAX
                 || !admission.peers().isEmpty()) {
             listens = false;
+            member.health().listens(false);
             admission.reconsider();
         }
     }
@@ -214,11 +209,6 @@ public final class AmnesiaGuard implements Agent, Admission.Policy {
             file.save();
             saving = false;
         });
-    }
-
-    @Override
-    public long nextDeadlineNanos() {
-        return isReplayed() ? dueNanos : Long.MAX_VALUE;
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.binnacle.member.guard;
 
 import io.binnacle.member.apply.Member;
-import io.binnacle.member.cluster.InitialHashCheck;
-import io.binnacle.member.cluster.OtherMembers;
+import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.hashes.InitialHashCheck;
 import io.binnacle.member.start.Remedy;
 import io.binnacle.member.start.RepairingStart;
 import io.binnacle.member.start.StartError;
@@ -23,9 +23,9 @@ public final class DamageGuard {
      *
      * @throws StartError if a peer's keys differ and no majority has this member's, now or at an earlier start
      */
-    public static void check(LocalMember member, OtherMembers others, GuardFile file)
+    public static void check(LocalMember member, PeerCalls calls, GuardFile file)
             throws StartError, InterruptedException {
-        String damage = InitialHashCheck.damage(member, others, file.damage());
+        String damage = InitialHashCheck.damage(member, calls, file.damage());
         if (!damage.equals(file.damage())) file.damage(damage);
         if (!damage.isEmpty()) {
             String repair = RepairingStart.repairs(member.setup())

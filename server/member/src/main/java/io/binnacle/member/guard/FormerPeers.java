@@ -3,7 +3,7 @@ package io.binnacle.member.guard;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.start.Losses;
 import io.binnacle.member.transport.Caller;
 import java.util.HashSet;
@@ -23,8 +23,8 @@ final class FormerPeers {
 
     private final LocalMember member;
     private final GuardFile file;
-    private final Questions questions;
-    private final Verdict verdict;
+    private final PeerQueries queries;
+    private final DataLoss dataLoss;
     /** The callers that were judged harmless before the member served, so that they hold it up only once. */
     private final Set<Long> strangers = new HashSet<>();
 
@@ -34,16 +34,16 @@ final class FormerPeers {
     private boolean asking;
     private long nextNanos;
 
-    FormerPeers(LocalMember member, GuardFile file, Questions questions) {
+    FormerPeers(LocalMember member, GuardFile file, PeerQueries queries) {
         this.member = member;
         this.file = file;
-        this.questions = questions;
-        this.verdict = new Verdict(member, file);
+        this.queries = queries;
+        this.dataLoss = new DataLoss(member, file);
         this.nextNanos = member.clock().nanoTime();
     }
 
     void called(Caller caller) {
-        if (asking || !isSuspect(caller) || (!member.isReady() && strangers.contains(caller.id()))) return;
+        if (asking || !isSuspect(caller) || (!member.health().isReady() && strangers.contains(caller.id()))) return;
         suspect = caller;
         ask();
     }
@@ -59,7 +59,7 @@ final class FormerPeers {
         Caller caller = suspect;
         if (caller == null || asking || member.clock().nanoTime() - nextNanos < 0) return;
         asking = true;
-        questions.members(caller.clusterId(), caller.peerUrls(), members -> {
+        queries.members(caller.clusterId(), caller.peerUrls(), members -> {
             if (members == null || members.isEmpty()) {
                 end(caller, false);
             } else if (!isSuspect(caller) || !namesThisMember(caller, members) || hasNewToken(caller, members)) {
@@ -74,15 +74,16 @@ final class FormerPeers {
 
     /** A restore stands against old members, unless they serve as a second cluster. That is no verdict on its data. */
     private void askAboutRestore(Caller caller) {
-        questions.report(caller.id(), caller.peerUrls(), report -> {
+        queries.report(caller.id(), caller.peerUrls(), report -> {
             if (report != null && !report.progress().missesRestore(member.id(), file.restore())) throw lost(caller);
             if (report == null || report.starting()) {
                 end(caller, true);
                 return;
             }
-            questions.hasQuorum(caller.peerUrls(), has -> {
+            queries.hasQuorum(caller.peerUrls(), has -> {
                 end(caller, true);
                 if (has == null || !has) return;
+                member.health().lost();
                 throw new Amnesia("this member was restored from a snapshot, but the old cluster still serves: "
                         + evidence(caller) + ". Stop the old members, and start this one again");
             });
@@ -90,14 +91,17 @@ final class FormerPeers {
     }
 
     private RuntimeException lost(Caller caller) {
-        String kept = member.isReady() ? ". What it has accepted alone is not in that cluster; keep its directory" : "";
-        return verdict.ofSoleVoter(caller, evidence(caller) + kept);
+        String kept = member.health().isReady()
+                ? ". What it has accepted alone is not in that cluster; keep its directory"
+                : "";
+        return dataLoss.ofSoleVoter(caller, evidence(caller) + kept);
     }
 
     private void end(Caller caller, boolean harmless) {
         MemberSetup.Timing timing = member.setup().timing();
         asking = false;
-        nextNanos = member.clock().nanoTime() + (member.isReady() ? timing.electionNanos() : timing.tickNanos());
+        nextNanos =
+                member.clock().nanoTime() + (member.health().isReady() ? timing.electionNanos() : timing.tickNanos());
         if (!harmless) return;
         suspect = null;
         if (strangers.size() < STRANGERS_MAX) strangers.add(caller.id());
@@ -112,7 +116,7 @@ final class FormerPeers {
 
     /** A wiped member that did not found its cluster gets new ids from flags that name only itself. */
     private boolean isSuspect(Caller caller) {
-        if (!member.consensus().admission().isSoleVoter()) return false;
+        if (!member.raft().admission().isSoleVoter()) return false;
         if (caller.clusterId() != member.clusterId() || caller.to() != member.id()) return file.foundedAlone();
         Membership.State known = member.membership();
         return known.member(caller.id()) == null && !known.removed().contains(caller.id());

@@ -12,7 +12,6 @@ import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.start.Loss;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,12 +68,12 @@ public final class GuardFile {
             damage = json.get("damage").text();
             agreed = json.get("agreed").isTrue();
             foundedAlone = json.get("foundedAlone").isTrue();
-            restore = Objects.requireNonNullElse(json.get("restore").whole(), 0L);
+            restore = json.wholeOrZero("restore");
             Progress known = Progress.of(json);
             Long recorded = json.get("created").whole();
             stale = json.get("copy").isTrue()
                     || (recorded != null && recorded != created)
-                    || known.of(member.id()) > member.consensus().admission().lastIndex();
+                    || known.of(member.id()) > member.raft().admission().lastIndex();
             if (stale) return; // the members may all have gone back to copies of different ages
             progress = known;
             stored = fields();

@@ -4,7 +4,8 @@ import io.binnacle.base.MemberIds;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.consensus.Admission;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.health.LogEnd;
+import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.start.Losses;
 import io.binnacle.member.start.Remedy;
 import io.binnacle.member.transport.Caller;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li>The member was restored since. The two ignore each other, as their logs are unrelated.
- *   <li>Its log is empty, or it is the only voter. No quorum can bring it up to date, so it gets a {@link Verdict}.
+ *   <li>Its log is empty, or it is the only voter. No quorum can bring it up to date, which is a {@link DataLoss}.
  *   <li>It serves already. Its quorum outweighs the peer.
  *   <li>Otherwise its disk was rolled back, and it goes into {@link Quarantine}.
  * </ol>
@@ -65,16 +66,16 @@ final class PeerCheck {
     private final LocalMember member;
     private final Admission admission;
     private final GuardFile file;
-    private final Questions questions;
-    private final Verdict verdict;
+    private final PeerQueries queries;
+    private final DataLoss dataLoss;
     private final Map<Long, Peer> peers = new TreeMap<>();
 
-    PeerCheck(LocalMember member, GuardFile file, Questions questions) {
+    PeerCheck(LocalMember member, GuardFile file, PeerQueries queries) {
         this.member = member;
-        this.admission = member.consensus().admission();
+        this.admission = member.raft().admission();
         this.file = file;
-        this.questions = questions;
-        this.verdict = new Verdict(member, file);
+        this.queries = queries;
+        this.dataLoss = new DataLoss(member, file);
     }
 
     /** Whether a peer that has sent a message has nothing against this member. Asks it if that is still open. */
@@ -102,7 +103,7 @@ final class PeerCheck {
     /** Asks every peer that may have news. Once the member is ready, it knows all the peers that there are. */
     void askAll() {
         Set<Long> listed = admission.peers().keySet();
-        if (member.isReady()) peers.keySet().retainAll(listed);
+        if (member.health().isReady()) peers.keySet().retainAll(listed);
         listed.forEach(this::peer);
         long applied = member.published().appliedIndex();
         peers.forEach((id, peer) -> {
@@ -156,11 +157,11 @@ final class PeerCheck {
         if (urls.isEmpty()) return;
         peer.asking = true;
         peer.nextNanos = now + member.setup().timing().tickNanos();
-        questions.report(id, urls, report -> {
+        queries.report(id, urls, report -> {
             if (report == null || !admission.isBlank()) {
                 onAnswer(id, peer, report, List.of());
             } else {
-                questions.members(
+                queries.members(
                         member.clusterId(),
                         urls,
                         members -> onAnswer(
@@ -175,7 +176,7 @@ final class PeerCheck {
         if (report == null) return;
         long formerId = admission.isBlank() ? formerId(members) : 0;
         if (formerId != 0 && admission.isEmpty()) {
-            throw verdict.of(
+            throw dataLoss.of(
                     formerId,
                     urls(id, peer),
                     report,
@@ -227,10 +228,11 @@ final class PeerCheck {
         String evidence = "member " + Member.hex(id) + " knows that it had applied entry " + reached
                 + ", but its log ends at " + admission.lastIndex();
         if (admission.isEmpty() || admission.isSoleVoter()) {
-            throw verdict.of(member.id(), urls(id, peer), peer.report, evidence);
+            throw dataLoss.of(member.id(), urls(id, peer), peer.report, evidence);
         }
-        if (!member.isReady() && !file.isStale()) {
+        if (!member.health().isReady() && !file.isStale()) {
             LOG.atWarn().addKeyValue("reason", evidence).log("the data directory has gone back to an earlier state");
+            member.health().onCopy(LogEnd.UNREACHABLE);
             file.stale(true);
             file.save();
         }

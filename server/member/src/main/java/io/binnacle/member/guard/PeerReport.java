@@ -2,8 +2,8 @@ package io.binnacle.member.guard;
 
 import io.binnacle.base.json.Json;
 import io.binnacle.base.json.JsonObject;
+import io.binnacle.member.health.LogEnd;
 import java.io.IOException;
-import java.util.Objects;
 
 /**
  * What a member tells its peers on {@link ProgressRoute}. Earlier releases send only the first two parts.
@@ -22,12 +22,8 @@ record PeerReport(Progress progress, boolean stale, boolean starting, long resto
                 Progress.of(json),
                 json.get("copy").isTrue(),
                 json.get("starting").isTrue(),
-                number(json, "restore"),
-                new LogEnd(number(json, "lastTerm"), number(json, "lastIndex")));
-    }
-
-    private static long number(Json json, String name) {
-        return Objects.requireNonNullElse(json.get(name).whole(), 0L);
+                json.wholeOrZero("restore"),
+                new LogEnd(json.wholeOrZero("lastTerm"), json.wholeOrZero("lastIndex")));
     }
 
     JsonObject addTo(JsonObject json) {

@@ -3,10 +3,11 @@ package io.binnacle.member.guard;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.health.LogEnd;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,34 +34,29 @@ final class Quarantine {
 
     private final LocalMember member;
     private final GuardFile file;
-    private final Questions questions;
+    private final PeerQueries queries;
     private final PeerCheck peers;
     private final Set<Long> asked = new HashSet<>();
     private boolean follows;
-    /** The newest log among the voters; null while the member takes no part in elections. */
-    private @Nullable LogEnd newest;
+    private boolean elects;
     /** The ticks for which a majority has answered and none of it has served. A pause of the process adds none. */
     private long waitedTicks;
 
-    Quarantine(LocalMember member, GuardFile file, Questions questions, PeerCheck peers) {
+    Quarantine(LocalMember member, GuardFile file, PeerQueries queries, PeerCheck peers) {
         this.member = member;
         this.file = file;
-        this.questions = questions;
+        this.queries = queries;
         this.peers = peers;
+        if (file.isStale()) member.health().onCopy(LogEnd.UNREACHABLE);
     }
 
     boolean admitsMessages() {
-        return !file.isStale() || follows || newest != null;
-    }
-
-    /** Whether the member may help to elect a leader with this log, itself included. */
-    boolean supports(LogEnd log) {
-        return !file.isStale() || (newest != null && !log.isBefore(newest));
+        return !file.isStale() || follows || elects;
     }
 
     /** What the member waits for; empty if it is not held back. */
     String waitsFor() {
-        if (supports(LogEnd.of(member.consensus().admission()))) return "";
+        if (member.health().state().mayVote(member.raft().admission().logEnd())) return "";
         return "the data directory is a copy and may be out of date, or its disk was rolled back. It waits for a"
                 + " leader that has the newest writes: start the other members";
     }
@@ -93,26 +89,28 @@ final class Quarantine {
     }
 
     private void electAmong(List<Long> voters, String why) {
-        boolean begins = newest == null;
-        newest = voters.stream()
+        LogEnd newest = voters.stream()
                 .map(id -> peers.report(id).log())
-                .reduce(LogEnd.NONE, (one, other) -> one.isBefore(other) ? other : one);
-        if (!begins) return;
+                .max(Comparator.naturalOrder())
+                .orElse(LogEnd.NONE);
+        member.health().onCopy(newest);
+        if (elects) return;
+        elects = true;
         (voters.isEmpty() ? LOG.atInfo() : LOG.atWarn())
                 .addKeyValue("reason", why)
                 .log("taking part in elections on data that may be out of date; the newest log leads");
-        member.consensus().admission().reconsider();
+        member.raft().admission().reconsider();
     }
 
     private void askForQuorum() {
         peers.urls().forEach((id, urls) -> {
             if (!peers.answers(id) || !asked.add(id)) return;
-            questions.hasQuorum(urls, has -> {
+            queries.hasQuorum(urls, has -> {
                 asked.remove(id);
                 if (follows || has == null || !has) return;
                 follows = true;
                 LOG.info("the data directory may be out of date; catching up with the leader before voting");
-                member.consensus().admission().reconsider();
+                member.raft().admission().reconsider();
             });
         });
     }

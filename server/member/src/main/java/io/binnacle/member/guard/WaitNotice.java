@@ -21,7 +21,6 @@ final class WaitNotice {
     /** A wait that ends before this time is not worth a word. */
     private long remindNanos;
 
-    private boolean shown;
     private boolean released;
 
     /** Deletes a signal that came too late for an earlier wait. */
@@ -47,7 +46,7 @@ final class WaitNotice {
 
     /** Shows a wait that the operator can end. */
     void showWithRelease(String reason) throws IOException {
-        released |= takeSignal();
+        if (!reason.isEmpty()) released |= takeSignal();
         show(
                 reason.isEmpty() || released
                         ? reason
@@ -58,11 +57,12 @@ final class WaitNotice {
     /** Shows a wait, or its end if the reason is empty. */
     void show(String reason) {
         long now = member.clock().nanoTime();
-        if (!reason.isEmpty() && now - remindNanos >= 0) {
-            shown = true;
+        boolean reminds = !reason.isEmpty() && now - remindNanos >= 0;
+        if (reminds) {
             remindNanos = now + REMINDER_NANOS;
             LOG.atWarn().addKeyValue("reason", reason).log("this member waits, and serves no client yet");
         }
-        if (shown) member.readiness().waitsFor(reason.isEmpty() ? "it waits for a leader" : reason);
+        if (!reminds && member.health().waitsFor().isEmpty()) return;
+        member.health().waitsFor(reason.isEmpty() ? "it waits for a leader" : reason);
     }
 }

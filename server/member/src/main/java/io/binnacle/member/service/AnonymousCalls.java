@@ -61,7 +61,7 @@ final class AnonymousCalls {
     private @Nullable Refusal refusal(Kind kind, Bytes request) {
         AuthView auth = member.published().auth();
         if (!auth.enabled()) return null;
-        Alarms.Active alarms = member.alarms().active();
+        Alarms.Active alarms = member.published().alarms();
         return switch (kind) {
             case PUT -> first(alarms.refusal(true), Refusal.USER_EMPTY);
             case DELETE_RANGE -> first(alarms.refusal(false), Refusal.USER_EMPTY);
@@ -69,7 +69,7 @@ final class AnonymousCalls {
                 Txn txn = Txn.decode(request);
                 yield first(
                         alarms.refusal(Quota.hasPut(txn)),
-                        new Permissions(auth, member.leases()).txn(Identity.NONE, txn));
+                        new Permissions(auth, member.published().leases()).txn(Identity.NONE, txn));
             }
             case AUTH_STATUS -> null;
             case AUTH_USER_GET -> // users may look themselves up, and an anonymous caller's name is empty

@@ -175,7 +175,7 @@ public final class AuthService {
         }
         Identity who = services.identify(call);
         if (who == null) return;
-        services.unlessStranger(
+        services.ifAuthenticated(
                 call,
                 kind,
                 Bytes.EMPTY,

@@ -3,11 +3,9 @@ package io.binnacle.member.service;
 import io.binnacle.base.pem.HostNames;
 import io.binnacle.member.apply.AuthView;
 import io.binnacle.member.apply.Identity;
-import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.applyloop.Published;
 import io.binnacle.member.auth.TokenScheme;
-import io.binnacle.member.consensus.LinearizableRead;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.consensus.Published;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.Metadata;
 import java.security.cert.X509Certificate;
@@ -94,19 +92,12 @@ public final class Identities {
             return;
         }
         long giveUpNanos = call.loop().nanoTime() + member.setup().timing().requestTimeoutNanos();
-        member.readBarrier(new LinearizableRead() {
-            @Override
-            public void ready() {
-                call.loop().execute(() -> {
-                    if (!call.ended()) then.run();
-                });
-            }
-
-            @Override
-            public void refused(Refusal why) {
-                call.loop().execute(() -> lookAgain(call, giveUpNanos, then));
-            }
-        });
+        member.raft()
+                .readBarrier(
+                        () -> call.loop().execute(() -> {
+                            if (!call.ended()) then.run();
+                        }),
+                        why -> call.loop().execute(() -> lookAgain(call, giveUpNanos, then)));
     }
 
     private boolean isKnown(Call call) {

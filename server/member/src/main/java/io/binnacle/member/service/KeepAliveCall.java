@@ -68,7 +68,8 @@ final class KeepAliveCall implements CallReceiver {
         Identity who = services.identify(call);
         if (who == null) return;
         var auth = services.member().published().auth();
-        Permissions permissions = new Permissions(auth, services.member().leases());
+        Permissions permissions =
+                new Permissions(auth, services.member().published().leases());
         Refusal denied = permissions.anyUser(who);
         if (denied == null) denied = permissions.leaseKeys(who, id);
         if (denied != null) {

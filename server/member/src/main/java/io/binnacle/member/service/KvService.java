@@ -20,7 +20,7 @@ import io.binnacle.member.apply.KvRefusals;
 import io.binnacle.member.apply.Permissions;
 import io.binnacle.member.apply.Quota;
 import io.binnacle.member.apply.Refusal;
-import io.binnacle.member.consensus.Published;
+import io.binnacle.member.applyloop.Published;
 import io.binnacle.mvcc.KvExecutor;
 import io.binnacle.mvcc.KvRefusal;
 import io.binnacle.mvcc.Outcome;
@@ -113,7 +113,7 @@ public final class KvService {
         if (call.ended() || !services.isSound(call)) return;
         Identity who = services.identify(call);
         if (who == null) return;
-        Published now = services.member().hold();
+        Published now = services.member().database().hold();
         try {
             Refusal denied = now.auth().mayRead(who, request.key(), request.rangeEnd());
             if (denied != null) {
@@ -162,7 +162,7 @@ public final class KvService {
             return;
         }
         services.reply(call, revision, ranges);
-        LongAnswer.attend(services.member()::hold, call, ranges);
+        LongAnswer.attend(services.member().database()::hold, call, ranges);
     }
 
     private CallReceiver rangeStream(Call call) {
@@ -226,9 +226,10 @@ public final class KvService {
         if (call.ended() || !services.isSound(call)) return;
         Identity who = services.identify(call);
         if (who == null) return;
-        Published now = services.member().hold();
+        Published now = services.member().database().hold();
         try {
-            Refusal denied = new Permissions(now.auth(), services.member().leases()).txn(who, request);
+            Refusal denied =
+                    new Permissions(now.auth(), services.member().published().leases()).txn(who, request);
             // even if it touches no key
             if (denied == null && now.auth().isOutdated(who)) denied = Refusal.AUTH_OLD_REVISION;
             if (denied != null) {

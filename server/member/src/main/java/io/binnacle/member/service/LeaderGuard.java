@@ -35,7 +35,7 @@ final class LeaderGuard {
 
     private void check() {
         if (call.ended()) return;
-        boolean led = services.member().consensus().leadership().leader() != 0;
+        boolean led = services.member().raft().leadership().leader() != 0;
         leaderless = led ? 0 : leaderless + 1;
         if (leaderless < LEADERLESS_CHECKS_MAX) {
             schedule();

@@ -114,7 +114,8 @@ public final class LeaseService {
                     Services.refuse(call, Refusal.AUTH_OLD_REVISION);
                     return;
                 }
-                Refusal hidden = new Permissions(now, services.member().leases()).leaseKeysVisible(who, keys);
+                Refusal hidden =
+                        new Permissions(now, services.member().published().leases()).leaseKeysVisible(who, keys);
                 if (hidden != null) {
                     Services.refuse(call, hidden);
                     return;
@@ -138,9 +139,10 @@ public final class LeaseService {
     private void leases(Call call, Bytes message) {
         Identity who = services.requireUser(call) ? services.identify(call) : null;
         if (who == null) return;
-        List<Lease> all = new ArrayList<>(services.member().leases().all());
+        List<Lease> all = new ArrayList<>(services.member().published().leases().all());
         Permissions permissions = new Permissions(
-                services.member().published().auth(), services.member().leases());
+                services.member().published().auth(),
+                services.member().published().leases());
         for (Lease lease : all) {
             Refusal hidden = permissions.leaseKeysVisible(who, lease.keys());
             if (hidden == null) continue;

@@ -1,6 +1,6 @@
 package io.binnacle.member.service;
 
-import io.binnacle.member.consensus.Published;
+import io.binnacle.member.applyloop.Published;
 import io.binnacle.mvcc.RangeBody;
 import io.binnacle.rpc.Call;
 import java.util.concurrent.TimeUnit;

@@ -31,10 +31,10 @@ import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.applyloop.Published;
 import io.binnacle.member.consensus.ClientCheckpoint;
 import io.binnacle.member.consensus.Leadership;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.consensus.Published;
 import io.binnacle.mvcc.HashAnswer;
 import io.binnacle.mvcc.KvRefusal;
 import io.binnacle.rpc.Call;
@@ -140,14 +140,14 @@ public final class MaintenanceService {
         if (!services.requireUser(call)) return;
         LocalMember member = services.member();
         Published now = member.published();
-        Leadership leadership = member.consensus().leadership();
+        Leadership leadership = member.raft().leadership();
         Membership.State cluster = member.membership();
         StatusResponse.Builder response = StatusResponse.newBuilder()
                 .setVersion(SemVer.SERVER.toString())
-                .setDbSize(member.backend().sizeBytes())
-                .setDbSizeInUse(member.backend().sizeInUseBytes())
+                .setDbSize(member.database().backend().sizeBytes())
+                .setDbSizeInUse(member.database().backend().sizeInUseBytes())
                 .setLeader(leadership.leader())
-                .setRaftIndex(member.consensus().committed())
+                .setRaftIndex(member.raft().committed())
                 .setRaftTerm(now.appliedTerm())
                 .setRaftAppliedIndex(now.appliedIndex())
                 .setIsLearner(services.isLearner())
@@ -159,7 +159,7 @@ public final class MaintenanceService {
         if (leadership.leader() == 0) {
             response.addErrors(RefusalStatus.of(Refusal.NO_LEADER).message());
         }
-        for (AlarmMember alarm : member.alarms().active().raised()) {
+        for (AlarmMember alarm : member.published().alarms().raised()) {
             response.addErrors("memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " alarm:"
                     + (alarm.getAlarm() == io.binnacle.api.etcdserverpb.AlarmType.UNRECOGNIZED
                             ? Integer.toString(alarm.getAlarmValue())
@@ -284,7 +284,7 @@ public final class MaintenanceService {
         LocalMember member = services.member();
         long target = request.getTargetID();
         Member transferee = member.membership().member(target);
-        Leadership leadership = member.consensus().leadership();
+        Leadership leadership = member.raft().leadership();
         if (!leadership.local()) {
             Services.refuse(call, Refusal.NOT_LEADER);
         } else if (transferee == null || transferee.learner()) {
@@ -306,7 +306,7 @@ public final class MaintenanceService {
     private void awaitLeader(Call call, long target, long before, long startedNanos) {
         LocalMember member = services.member();
         if (call.ended()) return;
-        if (member.consensus().leadership().leader() == target) {
+        if (member.raft().leadership().leader() == target) {
             logTransfer("leadership transfer finished", "old-leader-member-id", before, "new-leader-member-id", target);
             call.reply(Bytes.EMPTY);
         } else if (member.clock().nanoTime() - startedNanos > TRANSFER_NANOS_MAX) {

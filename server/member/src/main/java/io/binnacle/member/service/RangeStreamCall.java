@@ -9,7 +9,7 @@ import io.binnacle.base.Check;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.KvRefusals;
 import io.binnacle.member.apply.Refusal;
-import io.binnacle.member.consensus.Published;
+import io.binnacle.member.applyloop.Published;
 import io.binnacle.mvcc.KvRefusal;
 import io.binnacle.mvcc.RangeStream;
 import io.binnacle.mvcc.RequestCheck;
@@ -100,7 +100,7 @@ final class RangeStreamCall implements CallReceiver {
     }
 
     private void step(RangeStream from) {
-        Published now = services.member().hold();
+        Published now = services.member().database().hold();
         try {
             long began = call.loop().nanoTime();
             if (longReads.onLoop(from.keysToVisit(now.kv()))) {

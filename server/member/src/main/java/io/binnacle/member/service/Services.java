@@ -11,10 +11,11 @@ import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.applyloop.Published;
+import io.binnacle.member.autopilot.space.SpaceGuard;
 import io.binnacle.member.consensus.LinearizableRead;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.consensus.Published;
-import io.binnacle.member.space.SpaceGuard;
+import io.binnacle.member.health.MemberState;
 import io.binnacle.mvcc.ResponseBody;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallReceiver;
@@ -146,16 +147,9 @@ public final class Services {
      * the message is read.
      */
     boolean admits(Call call, boolean served, boolean stream) {
-        if (member.soundness().isDamaged()) {
-            refuse(call, Refusal.DAMAGED);
-            return false;
-        }
-        if (!member.readiness().waitsFor().isEmpty()) {
-            refuse(call, Refusal.WAITING);
-            return false;
-        }
-        if (!served || member.diskHealth().sheds()) {
-            refuse(call, served ? Refusal.DISK_STALLED : Refusal.NOT_SUPPORTED_FOR_LEARNER);
+        MemberState state = member.health().state();
+        if (!state.mayServe() || !served) {
+            refuse(call, state.mayServe() ? Refusal.NOT_SUPPORTED_FOR_LEARNER : refusal(state));
             return false;
         }
         Bytes version = call.headers().raw("client-api-version");
@@ -167,8 +161,13 @@ public final class Services {
         return hasLeaderIfAsked(call);
     }
 
+    private static Refusal refusal(MemberState state) {
+        if (state.isDamaged()) return Refusal.DAMAGED;
+        return state instanceof MemberState.Stalled ? Refusal.DISK_STALLED : Refusal.WAITING;
+    }
+
     private boolean hasLeaderIfAsked(Call call) {
-        if (member.consensus().leadership().leader() != 0
+        if (member.raft().leadership().leader() != 0
                 || !"true".equals(call.headers().get("hasleader"))) {
             return true;
         }
@@ -178,12 +177,12 @@ public final class Services {
 
     /** Rejects the call if this member's keys may be wrong. */
     boolean isSound(Call call) {
-        return serves(call, member.alarms().active().suspects(member.id()));
+        return serves(call, member.published().alarms().suspects(member.id()));
     }
 
     /** Rejects the call if a CORRUPT alarm names this member. */
     boolean isUnblamed(Call call) {
-        return serves(call, member.alarms().active().blames(member.id()));
+        return serves(call, member.published().alarms().blames(member.id()));
     }
 
     /** A cluster's only member answers despite a CORRUPT alarm, as with etcd: no other member has the data. */
@@ -316,7 +315,7 @@ public final class Services {
         if (who == null || anonymous.isAnonymous(who)) {
             refuse(call, Refusal.NO_SPACE);
         } else {
-            member.raiseNoSpace(outcome -> call.loop().execute(() -> refuse(call, Refusal.NO_SPACE)));
+            member.database().raiseNoSpace(outcome -> call.loop().execute(() -> refuse(call, Refusal.NO_SPACE)));
         }
         return false;
     }
@@ -339,7 +338,7 @@ public final class Services {
      * Runs the callback unless the request would fail on apply because the caller is unauthenticated, in which case it
      * is rejected up front.
      */
-    void unlessStranger(Call call, Kind kind, Bytes request, Identity who, Runnable then) {
+    void ifAuthenticated(Call call, Kind kind, Bytes request, Identity who, Runnable then) {
         if (anonymous.isAnonymous(who)) {
             anonymous.admit(this, call, kind, request, then);
         } else {
@@ -370,7 +369,7 @@ public final class Services {
      * round is needed.
      */
     void afterBarrier(Call call, Runnable then) {
-        member.readBarrier(new LinearizableRead() {
+        member.raft().readBarrier(new LinearizableRead() {
             @Override
             public void ready() {
                 if (call.loop().inLoop()) {

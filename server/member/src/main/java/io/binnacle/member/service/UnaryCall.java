@@ -176,8 +176,8 @@ final class UnaryCall implements ForwardingCall {
         String error = status.code() == Code.OK ? null : status.message();
         switch (reading) {
             case NOTHING -> {}
-            case RANGE -> services.member().slow().ranged(request, error, nanos, response, responseBytes);
-            case TXN -> services.member().slow().readTxn(request, error, nanos, response, responseBytes);
+            case RANGE -> services.member().applying().slow().ranged(request, error, nanos, response, responseBytes);
+            case TXN -> services.member().applying().slow().readTxn(request, error, nanos, response, responseBytes);
         }
         services.ends().ended(this, status, nanos);
         services.traffic().ended(call, error != null, request.length(), responseBytes, now);

@@ -89,7 +89,7 @@ public final class WatchService {
 
         @Override
         public MvccView hold() {
-            return member.hold().kv();
+            return member.database().hold().kv();
         }
 
         @Override

@@ -6,8 +6,8 @@ import io.binnacle.api.kv.Txn;
 import io.binnacle.base.HeapShares;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.autopilot.Action;
+import io.binnacle.member.autopilot.space.SpaceGuard;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.space.SpaceGuard;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -69,7 +69,7 @@ final class WriteLane {
             begin(write);
             return;
         }
-        long room = HeapShares.PROCESS.proposalBytes() - member.consensus().pendingBytes();
+        long room = HeapShares.PROCESS.proposalBytes() - member.proposals().pendingBytes();
         if (!waiting.isEmpty() && waitingBytes.get() + write.bytes() > room) {
             Services.refuse(call, Refusal.TOO_MANY_REQUESTS);
             return;
@@ -84,7 +84,7 @@ final class WriteLane {
         if (crowded) member.autopilot().take(Action.HOLD_WRITES, "more writes arrive than it commits without delay");
         crowded = false;
         paces = member.autopilot().allows(Action.HOLD_WRITES)
-                && (!member.leases().all().isEmpty()
+                && (!member.published().leases().all().isEmpty()
                         || space.keys().hasLeases(member.published().kv().index()));
     }
 
@@ -108,7 +108,7 @@ final class WriteLane {
 
     /** Each term has its own window. Writes that were forwarded to a dead leader only end when they time out. */
     private boolean hasRoom(Write write) {
-        long current = member.consensus().leadership().term();
+        long current = member.raft().leadership().term();
         if (current != term) {
             term = current;
             window = new WriteWindow(write.call().loop().nanoTime());

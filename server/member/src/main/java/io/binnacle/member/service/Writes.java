@@ -59,7 +59,8 @@ final class Writes {
     private boolean isPermitted(UnaryCall call, Op write) {
         Identity who = services.identities().of(call);
         if (who == null) return false;
-        Permissions permissions = new Permissions(member.published().auth(), member.leases());
+        Permissions permissions =
+                new Permissions(member.published().auth(), member.published().leases());
         return (write instanceof Put put ? permissions.put(who, put) : permissions.txn(who, (Txn) write)) == null;
     }
 

@@ -3,7 +3,7 @@ package io.binnacle.member.start;
 import io.binnacle.base.MemberIds;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.SemVer;
-import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.transport.RemoteCluster;
 import io.binnacle.raft.NodeId;
 import java.util.ArrayList;
@@ -46,12 +46,12 @@ final class ClusterBootstrap {
      *
      * @throws StartError if the configuration or the other members' responses prevent startup
      */
-    Place decide() throws StartError {
+    NewIdentity decide() throws StartError {
         return setup.cluster().joinsExisting() ? join() : found();
     }
 
-    private Place found() throws StartError {
-        Place decision = founders();
+    private NewIdentity found() throws StartError {
+        NewIdentity decision = founders();
         RemoteCluster.Found found = remote.members(otherUrls(), FOUNDER_ASKS_NANOS);
         if (found == null) return decision;
         Member self = found.members().stream()
@@ -76,7 +76,7 @@ final class ClusterBootstrap {
     }
 
     /** A new token is the operator's word that this is a new cluster, whoever else runs at those addresses. */
-    private boolean hasOurToken(RemoteCluster.Found found, Place decision) {
+    private boolean hasOurToken(RemoteCluster.Found found, NewIdentity decision) {
         return found.clusterId() == decision.clusterId() || losses.tokenExplains(found.members());
     }
 
@@ -94,7 +94,7 @@ final class ClusterBootstrap {
      *
      * @throws StartError if the configuration is inconsistent
      */
-    Place founders() throws StartError {
+    NewIdentity founders() throws StartError {
         List<String> own = ownUrls();
         checkAdvertised(own);
         checkDistinct();
@@ -110,7 +110,7 @@ final class ClusterBootstrap {
             }
             if (named.getKey().equals(setup.attributes().name())) memberId = id;
         }
-        return new Place(
+        return new NewIdentity(
                 memberId, MemberIds.cluster(List.copyOf(founders.keySet())), List.copyOf(founders.values()), List.of());
     }
 
@@ -186,7 +186,7 @@ final class ClusterBootstrap {
     }
 
     /** Adopts the existing cluster's member ids, provided its members match the configuration. */
-    private Place join() throws StartError {
+    private NewIdentity join() throws StartError {
         ownUrls();
         checkDistinct();
         StartError mismatch = null;
@@ -210,7 +210,7 @@ final class ClusterBootstrap {
                 "cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs");
     }
 
-    private Place join(RemoteCluster.Found found, Map<String, Member> byName) throws StartError {
+    private NewIdentity join(RemoteCluster.Found found, Map<String, Member> byName) throws StartError {
         checkVersions(found.members(), byName.get(setup.attributes().name()));
         long learners = found.members().stream().filter(Member::learner).count();
         if (learners > setup.cluster().learnersMax()) {
@@ -223,7 +223,7 @@ final class ClusterBootstrap {
         }
         if (self.hasRun()) losses.raiseEmpty(found.clusterId(), found.members());
         checkNeverRan(self);
-        return new Place(self.id(), found.clusterId(), List.of(), found.members());
+        return new NewIdentity(self.id(), found.clusterId(), List.of(), found.members());
     }
 
     private Map<String, Member> match(RemoteCluster.Found found) throws StartError {

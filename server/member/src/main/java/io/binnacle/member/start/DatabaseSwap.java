@@ -2,8 +2,8 @@ package io.binnacle.member.start;
 
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
-import io.binnacle.member.consensus.DatabaseMark;
-import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.health.DatabaseMark;
+import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.wal.WalReading;
 import java.io.IOException;
 import java.nio.file.Path;

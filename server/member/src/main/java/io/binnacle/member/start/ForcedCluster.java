@@ -8,7 +8,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.io.DataLayout;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
-import io.binnacle.member.consensus.OpenLog;
+import io.binnacle.member.log.OpenLog;
 import io.binnacle.raft.EntryType;
 import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeType;

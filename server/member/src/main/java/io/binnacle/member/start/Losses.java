@@ -3,7 +3,7 @@ package io.binnacle.member.start;
 import io.binnacle.base.MemberIds;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.autopilot.Action;
-import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.setup.MemberSetup;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

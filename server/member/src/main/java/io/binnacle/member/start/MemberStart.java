@@ -18,16 +18,16 @@ import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.consensus.Admission;
-import io.binnacle.member.consensus.DatabaseMark;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.MemberAssembly;
-import io.binnacle.member.consensus.MemberListener;
-import io.binnacle.member.consensus.MemberSetup;
-import io.binnacle.member.consensus.MemberThread;
-import io.binnacle.member.consensus.MemberWorld;
-import io.binnacle.member.consensus.OpenLog;
-import io.binnacle.member.consensus.Replica;
 import io.binnacle.member.consensus.StorageVersion;
+import io.binnacle.member.health.DatabaseMark;
+import io.binnacle.member.log.OpenLog;
+import io.binnacle.member.setup.MemberListener;
+import io.binnacle.member.setup.MemberSetup;
+import io.binnacle.member.setup.MemberThread;
+import io.binnacle.member.setup.MemberWorld;
+import io.binnacle.member.snapshots.Replica;
 import io.binnacle.mvcc.StoredKeys;
 import io.binnacle.wal.Wal;
 import io.binnacle.wal.WalConfig;
@@ -65,7 +65,7 @@ public final class MemberStart {
     private final DataDirectory directory;
     private final ClusterBootstrap bootstrap;
     private final Losses losses;
-    private @Nullable Place granted;
+    private @Nullable NewIdentity granted;
     private @Nullable Wal wal;
 
     /** For a member that nobody listens to, and that trusts its peers. */
@@ -89,7 +89,7 @@ public final class MemberStart {
     }
 
     /** Lets a member without a log take the place that a rejoin has got for it, whatever its flags say. */
-    MemberStart at(@Nullable Place place) {
+    MemberStart at(@Nullable NewIdentity place) {
         granted = place;
         return this;
     }
@@ -105,7 +105,8 @@ public final class MemberStart {
         boolean hasLog = directory.hasLog();
         boolean hadDatabase = disk.exists(directory.db());
         if (granted == null && !(hasLog && hadDatabase)) resumeRejoin();
-        Place decision = hasLog ? null : granted != null ? granted : bootstrap.decide(); // before anything is written
+        NewIdentity decision =
+                hasLog ? null : granted != null ? granted : bootstrap.decide(); // before anything is written
         directory.prepare();
         // its lock guards the directory; take it before touching any other file
         Backend backend = openDatabase(directory.db());
@@ -290,13 +291,13 @@ public final class MemberStart {
             return new OpenLog(wal, at, metadata.getNodeID(), metadata.getClusterID(), List.of(), List.of());
         }
         resumeRejoin();
-        Place again = setup.cluster().joinsExisting() ? bootstrap.decide() : bootstrap.founders();
+        NewIdentity again = setup.cluster().joinsExisting() ? bootstrap.decide() : bootstrap.founders();
         checkSame(metadata, again);
         logStarting(again);
         return new OpenLog(wal, at, metadata.getNodeID(), metadata.getClusterID(), again.founders(), again.known());
     }
 
-    private static void logStarting(Place ids) {
+    private static void logStarting(NewIdentity ids) {
         LOG.atInfo()
                 .addKeyValue("local-member-id", Member.hex(ids.memberId()))
                 .addKeyValue("cluster-id", Member.hex(ids.clusterId()))
@@ -353,7 +354,7 @@ public final class MemberStart {
      * A log with no entries means the member stopped before its first entry was durable. It cannot have acknowledged
      * anything, so it bootstraps or joins its cluster again with the ids stored in the log.
      */
-    private void checkSame(Metadata metadata, Place configured) throws StartError {
+    private void checkSame(Metadata metadata, NewIdentity configured) throws StartError {
         if (configured.memberId() == metadata.getNodeID() && configured.clusterId() == metadata.getClusterID()) return;
         throw new StartError("the log in " + directory.wal() + " was created by member "
                 + Member.hex(metadata.getNodeID()) + " of cluster " + Member.hex(metadata.getClusterID())
@@ -371,7 +372,7 @@ public final class MemberStart {
     }
 
     /** Creates the log for a new member. */
-    private OpenLog newLog(Place decision, Backend backend) throws StartError, IOException {
+    private OpenLog newLog(NewIdentity decision, Backend backend) throws StartError, IOException {
         if (backend.consistentIndex() > 0) {
             throw new StartError("the database " + directory.db() + " holds entries up to "
                     + backend.consistentIndex() + " but there is no log in " + directory.wal()

@@ -6,7 +6,7 @@ import io.binnacle.base.json.JsonObject;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.member.apply.Member;
-import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.setup.MemberSetup;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package io.binnacle.member.start;
 import io.binnacle.base.status.Words;
 import io.binnacle.io.DataLayout;
 import io.binnacle.member.apply.Member;
-import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.setup.MemberSetup;
 
 /** The commands that bring a member back, as its errors name them. */
 public final class Remedy {

@@ -6,11 +6,11 @@ import io.binnacle.io.Disk;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.consensus.Admission;
-import io.binnacle.member.consensus.DatabaseMark;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.consensus.MemberListener;
-import io.binnacle.member.consensus.MemberSetup;
-import io.binnacle.member.consensus.MemberWorld;
+import io.binnacle.member.health.DatabaseMark;
+import io.binnacle.member.setup.MemberListener;
+import io.binnacle.member.setup.MemberSetup;
+import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.wal.WalException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,7 +37,7 @@ public final class RepairingStart {
             MemberWorld world,
             MemberListener listener,
             Supplier<Admission.Policy> policy,
-            @Nullable Place granted) {
+            @Nullable NewIdentity granted) {
         this.setup = setup;
         this.disk = world.disk();
         this.directory =

@@ -2,9 +2,9 @@ package io.binnacle.member.wiring;
 
 import io.binnacle.io.WatchedDisk;
 import io.binnacle.member.cluster.PeerCalls;
-import io.binnacle.member.consensus.MemberListener;
-import io.binnacle.member.consensus.MemberWorld;
 import io.binnacle.member.guard.AmnesiaGuard;
+import io.binnacle.member.setup.MemberListener;
+import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.rpc.Loop;
 import java.security.SecureRandom;
 import java.util.List;

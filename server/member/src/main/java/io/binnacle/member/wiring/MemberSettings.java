@@ -2,7 +2,7 @@ package io.binnacle.member.wiring;
 
 import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.cluster.CompactionPolicy;
-import io.binnacle.member.consensus.MemberSetup;
+import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.mvcc.watch.WatchLimits;
 
 /** Everything that can be set on a member. As in {@link MemberSetup}, adjacent components never have one type. */

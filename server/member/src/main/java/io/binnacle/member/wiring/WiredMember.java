@@ -7,9 +7,15 @@ import io.binnacle.io.Waker;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.auth.Passwords;
 import io.binnacle.member.autopilot.Action;
+import io.binnacle.member.autopilot.membership.AddressUpdate;
+import io.binnacle.member.autopilot.membership.MembershipDuty;
+import io.binnacle.member.autopilot.membership.MembershipRoute;
+import io.binnacle.member.autopilot.membership.Rejoin;
+import io.binnacle.member.autopilot.membership.RejoinEnd;
+import io.binnacle.member.autopilot.repair.SelfRepair;
+import io.binnacle.member.autopilot.space.SpacePilot;
 import io.binnacle.member.cluster.AutoCompactor;
 import io.binnacle.member.cluster.DiskWatchdog;
-import io.binnacle.member.cluster.HashMonitor;
 import io.binnacle.member.cluster.HttpMembers;
 import io.binnacle.member.cluster.InitialPeerCheck;
 import io.binnacle.member.cluster.LeaderCalls;
@@ -19,22 +25,16 @@ import io.binnacle.member.cluster.OtherMembers;
 import io.binnacle.member.cluster.PeerGuard;
 import io.binnacle.member.cluster.PeerHttp;
 import io.binnacle.member.cluster.Reconfiguration;
+import io.binnacle.member.cluster.StepDown;
 import io.binnacle.member.cluster.VersionMonitor;
 import io.binnacle.member.consensus.Admission;
 import io.binnacle.member.consensus.LocalMember;
-import io.binnacle.member.consensus.MemberListener;
-import io.binnacle.member.consensus.MemberThread;
-import io.binnacle.member.consensus.MemberWorld;
 import io.binnacle.member.guard.AmnesiaGuard;
 import io.binnacle.member.guard.DamageGuard;
 import io.binnacle.member.guard.GuardFile;
 import io.binnacle.member.guard.ProgressRoute;
-import io.binnacle.member.membership.Arrival;
-import io.binnacle.member.membership.MembershipDuty;
-import io.binnacle.member.membership.PetitionRoute;
-import io.binnacle.member.membership.Rejoin;
-import io.binnacle.member.membership.RejoinEnd;
-import io.binnacle.member.repair.SelfRepair;
+import io.binnacle.member.hashes.HashHttp;
+import io.binnacle.member.hashes.HashMonitor;
 import io.binnacle.member.service.AuthService;
 import io.binnacle.member.service.ClientRequests;
 import io.binnacle.member.service.ClusterService;
@@ -49,8 +49,10 @@ import io.binnacle.member.service.MaintenanceService;
 import io.binnacle.member.service.Services;
 import io.binnacle.member.service.TrafficPage;
 import io.binnacle.member.service.WatchService;
-import io.binnacle.member.space.SpacePilot;
-import io.binnacle.member.start.Place;
+import io.binnacle.member.setup.MemberListener;
+import io.binnacle.member.setup.MemberThread;
+import io.binnacle.member.setup.MemberWorld;
+import io.binnacle.member.start.NewIdentity;
 import io.binnacle.member.start.RejoinFile;
 import io.binnacle.member.start.RepairingStart;
 import io.binnacle.member.start.StartError;
@@ -102,7 +104,7 @@ public final class WiredMember {
      *     host runs a {@link Rejoin} and tries again
      * @throws IOException on a disk error
      */
-    public WiredMember(MemberSettings settings, MemberHost host, @Nullable Place granted)
+    public WiredMember(MemberSettings settings, MemberHost host, @Nullable NewIdentity granted)
             throws StartError, IOException {
         this.settings = settings;
         this.host = host;
@@ -112,7 +114,7 @@ public final class WiredMember {
         boolean done = false;
         try {
             checkClusterVersion();
-            this.others = new HttpMembers(host.peerCalls(), member.clusterId());
+            this.others = new HttpMembers(host.peerCalls());
             this.leader = new LeaderCalls(member, others);
             this.changes = new Reconfiguration(member, leader, settings.duties().strictReconfiguration());
 
@@ -168,16 +170,18 @@ public final class WiredMember {
         List<Agent> all = new ArrayList<>();
         all.add(guard);
         all.addAll(repair.agents());
-        if (member.soundness().standsIn()) return all; // the other duties need a state
+        if (member.health().standsIn()) return all; // the other duties need a state
         all.add(new MembershipLog(member));
-        all.add(new VersionMonitor(member, others, wanted.downgradeCheckNanos()));
-        all.add(new HashMonitor(member, others, offload, wanted.keysCheckNanos(), wanted.compactionsCheckNanos()));
-        all.add(SpacePilot.duty(member, services.space(), offload));
+        all.add(new StepDown(member));
+        all.addAll(VersionMonitor.duties(member, others, wanted.downgradeCheckNanos()));
+        all.addAll(HashMonitor.duties(
+                member, host.peerCalls(), offload, wanted.keysCheckNanos(), wanted.compactionsCheckNanos()));
+        all.add(new SpacePilot(member, services.space(), offload));
         AutoCompactor.duty(member, wanted.compaction()).ifPresent(all::add);
         RejoinFile rejoin = new RejoinFile(host.world().disk(), member.setup());
         if (rejoin.exists()) all.add(new RejoinEnd(member, rejoin));
         if (changesMembers()) all.add(membership);
-        if (member.autopilot().allows(Action.UPDATE_ADDRESS)) all.add(new Arrival(member, host.peerCalls()));
+        if (member.autopilot().allows(Action.UPDATE_ADDRESS)) all.add(new AddressUpdate(member, host.peerCalls()));
         return all;
     }
 
@@ -190,13 +194,14 @@ public final class WiredMember {
     public HttpHandler peerRoutes() {
         HttpHandler notFound = exchange -> PeerHttp.error(exchange, 404, "404 page not found");
         HttpRoutes.Builder own = HttpRoutes.builder(new ProgressRoute(member, guard, notFound));
+        new HashHttp(member, offload).addTo(own);
         repair.addRoutes(own, peerGuard);
         if (changesMembers()) {
             own.exact(
-                    PetitionRoute.PATH,
-                    peerGuard.guard("POST", new PetitionRoute(member, membership, host.peerCalls())));
+                    MembershipRoute.PATH,
+                    peerGuard.guard("POST", new MembershipRoute(member, membership, host.peerCalls())));
         }
-        return new PeerHttp(member, changes, services::mayAdminister, offload).routes(own.build());
+        return new PeerHttp(member, changes, services::mayAdminister).routes(own.build());
     }
 
     /** Creates the page that tells root who loads this member. */
@@ -210,7 +215,7 @@ public final class WiredMember {
             case CORE ->
                 Stream.concat(member.agents().core().stream(), duties.stream()).toList();
             case WAL -> member.agents().log();
-            case COMMITTER -> List.of(member.backend().committer());
+            case COMMITTER -> List.of(member.database().backend().committer());
             case COMPACTOR -> List.of(member.agents().compactor());
             case LOG_FILES -> List.of(member.agents().logFiles());
             case WATCH -> List.of(watches.hub().catchUp());
@@ -256,8 +261,8 @@ public final class WiredMember {
      */
     public void checkWithPeers(boolean enableV2, boolean compareHashes) throws StartError, InterruptedException {
         InitialPeerCheck.run(member, others, enableV2);
-        if (member.soundness().isDamaged()) return; // it serves nobody until the majority confirms its keys
-        if (compareHashes || !guardFile.damage().isEmpty()) DamageGuard.check(member, others, guardFile);
+        if (member.health().state().isDamaged()) return; // it serves nobody until the majority confirms its keys
+        if (compareHashes || !guardFile.damage().isEmpty()) DamageGuard.check(member, host.peerCalls(), guardFile);
     }
 
     /** Closes a member whose agents never ran. A failure is only logged, so that it cannot hide why they did not. */

@@ -23,36 +23,13 @@ class AutopilotTest {
         return new Autopilot(new AutopilotSettings(mode, SECOND), new SimClock(time, 1_700_000_000_000L));
     }
 
-    /** Always wants to hand over. */
-    private static final class Eager implements Pilot<String, Eager.Wish> {
-        int acts;
-
-        record Wish(Action action, String reason) implements Decision {}
-
-        @Override
-        public String observe() {
-            return "seen " + acts;
-        }
-
-        @Override
-        public Wish decide(String seen) {
-            return new Wish(Action.HAND_OVER, seen);
-        }
-
-        @Override
-        public void act(Wish decision) {
-            acts++;
-        }
-    }
-
     private int actsInAMinute(Autopilot autopilot) {
-        Eager pilot = new Eager();
-        PilotDuty<String, Eager.Wish> duty = new PilotDuty<>("eager", autopilot, SECOND / 10, pilot);
+        int acts = 0;
         for (int step = 0; step < 600; step++) {
             time.advance(SECOND / 10);
-            duty.doWork();
+            if (autopilot.take(Action.HAND_OVER, "seen " + acts)) acts++;
         }
-        return pilot.acts;
+        return acts;
     }
 
     @Test

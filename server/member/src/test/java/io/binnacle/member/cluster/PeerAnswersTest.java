@@ -17,9 +17,13 @@ import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.SimMember;
+import io.binnacle.member.hashes.HashHttp;
+import io.binnacle.member.hashes.HashPoll;
+import io.binnacle.member.hashes.KeysHash;
 import io.binnacle.member.peer.PeerAnswer;
 import io.binnacle.rpc.FakeExchange;
 import io.binnacle.rpc.HttpHandler;
+import io.binnacle.rpc.HttpRoutes;
 import io.binnacle.rpc.Metadata;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -58,11 +62,12 @@ class PeerAnswersTest {
         SimDisk disk = new SimDisk(new Random(2));
         disk.createDirectories(Path.of("/d"));
         member = sim.start(disk, SimMember.setup(10_000));
-        others = new HttpMembers(this::call, member.clusterId());
-        sim.add(new VersionMonitor(member, others, TimeUnit.SECONDS.toNanos(5)));
+        others = new HttpMembers(this::call);
+        VersionMonitor.duties(member, others, TimeUnit.SECONDS.toNanos(5)).forEach(sim::add);
         Reconfiguration changes = new Reconfiguration(member, new LeaderCalls(member, others), true);
-        port = new PeerHttp(member, changes, token -> denied, Runnable::run)
-                .routes(exchange -> PeerHttp.error(exchange, 404, "404 page not found"));
+        HttpRoutes.Builder rest = HttpRoutes.builder(exchange -> PeerHttp.error(exchange, 404, "404 page not found"));
+        new HashHttp(member, Runnable::run).addTo(rest);
+        port = new PeerHttp(member, changes, token -> denied).routes(rest.build());
         propose(
                 Kind.LEASE_GRANT,
                 Bytes.of(LeaseGrantRequest.newBuilder()
@@ -74,7 +79,7 @@ class PeerAnswersTest {
             propose(Kind.PUT, new Put(LEASED, Bytes.utf8("v"), LEASE, false, false, false).encoded());
         }
         sim.run(() -> member.database().storageVersion().minor() == 7
-                && member.leases().primary());
+                && member.published().leases().primary());
         self = member.membership().members().getFirst();
     }
 
@@ -196,14 +201,19 @@ class PeerAnswersTest {
         return Check.present(told.get());
     }
 
+    private Reply<KeysHash> hash(PeerCalls calls, long revision) {
+        List<Member> peer = List.of(new Member(1, self.peerUrls(), false, "peer", List.of()));
+        return told(then -> HashPoll.plain(member, calls)
+                .ask(peer, revision, all -> then.accept(all.getFirst().reply())));
+    }
+
     @Test
     void versionsAndHashesAreUnderstood() {
         assertThat(this.<OtherMembers.Versions>told(then -> others.versions(self, 1, then)))
                 .isEqualTo(new Reply.Got<>(new OtherMembers.Versions(SemVer.SERVER.toString(), "3.7.0")));
-        assertThat(this.<OtherMembers.KeysHash>told(then -> others.hashKv(self, 0, 1, then)))
-                .isEqualTo(new Reply.Got<>(HashMonitor.ownHash(member)));
-        assertThat(this.<OtherMembers.KeysHash>told(then -> others.hashKv(self, 99, 1, then)))
-                .isEqualTo(new Reply.Refused<>(Refusal.FUTURE_REVISION));
+        KeysHash own = KeysHash.of(member.database().hash(0));
+        assertThat(hash(this::call, own.revision())).isEqualTo(new Reply.Got<>(own));
+        assertThat(hash(this::call, 99)).isEqualTo(new Reply.Refused<>(Refusal.FUTURE_REVISION));
     }
 
     @Test
@@ -256,15 +266,13 @@ class PeerAnswersTest {
 
     @Test
     void aMalformedAnswerCountsAsUnreachable() {
-        OtherMembers broken = new HttpMembers(
-                (urls, method, path, headers, body, timeout, then) ->
-                        then.accept(new PeerAnswer.Answered(200, Metadata.EMPTY, Bytes.utf8("<html>"))),
-                member.clusterId());
+        PeerCalls html = (urls, method, path, headers, body, timeout, then) ->
+                then.accept(new PeerAnswer.Answered(200, Metadata.EMPTY, Bytes.utf8("<html>")));
+        OtherMembers broken = new HttpMembers(html);
 
         assertThat(this.<OtherMembers.Versions>told(then -> broken.versions(self, 1, then)))
                 .isInstanceOf(Reply.Unreachable.class);
-        assertThat(this.<OtherMembers.KeysHash>told(then -> broken.hashKv(self, 0, 1, then)))
-                .isInstanceOf(Reply.Unreachable.class);
+        assertThat(hash(html, 1)).isInstanceOf(Reply.Unreachable.class);
         assertThat(this.<List<Member>>told(then -> broken.promote(self, 1, null, 1, then)))
                 .isInstanceOf(Reply.Unreachable.class);
         assertThat(this.<Long>told(then -> broken.renewLease(self, 1, 1, then))).isInstanceOf(Reply.Unreachable.class);

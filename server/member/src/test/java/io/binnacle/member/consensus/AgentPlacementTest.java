@@ -20,6 +20,10 @@ import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Outcome;
+import io.binnacle.member.applyloop.ApplyLoop;
+import io.binnacle.member.setup.MemberLimits;
+import io.binnacle.member.setup.MemberSetup;
+import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.member.start.MemberStart;
 import io.binnacle.member.transport.RemoteCluster;
 import io.binnacle.member.transport.TransportFactory;
@@ -116,14 +120,14 @@ class AgentPlacementTest {
     private void writeAndDelete(Path data) throws Exception {
         LocalMember member = open(data);
         List<Agent> agents = List.of(
-                member.backend().committer(),
+                member.database().backend().committer(),
                 new AgentGroup("log", member.agents().log()),
                 new AgentGroup("core", member.agents().core()));
         for (Agent agent : agents) threads.add(new AgentThread(agent, clock, (unused, why) -> failures.add(why), 0));
         threads.forEach(AgentThread::start);
         try {
             member.publish();
-            member.readiness().await();
+            member.health().awaitReady();
             for (int key = 0; key < KEYS; key++) put(member, "k" + key);
             Bytes deleteAll = new DeleteRange(Bytes.utf8("k"), Bytes.utf8("l"), false).encoded();
             member.proposals().propose(Kind.DELETE_RANGE, deleteAll, Identity.NONE, outcomes::add);

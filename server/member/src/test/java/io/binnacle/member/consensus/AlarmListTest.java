@@ -42,13 +42,13 @@ class AlarmListTest {
         assertThat(outcomes).allSatisfy(outcome -> assertThat(outcome).isInstanceOf(Outcome.Done.class));
         long applied = member.published().appliedIndex();
         life.run(() -> snapshots(disk) >= 2);
-        assertThat(member.backend().consistentIndex()).isGreaterThan(applied - 25);
+        assertThat(member.database().backend().consistentIndex()).isGreaterThan(applied - 25);
 
         disk.powerLoss(random);
         LocalMember again = new SimMember(random, time).start(disk, SimMember.setup(25));
 
         assertThat(again.published().appliedIndex()).isGreaterThanOrEqualTo(applied);
-        assertThat(again.alarms().active().raised()).isEmpty();
+        assertThat(again.published().alarms().raised()).isEmpty();
     }
 
     private static long snapshots(SimDisk disk) {

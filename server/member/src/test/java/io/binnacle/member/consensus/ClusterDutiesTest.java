@@ -9,19 +9,24 @@ import ch.qos.logback.core.read.ListAppender;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.membershippb.DowngradeInfoSetRequest;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.base.MemberIds;
 import io.binnacle.base.Seed;
-import io.binnacle.io.Agent;
+import io.binnacle.base.json.JsonObject;
+import io.binnacle.io.Offload;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.apply.SemVer;
-import io.binnacle.member.cluster.HashMonitor;
 import io.binnacle.member.cluster.OtherMembers;
+import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.cluster.Reply;
 import io.binnacle.member.cluster.VersionMonitor;
+import io.binnacle.member.hashes.HashMonitor;
+import io.binnacle.member.peer.PeerAnswer;
 import io.binnacle.mvcc.HashAnswer;
+import io.binnacle.rpc.Metadata;
 import io.binnacle.wal.WalReading;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,6 +36,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -45,7 +51,7 @@ class ClusterDutiesTest {
     private final Direct others = new Direct();
 
     /** In-process calls between members, with responses that the test can alter. */
-    private final class Direct implements OtherMembers {
+    private final class Direct implements OtherMembers, PeerCalls {
         final Map<Long, String> versions = new HashMap<>();
         final Set<Long> silent = new HashSet<>();
         final Set<Long> damaged = new HashSet<>();
@@ -70,23 +76,26 @@ class ClusterDutiesTest {
             }
         }
 
+        /** Serves the one route that is asked directly, that of the hashes. */
         @Override
-        public void hashKv(Member of, long revision, long timeoutNanos, Consumer<Reply<KeysHash>> then) {
-            LocalMember there = at(of.id());
-            if (there == null) {
-                then.accept(new Reply.Unreachable<>("silent"));
+        public void call(
+                List<String> urls,
+                String method,
+                String path,
+                Metadata headers,
+                Bytes body,
+                long timeoutNanos,
+                Consumer<PeerAnswer> then) {
+            long id = MemberIds.member(urls, "etcd-cluster");
+            long revision = Long.parseLong(body.toUtf8().replaceAll("\\D", ""));
+            if (!(Check.present(at(id)).database().hash(revision) instanceof HashAnswer.Hash hash)) {
+                then.accept(new PeerAnswer.Failed("it lags"));
                 return;
             }
-            Published now = there.hold();
-            HashAnswer answer = there.store().hash(now.kv(), revision);
-            now.kv().release();
-            int flip = damaged.contains(of.id()) ? 1 : 0;
-            then.accept(
-                    switch (answer) {
-                        case HashAnswer.Hash(int hash, long at, long compacted, long current) ->
-                            new Reply.Got<>(new KeysHash(current, hash ^ flip, compacted, at));
-                        case HashAnswer.Refused unused -> new Reply.Refused<>(Refusal.FUTURE_REVISION);
-                    });
+            JsonObject json = new JsonObject()
+                    .put("hash", hash.hash() ^ (damaged.contains(id) ? 1 : 0))
+                    .put("compact_revision", hash.compactRevision());
+            then.accept(new PeerAnswer.Answered(200, Metadata.EMPTY, json.toBytes()));
         }
 
         @Override
@@ -108,14 +117,11 @@ class ClusterDutiesTest {
     }
 
     private void found(long keysNanos, long compactionsNanos) throws Exception {
-        group.duties = made -> List.<Agent>of(
-                new VersionMonitor(made, others, CHECK_NANOS),
-                new HashMonitor(
-                        made,
-                        others,
-                        group.scheduler.offload(TimeUnit.MILLISECONDS.toNanos(5)),
-                        keysNanos,
-                        compactionsNanos));
+        Offload offload = group.scheduler.offload(TimeUnit.MILLISECONDS.toNanos(5));
+        group.duties = made -> Stream.concat(
+                        VersionMonitor.duties(made, others, CHECK_NANOS).stream(),
+                        HashMonitor.duties(made, others, offload, keysNanos, compactionsNanos).stream())
+                .toList();
         group.found("m1", "m2", "m3");
         group.awaitReady();
     }
@@ -166,15 +172,15 @@ class ClusterDutiesTest {
 
     private boolean corrupt() {
         return group.running().stream()
-                .allMatch(node -> node.member().alarms().active().corrupt());
+                .allMatch(node -> node.member().published().alarms().corrupt());
     }
 
     private long accused() {
         return group.running()
                 .getFirst()
                 .member()
+                .published()
                 .alarms()
-                .active()
                 .raised()
                 .getFirst()
                 .getMemberID();
@@ -302,7 +308,9 @@ class ClusterDutiesTest {
                         .toByteArray()));
         group.until("the lower version", () -> "3.6.0".equals(version(ends)));
         long lowered = ends.applied();
-        group.until("it is in the database", () -> ends.member().backend().consistentIndex() >= lowered);
+        group.until(
+                "it is in the database",
+                () -> ends.member().database().backend().consistentIndex() >= lowered);
 
         ends.crash(false);
         ends.start();
@@ -348,8 +356,12 @@ class ClusterDutiesTest {
         group.until(
                 "compacted",
                 () -> group.running().stream()
-                        .allMatch(node ->
-                                !node.member().store().compactionHashes().all().isEmpty()));
+                        .allMatch(node -> !node.member()
+                                .database()
+                                .store()
+                                .compactionHashes()
+                                .all()
+                                .isEmpty()));
         SimGroup.Node damaged = follower();
         others.damaged.add(damaged.member().id());
 

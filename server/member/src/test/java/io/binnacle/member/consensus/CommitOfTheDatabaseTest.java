@@ -25,15 +25,15 @@ class CommitOfTheDatabaseTest {
             disk.createDirectories(Path.of("/d"));
             SimMember life = new SimMember(random, new SimTime());
             LocalMember before = life.start(disk, SimMember.setup(10_000));
-            life.run(() ->
-                    before.backend().consistentIndex() == before.published().appliedIndex());
+            life.run(() -> before.database().backend().consistentIndex()
+                    == before.published().appliedIndex());
             disk.powerLoss(random);
 
             LocalMember after = new SimMember(random, new SimTime()).open(disk, SimMember.setup(10_000));
 
             assertThat(after.published().appliedIndex())
                     .as("seed " + seed)
-                    .isEqualTo(after.backend().consistentIndex());
+                    .isEqualTo(after.database().backend().consistentIndex());
             after.close();
         }
     }

@@ -57,7 +57,7 @@ class DamagedLogTest {
                     .setValue(ByteString.copyFromUtf8("v"))
                     .build();
             member.proposals().propose(Kind.PUT, Bytes.of(request.toByteArray()), Identity.NONE, unused -> {});
-            life.run(() -> member.consensus().pendingProposals() == 0);
+            life.run(() -> member.proposals().pending() == 0);
         }
         life.run(() -> member.published().kv().revision() == PUTS + 1);
         life.stop();

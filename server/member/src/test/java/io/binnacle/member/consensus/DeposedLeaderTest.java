@@ -9,7 +9,7 @@ import io.binnacle.base.Seed;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
-import io.binnacle.member.cluster.LeaderDuty;
+import io.binnacle.member.cluster.Duty;
 import io.binnacle.raft.confchange.ConfChangeType;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ class DeposedLeaderTest {
     }
 
     private static long term(SimGroup.Node node) {
-        return node.member().consensus().leadership().term();
+        return node.member().raft().leadership().term();
     }
 
     private SimGroup.Node depose(SimGroup.Node old) {
@@ -41,8 +41,7 @@ class DeposedLeaderTest {
                 group.running().stream().filter(node -> node != old).findFirst().orElseThrow();
         long id = next.member().id();
         old.member().raft().transferLeadership(id);
-        group.until(
-                "the next leader", () -> old.member().consensus().leadership().leader() == id);
+        group.until("the next leader", () -> old.member().raft().leadership().leader() == id);
         group.settle();
         return next;
     }
@@ -97,12 +96,16 @@ class DeposedLeaderTest {
     @Test
     void aRoundOfItsDutyProposesNothing() throws Exception {
         List<Consumer<String>> rounds = new ArrayList<>();
-        group.duties = made -> List.of(new LeaderDuty("put", made, PERIOD_NANOS, round -> {
-            rounds.add(round.await(key -> {
-                Put put = new Put(Bytes.utf8(key), Bytes.utf8("v"), 0, false, false, false);
-                round.propose(Kind.PUT, put.encoded(), outcomes::add);
-            }));
-        }));
+        group.duties = made -> List.of(new Duty("put", made, PERIOD_NANOS) {
+            @Override
+            protected void round() {
+                if (!leads()) return;
+                rounds.add(await(key -> {
+                    Put put = new Put(Bytes.utf8(key), Bytes.utf8("v"), 0, false, false, false);
+                    propose(Kind.PUT, put.encoded(), outcomes::add);
+                }));
+            }
+        });
         SimGroup.Node old = found();
         group.pass(5_000);
         assertThat(rounds)

@@ -71,7 +71,7 @@ class EveryCallTest {
                 .as("seed %d", seed)
                 .allSatisfy(call -> assertThat(call.answers).as(call.what).isEqualTo(1));
         for (SimGroup.Node node : group.running()) {
-            assertThat(node.member().waiting())
+            assertThat(node.member().agents().waiting())
                     .as("seed %d: kept by %s", seed, node.name)
                     .isZero();
         }
@@ -96,7 +96,9 @@ class EveryCallTest {
             assertThat(calls)
                     .as("seed %d, round %d", seed, round)
                     .allSatisfy(call -> assertThat(call.answers).as(call.what).isEqualTo(1));
-            assertThat(member.waiting()).as("seed %d, round %d", seed, round).isZero();
+            assertThat(member.agents().waiting())
+                    .as("seed %d, round %d", seed, round)
+                    .isZero();
             heal();
             group.awaitLeader();
         }
@@ -176,7 +178,7 @@ class EveryCallTest {
                                 member.clock().nanoTime() + TimeUnit.SECONDS.toNanos(5 + group.random.nextInt(20)),
                                 unused -> call.answers++);
             }
-            default -> member.readBarrier(call);
+            default -> member.raft().readBarrier(call);
         }
     }
 

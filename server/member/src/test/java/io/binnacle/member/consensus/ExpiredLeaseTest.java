@@ -91,11 +91,6 @@ class ExpiredLeaseTest {
         }
 
         @Override
-        public void hashKv(Member of, long revision, long timeoutNanos, Consumer<Reply<KeysHash>> then) {
-            throw new AssertionError("there is nobody");
-        }
-
-        @Override
         public void promote(
                 Member leader, long id, @Nullable String token, long timeoutNanos, Consumer<Reply<List<Member>>> then) {
             throw new AssertionError("there is nobody");

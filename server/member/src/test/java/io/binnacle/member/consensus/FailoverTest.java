@@ -39,12 +39,12 @@ class FailoverTest {
         group.network.cut((from, unused) -> from == id);
         follower.start();
         group.pass(500);
-        assertThat(follower.member().isReady()).isFalse();
+        assertThat(follower.member().health().isReady()).isFalse();
 
         group.network.heal();
         group.pass(2000);
 
-        assertThat(follower.member().isReady()).isTrue();
+        assertThat(follower.member().health().isReady()).isTrue();
     }
 
     @Test
@@ -81,13 +81,12 @@ class FailoverTest {
             assertThat(group.time.nanos() - diedNanos)
                     .as("-Dtest.seed=%d, kill %d", SEED, kill)
                     .isLessThan(MOST_NANOS);
-            long term = next.member().consensus().leadership().term();
+            long term = next.member().raft().leadership().term();
             leader.start();
             group.until(
                     "all follow",
                     () -> group.running().stream()
-                            .allMatch(node ->
-                                    node.member().consensus().leadership().term() == term));
+                            .allMatch(node -> node.member().raft().leadership().term() == term));
         }
     }
 }

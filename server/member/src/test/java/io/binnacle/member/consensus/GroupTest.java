@@ -13,6 +13,8 @@ import io.binnacle.member.apply.Lease;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.applyloop.Published;
+import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.mvcc.KvExecutor;
 import io.binnacle.raft.confchange.ConfChangeType;
 import java.util.ArrayList;
@@ -70,7 +72,7 @@ class GroupTest {
         group.settle();
         SimGroup.Node away = follower();
         long id = away.member().id();
-        Published held = away.member().hold();
+        Published held = away.member().database().hold();
         group.network.cut((from, to) -> from == id || to == id);
 
         SimGroup.Node leader = group.awaitLeader();
@@ -112,7 +114,7 @@ class GroupTest {
             long beganNanos = group.time.nanos();
             away.start();
 
-            group.until("ready", away.member()::isReady);
+            group.until("ready", away.member().health()::isReady);
 
             assertThat(group.time.nanos() - beganNanos)
                     .as("seed %d, round %d", seed, round)
@@ -136,7 +138,7 @@ class GroupTest {
         starts.start();
         group.until("another leader", () -> group.leader() != deaf && group.leader() != null);
         long beganNanos = group.time.nanos();
-        group.until("ready", starts.member()::isReady);
+        group.until("ready", starts.member().health()::isReady);
 
         assertThat(group.time.nanos() - beganNanos)
                 .as("seed %d", seed)
@@ -212,7 +214,7 @@ class GroupTest {
         assertThat(during.refusal).isNotNull();
         assertThat(after.refusal).isNotNull();
         assertThat(elsewhere.value).isEqualTo("new-0");
-        assertThat(old.member().consensus().leadership().local()).isFalse();
+        assertThat(old.member().raft().leadership().local()).isFalse();
         assertThat(old.value("k0")).as("a serializable read").isEqualTo("old-0");
         group.network.heal();
         group.until("it follows", () -> "new-0".equals(old.value("k0")));
@@ -253,8 +255,7 @@ class GroupTest {
             if (node != survivor) node.crash(false);
         }
         group.until(
-                "it sees no leader",
-                () -> survivor.member().consensus().leadership().leader() == 0);
+                "it sees no leader", () -> survivor.member().raft().leadership().leader() == 0);
 
         SimGroup.Put vain = survivor.put("a", "1");
         SimGroup.Read read = survivor.read("a");
@@ -328,16 +329,18 @@ class GroupTest {
 
         leader.crash(true);
         SimGroup.Node next = group.awaitLeader();
-        group.until("it decides about leases", () -> next.member().leases().primary());
-        Lease lease = Check.present(next.member().leases().find(77));
+        group.until(
+                "it decides about leases",
+                () -> next.member().published().leases().primary());
+        Lease lease = Check.present(next.member().published().leases().find(77));
         assertThat(lease.remainingNanos(next.member().clock().nanoTime())).isGreaterThan(10_000_000_000L);
         leader.start();
         group.pass(9_000);
-        assertThat(next.member().leases().find(77)).isNotNull();
+        assertThat(next.member().published().leases().find(77)).isNotNull();
         group.until(
                 "it has ended everywhere",
                 () -> group.running().stream()
-                        .allMatch(node -> node.member().leases().find(77) == null));
+                        .allMatch(node -> node.member().published().leases().find(77) == null));
         group.settle();
         assertEqual();
     }
@@ -350,7 +353,7 @@ class GroupTest {
         SimGroup.Node next = follower();
 
         leader.member().raft().transferLeadership(next.member().id());
-        group.until("it leads", () -> next.member().consensus().leadership().local());
+        group.until("it leads", () -> next.member().raft().leadership().local());
 
         putEach(9);
         group.settle();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.Check;
 import io.binnacle.base.Seed;
+import io.binnacle.member.log.KeptLog;
+import io.binnacle.member.setup.MemberLimits;
 import io.binnacle.member.transport.SnapshotSource;
 import io.binnacle.mvcc.StoreLimits;
 import io.binnacle.wal.WalConfig;

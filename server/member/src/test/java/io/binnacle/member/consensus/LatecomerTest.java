@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.Bytes;
 import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimTime;
+import io.binnacle.member.log.KeptLog;
 import io.binnacle.raft.ConfState;
 import io.binnacle.raft.MemoryStorage;
 import io.binnacle.raft.Message;

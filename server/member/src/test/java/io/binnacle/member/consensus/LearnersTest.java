@@ -7,6 +7,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Outcome;
+import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.raft.confchange.ConfChangeType;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,8 +106,8 @@ class LearnersTest {
             old.until("it is written", put::done);
             old.pass(1000); // snapshots are taken
             node.member().applying().onApply(() -> {
-                node.member().backend().put(Bucket.MEMBERS, Bytes.utf8(Member.hex(ID)), record);
-                node.member().backend().maintained();
+                node.member().database().backend().put(Bucket.MEMBERS, Bytes.utf8(Member.hex(ID)), record);
+                node.member().database().backend().maintained();
             });
             old.pass(1000);
             node.stop();

@@ -75,8 +75,7 @@ class MemberChangesTest {
             if (node != survivor) node.crash(false);
         }
         group.until(
-                "it sees no leader",
-                () -> survivor.member().consensus().leadership().leader() == 0);
+                "it sees no leader", () -> survivor.member().raft().leadership().leader() == 0);
 
         update(survivor, 3 * REQUEST_NANOS);
         group.pass(TimeUnit.NANOSECONDS.toMillis(2 * REQUEST_NANOS));
@@ -105,8 +104,7 @@ class MemberChangesTest {
             if (node != survivor) node.crash(false);
         }
         group.until(
-                "it sees no leader",
-                () -> survivor.member().consensus().leadership().leader() == 0);
+                "it sees no leader", () -> survivor.member().raft().leadership().leader() == 0);
         boolean[] left = new boolean[1];
         Completion caller = new Completion() {
             @Override

@@ -2,6 +2,7 @@ package io.binnacle.member.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.member.setup.MemberSetup;
 import java.lang.reflect.RecordComponent;
 import org.junit.jupiter.api.Test;
 

@@ -17,6 +17,7 @@ import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Outcome;
+import io.binnacle.member.applyloop.Published;
 import io.binnacle.mvcc.KvExecutor;
 import io.binnacle.mvcc.MvccView;
 import java.nio.file.Path;
@@ -74,9 +75,9 @@ class PowerLossTest {
                     int turns = random.nextInt(30);
                     for (int turn = 0; turn < turns; turn++) life.turn();
                 }
-                long wanted = member.consensus().committed();
-                life.run(() -> member.consensus().pendingProposals() == 0
-                        && member.published().appliedIndex() >= wanted);
+                long wanted = member.raft().committed();
+                life.run(() ->
+                        member.proposals().pending() == 0 && member.published().appliedIndex() >= wanted);
                 checkAcknowledged(member);
                 life.stop();
             } catch (Exception ended) {
@@ -173,7 +174,7 @@ class PowerLossTest {
         }
 
         private void checkAcknowledged(LocalMember member) {
-            Published now = member.hold();
+            Published now = member.database().hold();
             try {
                 MvccView view = now.kv();
                 long from = Math.max(compacted, view.compactRevision());

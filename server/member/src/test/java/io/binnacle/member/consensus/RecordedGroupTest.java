@@ -21,6 +21,10 @@ import io.binnacle.io.sim.SimTime;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Outcome;
+import io.binnacle.member.applyloop.Published;
+import io.binnacle.member.setup.MemberLimits;
+import io.binnacle.member.setup.MemberSetup;
+import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.member.start.MemberStart;
 import io.binnacle.member.transport.RemoteCluster;
 import io.binnacle.member.transport.TransportFactory;
@@ -69,7 +73,7 @@ class RecordedGroupTest {
             assertHash(member, manifest, name);
             scheduler.runFor(TimeUnit.SECONDS.toNanos(3), 1_000_000);
             assertThat(failures).as(name).isEmpty();
-            assertThat(member.consensus().leadership().local()).as(name).isFalse();
+            assertThat(member.raft().leadership().local()).as(name).isFalse();
             stop(member);
             started++;
         }
@@ -81,7 +85,7 @@ class RecordedGroupTest {
     void aMemberThatIsForcedToBeAloneDropsTheOthersAsEtcdDoes() throws Exception {
         Path data = restored(SharedFolder.file("golden/etcd/data/cluster-3.7.1-a"));
         LocalMember member = start(data, true);
-        scheduler.runUntil(member::isReady, 1_000_000);
+        scheduler.runUntil(member.health()::isReady, 1_000_000);
         List<Outcome> outcomes = new ArrayList<>();
         PutRequest put = PutRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8("alone"))
@@ -103,7 +107,7 @@ class RecordedGroupTest {
         stop(member);
         assertSameRemovals(data);
         LocalMember again = start(data, false);
-        scheduler.runUntil(again::isReady, 1_000_000);
+        scheduler.runUntil(again.health()::isReady, 1_000_000);
         assertThat(again.membership().members()).hasSize(1);
         stop(again);
     }
@@ -139,7 +143,7 @@ class RecordedGroupTest {
     }
 
     private static void assertHash(LocalMember member, JsonNode manifest, String name) {
-        Published now = member.hold();
+        Published now = member.database().hold();
         try {
             assertThat(now.kv().revision())
                     .as(name)
@@ -147,7 +151,7 @@ class RecordedGroupTest {
             JsonNode recorded = manifest.get("hashKVLatest");
             if (recorded == null) return;
             HashAnswer answer =
-                    member.store().hash(now.kv(), recorded.get("rev").asLong());
+                    member.database().store().hash(now.kv(), recorded.get("rev").asLong());
             assertThat(answer).as(name).isInstanceOf(HashAnswer.Hash.class);
             if (answer instanceof HashAnswer.Hash hash) {
                 assertThat(hash.hash()).as(name).isEqualTo((int)
@@ -197,7 +201,7 @@ class RecordedGroupTest {
         agents.clear();
         agents.addAll(List.of(
                 new AgentGroup("core", member.agents().core()),
-                member.backend().committer(),
+                member.database().backend().committer(),
                 member.agents().compactor()));
         for (Agent agent : agents) handles.add(scheduler.add(agent, clock));
         running.addAll(handles);

@@ -33,7 +33,7 @@ class RemovalCrashTest {
             stays.start();
             group.pass(5000);
 
-            assertThat(stays.member().consensus().leadership().leadsAlone())
+            assertThat(stays.member().raft().leadership().leadsAlone())
                     .as("seed %d", seed)
                     .isTrue();
         }

@@ -23,6 +23,12 @@ import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.applyloop.Published;
+import io.binnacle.member.setup.MemberLimits;
+import io.binnacle.member.setup.MemberListener;
+import io.binnacle.member.setup.MemberSetup;
+import io.binnacle.member.setup.MemberThread;
+import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.member.start.MemberStart;
 import io.binnacle.member.start.StartError;
 import io.binnacle.member.transport.RemoteCluster;
@@ -164,7 +170,7 @@ final class SimGroup {
             agents = List.of(
                     together,
                     new AgentGroup("log " + name, made.agents().log()),
-                    made.backend().committer(),
+                    made.database().backend().committer(),
                     made.agents().compactor(),
                     made.agents().logFiles());
             for (Agent agent : agents) handles.add(scheduler.add(agent, clock));
@@ -233,9 +239,9 @@ final class SimGroup {
         }
 
         long hash() {
-            Published now = member().hold();
+            Published now = member().database().hold();
             try {
-                return member().store().hash(now.kv(), 0) instanceof HashAnswer.Hash hash ? hash.hash() : -1;
+                return member().database().store().hash(now.kv(), 0) instanceof HashAnswer.Hash hash ? hash.hash() : -1;
             } finally {
                 now.kv().release();
             }
@@ -243,7 +249,7 @@ final class SimGroup {
 
         @Nullable
         String value(String key) {
-            Published now = member().hold();
+            Published now = member().database().hold();
             try {
                 KeyValue found =
                         KvExecutor.pair(now.kv(), Bytes.utf8(key), now.kv().revision());
@@ -271,19 +277,16 @@ final class SimGroup {
 
         Read read(String key) {
             Read read = new Read();
-            member().readBarrier(new LinearizableRead() {
-                @Override
-                public void ready() {
-                    read.done = true;
-                    if (member != null) read.value = value(key);
-                }
-
-                @Override
-                public void refused(Refusal why) {
-                    read.done = true;
-                    read.refusal = why;
-                }
-            });
+            member().raft()
+                    .readBarrier(
+                            () -> {
+                                read.done = true;
+                                if (member != null) read.value = value(key);
+                            },
+                            why -> {
+                                read.done = true;
+                                read.refusal = why;
+                            });
             return read;
         }
     }
@@ -398,10 +401,10 @@ final class SimGroup {
     Node leader() {
         Node leader = null;
         for (Node node : running()) {
-            Leadership seen = node.member().consensus().leadership();
+            Leadership seen = node.member().raft().leadership();
             if (!seen.local()) continue;
             if (leader == null
-                    || seen.term() > leader.member().consensus().leadership().term()) {
+                    || seen.term() > leader.member().raft().leadership().term()) {
                 leader = node;
             }
         }
@@ -434,7 +437,7 @@ final class SimGroup {
     void awaitReady() {
         until(
                 "all ready",
-                () -> running().stream().allMatch(node -> node.member().isReady()));
+                () -> running().stream().allMatch(node -> node.member().health().isReady()));
     }
 
     /**
@@ -446,7 +449,7 @@ final class SimGroup {
             Node leader = leader();
             if (leader == null || !leader.member().consensus().raft().leadsWithCommit()) return false;
             long committed = running().stream()
-                    .mapToLong(node -> node.member().consensus().committed())
+                    .mapToLong(node -> node.member().raft().committed())
                     .max()
                     .orElse(0);
             return running().stream().allMatch(node -> node.applied() >= committed);
@@ -466,9 +469,9 @@ final class SimGroup {
                     .append(' ')
                     .append(Member.hex(node.member().id()))
                     .append(' ')
-                    .append(node.member().consensus().leadership())
+                    .append(node.member().raft().leadership())
                     .append(" committed ")
-                    .append(node.member().consensus().committed())
+                    .append(node.member().raft().committed())
                     .append(" applied ")
                     .append(node.applied());
         }

@@ -12,6 +12,11 @@ import io.binnacle.member.cluster.CompactionPolicy;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.guard.AmnesiaGuard;
 import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.member.setup.MemberLimits;
+import io.binnacle.member.setup.MemberListener;
+import io.binnacle.member.setup.MemberSetup;
+import io.binnacle.member.setup.MemberThread;
+import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.member.start.MemberStart;
 import io.binnacle.member.start.StartError;
 import io.binnacle.member.transport.RemoteCluster;
@@ -75,7 +80,7 @@ public final class SimMember {
     public LocalMember start(SimDisk disk, MemberSetup setup) throws StartError, IOException, Failed {
         LocalMember made = open(disk, setup);
         made.publish();
-        run(made::isReady);
+        run(made.health()::isReady);
         return made;
     }
 
@@ -106,7 +111,7 @@ public final class SimMember {
         member = wired.member();
         for (MemberThread thread : MemberThread.values()) agents.addAll(wired.agents(thread));
         wired.member().publish();
-        run(wired.member()::isReady);
+        run(wired.member().health()::isReady);
         return wired;
     }
 
@@ -137,7 +142,7 @@ public final class SimMember {
         agents.addAll(made.agents().core());
         agents.addAll(made.agents().log());
         agents.addAll(List.of(
-                made.backend().committer(),
+                made.database().backend().committer(),
                 made.agents().compactor(),
                 made.agents().logFiles()));
         return made;
@@ -168,12 +173,12 @@ public final class SimMember {
     private AssertionError stuck() {
         LocalMember stuck = java.util.Objects.requireNonNull(member);
         return new AssertionError("nothing comes of " + turns + " turns at " + time.nanos() + " ns: committed "
-                + stuck.consensus().committed() + ", applied "
+                + stuck.raft().committed() + ", applied "
                 + stuck.published().appliedIndex() + ", durable "
-                + stuck.backend().consistentIndex() + ", uncommitted "
-                + stuck.backend().uncommittedBytes() + " bytes, "
-                + stuck.consensus().pendingProposals() + " waiting, "
-                + stuck.consensus().leadership());
+                + stuck.database().backend().consistentIndex() + ", uncommitted "
+                + stuck.database().backend().uncommittedBytes() + " bytes, "
+                + stuck.proposals().pending() + " waiting, "
+                + stuck.raft().leadership());
     }
 
     /** Stops scheduling an agent, as if its thread hung in a system call. Pass null to let all agents run again. */

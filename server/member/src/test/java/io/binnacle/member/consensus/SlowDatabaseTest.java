@@ -11,7 +11,7 @@ import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Outcome;
-import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.applyloop.Published;
 import io.binnacle.mvcc.KvExecutor;
 import java.nio.file.Path;
 import java.util.Random;
@@ -39,9 +39,9 @@ class SlowDatabaseTest {
         disk.createDirectories(Path.of("/d"));
         LocalMember member = life.start(disk, SimMember.setup(10_000));
         write(member, 50);
-        long term = member.consensus().leadership().term();
+        long term = member.raft().leadership().term();
 
-        life.stall(member.backend().committer());
+        life.stall(member.database().backend().committer());
         long before = acknowledged;
         long reads = 0;
         for (long end = time.nanos() + HANG_NANOS; time.nanos() < end; reads++) {
@@ -49,14 +49,16 @@ class SlowDatabaseTest {
             life.turn();
             read(member); // served immediately even while writers are blocked
             assertThat(member.consensus().readsLocally()).isTrue();
-            assertThat(member.backend().uncommittedBytes()).isLessThan(2 * UNCOMMITTED_BYTES_MAX);
+            assertThat(member.database().backend().uncommittedBytes()).isLessThan(2 * UNCOMMITTED_BYTES_MAX);
         }
 
-        assertThat(member.backend().full()).as("the buffers are full").isTrue();
+        assertThat(member.database().backend().full())
+                .as("the buffers are full")
+                .isTrue();
         assertThat(waiting).as("writers wait").isPositive();
         assertThat(acknowledged - before).as("until then they were served").isGreaterThan(50);
         assertThat(reads).isGreaterThan(1000);
-        assertThat(member.consensus().leadership().term()).as("no election").isEqualTo(term);
+        assertThat(member.raft().leadership().term()).as("no election").isEqualTo(term);
 
         life.stall(null);
         life.run(() -> waiting == 0);
@@ -96,19 +98,11 @@ class SlowDatabaseTest {
 
     private static void read(LocalMember member) {
         boolean[] answered = new boolean[1];
-        member.readBarrier(new LinearizableRead() {
-            @Override
-            public void ready() {
-                answered[0] = true;
-            }
-
-            @Override
-            public void refused(Refusal why) {
-                throw new AssertionError("refused: " + why);
-            }
+        member.raft().readBarrier(() -> answered[0] = true, why -> {
+            throw new AssertionError("refused: " + why);
         });
         assertThat(answered[0]).as("answered at once").isTrue();
-        Published now = member.hold();
+        Published now = member.database().hold();
         try {
             assertThat(KvExecutor.pair(now.kv(), Bytes.utf8("none"), now.kv().revision()))
                     .isNull();

@@ -20,7 +20,7 @@ class SlowReadIndexTest {
         SimGroup.Put put = group.awaitLeader().put("k", "v");
         group.until("the put", put::done);
         follower = group.running().stream()
-                .filter(node -> !node.member().consensus().leadership().local())
+                .filter(node -> !node.member().raft().leadership().local())
                 .findFirst()
                 .orElseThrow();
         group.network.latency(LATENCY_NANOS);

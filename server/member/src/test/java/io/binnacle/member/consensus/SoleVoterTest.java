@@ -46,8 +46,8 @@ class SoleVoterTest {
         withoutApply(
                 stays,
                 "it leads alone",
-                () -> stays.member().consensus().leadership().local()
-                        && stays.member().consensus().leadership().soleVoter());
+                () -> stays.member().raft().leadership().local()
+                        && stays.member().raft().leadership().soleVoter());
         SimGroup.Read read = stays.read("k");
         boolean atOnce = read.done;
         stays.handles.getFirst().stall(false);

@@ -119,7 +119,7 @@ class AnonymousCallsTest {
 
     @Test
     void theirWritesAreRefusedBeforeTheyAreLogged() throws Exception {
-        long before = member.consensus().committed();
+        long before = member.raft().committed();
 
         assertThat(told(call(Metadata.EMPTY, PUT, put("k", 1).encoded()))).isEqualTo(NOBODY);
         assertThat(told(call(
@@ -146,7 +146,7 @@ class AnonymousCallsTest {
         assertThat(told(call(Metadata.of("token", "x.1"), PUT, put("k", 1).encoded())))
                 .isEqualTo("etcdserver: invalid auth token");
 
-        assertThat(member.consensus().committed()).isEqualTo(before);
+        assertThat(member.raft().committed()).isEqualTo(before);
     }
 
     @Test
@@ -181,10 +181,10 @@ class AnonymousCallsTest {
                         PUT,
                         put("k", REQUEST_BYTES_MAX).encoded())))
                 .isEqualTo(NO_SPACE);
-        assertThat(member.alarms().active().noSpace()).isFalse();
+        assertThat(member.published().alarms().noSpace()).isFalse();
 
         assertThat(told(call(root, PUT, put("k", REQUEST_BYTES_MAX).encoded()))).isEqualTo(NO_SPACE);
-        assertThat(member.alarms().active().noSpace()).isTrue();
+        assertThat(member.published().alarms().noSpace()).isTrue();
         assertThat(told(call(Metadata.EMPTY, PUT, put("k", 1).encoded())))
                 .as("the alarm comes before the login")
                 .isEqualTo(NO_SPACE);

@@ -57,10 +57,8 @@ class LeaseKeysTest {
                 4 << 20,
                 128,
                 Long.MAX_VALUE);
-        OtherMembers nobody = new HttpMembers(
-                (urls, method, path, headers, body, timeout, then) ->
-                        then.accept(new PeerAnswer.Failed("there is nobody")),
-                member.clusterId());
+        OtherMembers nobody = new HttpMembers((urls, method, path, headers, body, timeout, then) ->
+                then.accept(new PeerAnswer.Failed("there is nobody")));
         LeaderLeases leases = new LeaderLeases(member, new LeaderCalls(member, nobody));
         List<RpcMethod> methods = new ArrayList<>(JsonMethods.refusing());
         methods.addAll(new LeaseService(services, leases).methods());
@@ -131,7 +129,7 @@ class LeaseKeysTest {
         gateway.handle(exchange, exchange.path());
         sim.run(exchange::ended);
 
-        assertThat(member.leases().find(7))
+        assertThat(member.published().leases().find(7))
                 .isNotNull()
                 .satisfies(lease -> assertThat(lease.keys()).hasSize(1));
         assertThat(exchange.body.toUtf8()).contains("etcdserver: permission denied");

@@ -7,6 +7,7 @@ import static io.binnacle.cli.recover.Survivor.label;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.TextTable;
 import io.binnacle.member.apply.Member;
+import io.binnacle.member.health.LogEnd;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,15 +25,15 @@ import org.jspecify.annotations.Nullable;
  * @param stopped where the logs of the other survivors end, by id, as the operator says
  * @param lost the ids that the operator has given up
  */
-record Census(Survivor survivor, SignsOfLife life, Map<Long, Position> stopped, Set<Long> lost) {
+record Census(Survivor survivor, SignsOfLife life, Map<Long, LogEnd> stopped, Set<Long> lost) {
 
     /** Reads the values of {@code --survivor} and {@code --lost}. */
     static Census of(Survivor survivor, SignsOfLife life, List<String> survivors, List<String> lostNames)
             throws CommandFailure {
-        Map<Long, Position> stopped = new HashMap<>();
+        Map<Long, LogEnd> stopped = new HashMap<>();
         for (String text : survivors) {
             int equals = text.lastIndexOf('=');
-            Position position = equals < 0 ? null : Position.parse(text.substring(equals + 1));
+            LogEnd position = equals < 0 ? null : LogEnd.parse(text.substring(equals + 1));
             if (position == null) {
                 throw CommandFailure.of(
                         1, "--survivor=" + text + ": want NAME=TERM/INDEX, as binnacle recover prints it on that host");
@@ -82,7 +83,7 @@ record Census(Survivor survivor, SignsOfLife life, Map<Long, Position> stopped, 
                     + ". Stop it. If it is no member of this cluster, give --ignore-open-ports";
         }
         // Among equal logs the lowest id goes on, or a playbook would recover each host as a cluster of its own.
-        Map<Long, Position> ends = new HashMap<>(stopped);
+        Map<Long, LogEnd> ends = new HashMap<>(stopped);
         ends.put(survivor.self().id(), survivor.position());
         Member best = members()
                 .filter(each -> ends.containsKey(each.id()))
@@ -137,7 +138,7 @@ record Census(Survivor survivor, SignsOfLife life, Map<Long, Position> stopped, 
     String report() {
         TextTable table = new TextTable("member", "role", "state", "log ends at");
         members().forEach(each -> {
-            Position end = each.equals(survivor.self()) ? survivor.position() : stopped.get(each.id());
+            LogEnd end = each.equals(survivor.self()) ? survivor.position() : stopped.get(each.id());
             table.row(
                     printable(label(each)),
                     each.learner() ? "learner" : "voter",

@@ -8,6 +8,7 @@ import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.member.apply.Member;
+import io.binnacle.member.health.LogEnd;
 import io.binnacle.restore.Database;
 import io.binnacle.wal.WalContents;
 import io.binnacle.wal.WalReading;
@@ -31,7 +32,7 @@ record Survivor(
         long clusterId,
         Member self,
         List<Member> others,
-        Position position,
+        LogEnd position,
         Instant written,
         Path database,
         List<Entry> tail) {
@@ -53,9 +54,9 @@ record Survivor(
             for (Bytes json : database.members()) members.add(Member.fromJson(json));
         }
         WalContents log = WalReading.readOnly(DISK, wal, at, entry -> entry.index() > applied ? entry : bare(entry));
-        Position end = log.entries().isEmpty()
-                ? new Position(at.term(), at.index())
-                : new Position(
+        LogEnd end = log.entries().isEmpty()
+                ? new LogEnd(at.term(), at.index())
+                : new LogEnd(
                         log.entries().getLast().term(), log.entries().getLast().index());
         if (log.metadata() == null || applied < at.index() || applied > end.index()) {
             throw new IOException("the log in " + wal + " (entries " + at.index() + " to " + end.index()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.member.apply.Member;
+import io.binnacle.member.health.LogEnd;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -61,7 +62,7 @@ class CensusTest {
                 7,
                 members.getFirst(),
                 members.subList(1, members.size()),
-                new Position(5, 100),
+                new LogEnd(5, 100),
                 Instant.EPOCH,
                 Path.of("db"),
                 List.of());

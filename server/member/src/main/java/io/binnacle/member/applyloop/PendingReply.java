@@ -1,0 +1,18 @@
+package io.binnacle.member.applyloop;
+
+import io.binnacle.api.kv.RaftRequest;
+import io.binnacle.member.apply.Outcome;
+import io.binnacle.member.apply.Refusal;
+
+/** An entry's outcome and the proposal waiting for it. */
+record PendingReply(Proposal proposal, RaftRequest.Kind kind, Outcome outcome) {
+
+    /** Returns a copy with a refusal as its outcome. */
+    PendingReply with(Refusal why) {
+        return new PendingReply(proposal, kind, new Outcome.Refused(why));
+    }
+
+    void tell() {
+        proposal.completion().complete(outcome);
+    }
+}

@@ -1,0 +1,160 @@
+package io.binnacle.member.autopilot.membership;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Outcome;
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.autopilot.membership.Ruling.Change;
+import io.binnacle.member.autopilot.membership.Ruling.Kind;
+import io.binnacle.member.autopilot.membership.Ruling.Response;
+import io.binnacle.member.cluster.Duty;
+import io.binnacle.member.consensus.Leadership;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.raft.confchange.ConfChangeType;
+import io.binnacle.raft.core.Status;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Watches the members while this one leads, and makes the changes that the rules ask for, one by one. */
+public final class MembershipDuty extends Duty {
+
+    private static final int LOOKS_PER_ELECTION = 4;
+    private static final int REQUESTS_MAX = 16;
+
+    private final long electionNanos;
+    private final long periodNanos;
+    private final Semaphore requests = new Semaphore(REQUESTS_MAX);
+
+    private Map<Long, Presence> presences = Map.of();
+    /** The term and the commit index at the last look. */
+    private long observedTerm;
+
+    private long committed;
+
+    private boolean changing;
+
+    /** Looks after the cluster of this member. */
+    public MembershipDuty(LocalMember member) {
+        super("membership", member, member.setup().timing().electionNanos() / LOOKS_PER_ELECTION);
+        this.electionNanos = member.setup().timing().electionNanos();
+        this.periodNanos = electionNanos / LOOKS_PER_ELECTION;
+    }
+
+    @Override
+    protected void round() {
+        if (leads()) member.raft().status(this.<@Nullable Status>await(this::look));
+    }
+
+    /** Each look counts as one period, so that a pause of this process is not taken for the others' silence. */
+    private void look(@Nullable Status status) {
+
+        if (status == null) return;
+        boolean continues = status.hardState().term() == observedTerm;
+        Map<Long, Presence> now = new HashMap<>();
+        for (Status.Member each : status.members()) {
+            Presence before = presences.get(each.id());
+            boolean answered = each.recentActive() || each.id() == member.id();
+            now.put(
+                    each.id(),
+                    before == null || !continues
+                            ? Presence.NEW
+                            : before.after(periodNanos, electionNanos, answered, each.match() >= committed));
+        }
+        presences = now;
+        observedTerm = status.hardState().term();
+        committed = status.hardState().commit();
+        Change promotion = rules().promotion();
+        if (promotion != null) begin(promotion, outcome -> {});
+    }
+
+    private MembershipRules rules() {
+        Leadership now = member.raft().leadership();
+        return new MembershipRules(
+                member.membership(),
+                now.local() && now.term() == observedTerm ? presences : Map.of(),
+                electionNanos,
+                member.setup().cluster().learnersMax(),
+                member.setup().autopilot().patienceNanos());
+    }
+
+    /** Answers a request, on any thread. May be called from any thread. */
+    void onRequest(MembershipRequest.Replace asker, Consumer<MembershipResponse> then) {
+        enqueue(() -> replace(asker, then), then);
+    }
+
+    /** As above, given what answered at the two addresses. */
+    void onRequest(
+            MembershipRequest.Move asker, boolean oldAnswers, boolean newAnswers, Consumer<MembershipResponse> then) {
+        Consumer<Response> answer = ruling -> then.accept(answer(ruling, false));
+        Consumer<Outcome> changed = outcome -> answer.accept(
+                outcome instanceof Outcome.Refused(Refusal why)
+                        ? Response.waits(why.text())
+                        : new Response(Kind.GRANTED, asker.id(), ""));
+        enqueue(() -> carryOut(rules().on(asker, oldAnswers, newAnswers), answer, changed), then);
+    }
+
+    private void enqueue(Runnable request, Consumer<MembershipResponse> then) {
+        if (requests.tryAcquire()) {
+            onCore(Runnable::run).accept(() -> {
+                requests.release();
+                request.run();
+            });
+        } else {
+            then.accept(answer(Response.waits("too many requests"), false));
+        }
+    }
+
+    /** Goes on from the removal to the addition without another request, so that the place is not left empty. */
+    private void replace(MembershipRequest.Replace asker, Consumer<MembershipResponse> then) {
+        carryOut(rules().on(asker), ruling -> then.accept(answer(ruling, asker.resumes())), outcome -> {
+            if (outcome instanceof Outcome.Refused(Refusal why)) {
+                boolean byAnother = why == Refusal.MEMBER_NOT_FOUND;
+                then.accept(answer(Response.waits(why.text()), asker.resumes() || !byAnother));
+            } else {
+                replace(asker.resumed(), then);
+            }
+        });
+    }
+
+    private MembershipResponse answer(Response ruling, boolean acted) {
+        return new MembershipResponse(ruling, acted, member.membership().members());
+    }
+
+    private void carryOut(Ruling ruling, Consumer<Response> answer, Consumer<Outcome> changed) {
+        switch (ruling) {
+            case Response response -> answer.accept(response);
+            case Change change -> {
+                if (!member.autopilot().allows(change.action())) {
+                    answer.accept(Response.refuses(change.action().label() + " is off on "
+                            + member.setup().attributes().name()));
+                } else if (!begin(change, changed)) {
+                    answer.accept(Response.waits("another change is under way or was just made"));
+                }
+            }
+        }
+    }
+
+    /** Proposes a change unless it is too early for one. What rests on a leader's observations ends with its term. */
+    private boolean begin(Change change, Consumer<Outcome> then) {
+        if (changing || member.health().state().isDamaged()) return false;
+        if (!member.autopilot().take(change.action(), change.reason())) return false;
+        changing = true;
+        long id = change.member().id();
+        Bytes context = switch (change.type()) {
+            case REMOVE_NODE -> null;
+            case ADD_NODE -> Member.promotion(id);
+            case ADD_LEARNER_NODE, UPDATE_NODE -> change.member().toJson();
+        };
+        long within = change.type() == ConfChangeType.UPDATE_NODE ? Leadership.ANY_TERM : observedTerm;
+        Consumer<Outcome> ended = onCore(outcome -> {
+            changing = false;
+            then.accept(outcome);
+        });
+        long deadlineNanos = member.clock().nanoTime() + member.setup().timing().requestTimeoutNanos();
+        member.raft().proposeConfChange(change.type(), id, context, within, deadlineNanos, ended::accept);
+        return true;
+    }
+}

@@ -1,0 +1,104 @@
+package io.binnacle.member.autopilot.membership;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.json.Json;
+import io.binnacle.base.json.JsonObject;
+import io.binnacle.base.url.MemberUrl;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.SemVer;
+import java.io.IOException;
+import java.util.List;
+
+/** What a member asks of another about its own place in the cluster. */
+sealed interface MembershipRequest {
+
+    /** The request's body. */
+    Bytes toBytes();
+
+    /**
+     * Asks the leader for the place of the member with this name.
+     *
+     * @param lost the id that the asker's old data belongs to, as in its {@code Loss}
+     * @param replaces the id to remove, once the asker has noted that on its disk; 0 only asks whether it could be
+     * @param resumes whether an earlier request may have removed that id
+     * @param nonce of its {@link AddressProof}; empty from an earlier release, which has none
+     */
+    record Replace(
+            String name, List<String> peerUrls, SemVer version, long lost, long replaces, boolean resumes, String nonce)
+            implements MembershipRequest {
+
+        Replace resumed() {
+            return new Replace(name, peerUrls, version, lost, replaces, true, nonce);
+        }
+
+        @Override
+        public Bytes toBytes() {
+            return new JsonObject()
+                    .put("petition", "replace")
+                    .put("name", name)
+                    .list("peerURLs", peerUrls)
+                    .put("version", version.toString())
+                    .put("lost", Member.hex(lost))
+                    .put("replaces", Member.hex(replaces))
+                    .put("resumes", resumes)
+                    .put("nonce", nonce)
+                    .toBytes();
+        }
+    }
+
+    /**
+     * Asks any other voter to list a member at its new address.
+     *
+     * @param from the URLs at which it was listed when it started
+     * @param dryRun only asks whether it could be
+     */
+    record Move(long id, List<String> from, List<String> peerUrls, boolean dryRun) implements MembershipRequest {
+
+        @Override
+        public Bytes toBytes() {
+            return new JsonObject()
+                    .put("petition", "move")
+                    .put("member", Member.hex(id))
+                    .list("from", from)
+                    .list("peerURLs", peerUrls)
+                    .put("insists", !dryRun)
+                    .toBytes();
+        }
+    }
+
+    /** Parses a request's body. URLs that cannot be dialled are refused, as they would crash etcd members. */
+    static MembershipRequest of(Bytes body) throws IOException {
+        Json json = Json.parse(body);
+        List<String> urls;
+        try {
+            urls = MemberUrl.sorted(json.get("peerURLs").texts());
+        } catch (MemberUrl.Invalid invalid) {
+            throw new IOException("invalid peerURLs: " + invalid.getMessage(), invalid);
+        }
+        if (urls.isEmpty()) throw new IOException("no peerURLs");
+        return switch (json.get("petition").text()) {
+            case "replace" -> replace(json, urls);
+            case "move" ->
+                new Move(
+                        Member.ofHex(json.get("member").text()),
+                        json.get("from").texts(),
+                        urls,
+                        !json.get("insists").isTrue());
+            default -> throw new IOException("unknown kind of request");
+        };
+    }
+
+    private static Replace replace(Json json, List<String> urls) throws IOException {
+        String name = json.get("name").text();
+        SemVer version = SemVer.parse(json.get("version").text());
+        if (name.isEmpty() || version == null) throw new IOException("no name or no version");
+        return new Replace(
+                name,
+                urls,
+                version,
+                Member.ofHex(json.get("lost").text()),
+                Member.ofHex(json.get("replaces").text()),
+                json.get("resumes").isTrue(),
+                json.get("nonce").text());
+    }
+}

@@ -1,0 +1,72 @@
+package io.binnacle.member.autopilot.membership;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.json.Json;
+import io.binnacle.base.json.JsonObject;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.autopilot.membership.Ruling.Kind;
+import io.binnacle.member.autopilot.membership.Ruling.Response;
+import io.binnacle.member.peer.PeerAnswer;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The response to a request.
+ *
+ * @param acted whether a removal may have been proposed for the asker
+ * @param members the cluster, as the answering member sees it
+ */
+record MembershipResponse(Response ruling, boolean acted, List<Member> members) {
+
+    Bytes toBytes() {
+        return new JsonObject()
+                .put("ruling", ruling.kind().name())
+                .put("member", Member.hex(ruling.id()))
+                .put("reason", ruling.reason())
+                .put("acted", acted)
+                .list("members", members.stream().map(Member::json).toList())
+                .toBytes();
+    }
+
+    /** Whether the peer will take no request until an operator has changed something. */
+    static boolean isUnable(PeerAnswer response) {
+        return response instanceof PeerAnswer.Answered answered
+                && (answered.status() == 403 || answered.status() == 404);
+    }
+
+    /**
+     * Parses a peer's HTTP response. A timeout or an error becomes {@code ELSEWHERE}, and counts as {@code acted},
+     * since the peer may have proposed the removal before it failed.
+     */
+    static MembershipResponse in(PeerAnswer response) {
+        return switch (response) {
+            case PeerAnswer.Failed(String why) -> none(why);
+            case PeerAnswer.Answered answered ->
+                switch (answered.status()) {
+                    case 200 -> parse(answered.body());
+                    case 404 -> none("it runs etcd, or its autopilot is not in mode full");
+                    default -> none(answered.body().toUtf8().strip());
+                };
+        };
+    }
+
+    private static MembershipResponse none(String why) {
+        return new MembershipResponse(new Response(Kind.ELSEWHERE, 0, why), true, List.of());
+    }
+
+    private static MembershipResponse parse(Bytes body) {
+        try {
+            Json json = Json.parse(body);
+            List<Member> members = new ArrayList<>();
+            for (Json each : json.get("members").elements()) members.add(Member.of(each));
+            Response ruling = new Response(
+                    Kind.valueOf(json.get("ruling").text()),
+                    Member.ofHex(json.get("member").text()),
+                    json.get("reason").text());
+            return new MembershipResponse(ruling, json.get("acted").isTrue(), members);
+        } catch (IOException | IllegalArgumentException malformed) {
+            return none("malformed answer: " + malformed.getMessage());
+        }
+    }
+}

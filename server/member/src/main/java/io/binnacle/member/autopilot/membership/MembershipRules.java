@@ -1,0 +1,170 @@
+package io.binnacle.member.autopilot.membership;
+
+import io.binnacle.base.MemberIds;
+import io.binnacle.base.command.GoDuration;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Membership;
+import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.autopilot.membership.MembershipRequest.Move;
+import io.binnacle.member.autopilot.membership.MembershipRequest.Replace;
+import io.binnacle.member.autopilot.membership.Ruling.Change;
+import io.binnacle.member.autopilot.membership.Ruling.Kind;
+import io.binnacle.member.autopilot.membership.Ruling.Response;
+import io.binnacle.member.start.Loss;
+import io.binnacle.raft.confchange.ConfChangeType;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one member observes, and the pure decisions that follow from it. No rule removes a member that nobody asks to
+ * succeed, and none adds a voter.
+ *
+ * @param presences by id; empty unless the observer leads
+ */
+record MembershipRules(
+        Membership.State cluster,
+        Map<Long, Presence> presences,
+        long electionNanos,
+        int learnersMax,
+        long patienceNanos) {
+
+    /** A member is taken for gone after this many election timeouts if another process has its address. */
+    static final int SILENT_ELECTIONS = 5;
+    /** A learner must have kept up for this many election timeouts. */
+    private static final int STEADY_ELECTIONS = 3;
+
+    /** The next step that gives the asker the place of the member with its name. */
+    Ruling on(Replace asker) {
+        if (presences.isEmpty()) return new Response(Kind.ELSEWHERE, 0, "it does not lead");
+        SemVer version = cluster.clusterVersion();
+        if (version != null && asker.version().isBelow(version)) {
+            return Response.refuses("the cluster's version " + version.majorMinor() + " is above this member's");
+        }
+        List<Member> there = cluster.members().stream()
+                .filter(each -> !Collections.disjoint(each.peerUrls(), asker.peerUrls()))
+                .toList();
+        List<Member> found = there.isEmpty() ? named(asker.name()) : there;
+        if (found.isEmpty()) return onUnlisted(asker);
+        Member old = found.getFirst();
+        if (found.size() > 1) return Response.refuses("several members have its name or its addresses");
+        if (!old.name().isEmpty() && !old.name().equals(asker.name())) {
+            return Response.refuses("its address belongs to " + text(old));
+        }
+        if (isFree(old, asker)) return new Response(Kind.GRANTED, old.id(), "");
+        boolean inPlace = !there.isEmpty();
+        boolean older = inPlace && cluster.removed().contains(asker.lost());
+        if (asker.lost() != 0 && asker.lost() != Loss.UNKNOWN && asker.lost() != old.id() && !older) {
+            return Response.refuses("its data is of member " + Member.hex(asker.lost()) + ", not of " + text(old));
+        }
+        return onListed(asker, old, inPlace);
+    }
+
+    /**
+     * Whether the asker may take a listed id that has never been published. If it has old data, it must not take a
+     * voter's: that voter may have voted before it published itself, and the vote is lost with the data.
+     */
+    private static boolean isFree(Member listed, Replace asker) {
+        return !listed.hasRun()
+                && isSame(listed.peerUrls(), asker.peerUrls())
+                && (listed.learner() ? listed.id() != asker.lost() : asker.lost() == 0);
+    }
+
+    private List<Member> named(String name) {
+        return cluster.members().stream()
+                .filter(each -> each.name().equals(name))
+                .toList();
+    }
+
+    /** Removal comes first: a dead voter beside its successor would only raise the quorum. */
+    private Ruling onListed(Replace asker, Member old, boolean inPlace) {
+        long neededNanos = Math.max(SILENT_ELECTIONS * electionNanos, inPlace ? 0 : patienceNanos);
+        String needed = GoDuration.format(neededNanos);
+        if (presence(old).silentNanos() < neededNanos) {
+            return Response.waits(text(old) + " has not been silent for " + needed);
+        }
+        Response busy = waitForLearner(old.id());
+        if (busy != null) return busy;
+        if (asker.replaces() != old.id()) return new Response(Kind.READY, old.id(), "");
+        String why = inPlace ? "has lost its data" : "was silent for " + needed + ", and a successor asks";
+        return new Change(ConfChangeType.REMOVE_NODE, old, text(old) + " " + why);
+    }
+
+    /** Only the successor of a removal that it has asked for itself comes in, and only once. */
+    private Ruling onUnlisted(Replace asker) {
+        long id = MemberIds.successor(asker.replaces());
+        boolean isOwed = asker.resumes()
+                && cluster.removed().contains(asker.replaces())
+                && !cluster.removed().contains(id)
+                && cluster.member(id) == null;
+        if (!isOwed) return Response.refuses("the cluster has no member named " + asker.name() + ", or has removed it");
+        Response busy = waitForLearner(0);
+        if (busy != null) return busy;
+        Member successor = new Member(id, asker.peerUrls(), true, asker.name(), List.of());
+        return new Change(
+                ConfChangeType.ADD_LEARNER_NODE,
+                successor,
+                text(successor) + " succeeds " + Member.hex(asker.replaces()));
+    }
+
+    /** One replacement at a time, and none whose successor could not be added: the cluster would shrink. */
+    private @Nullable Response waitForLearner(long except) {
+        List<Member> learners = cluster.members().stream()
+                .filter(each -> each.learner() && each.id() != except)
+                .toList();
+        if (learners.size() < learnersMax && learners.stream().noneMatch(cluster::isSuccessor)) return null;
+        return learners.isEmpty()
+                ? Response.refuses("--max-learners is 0")
+                : Response.waits(text(learners.getFirst()) + " is a learner, and must first be promoted or removed");
+    }
+
+    /** Whether to list a member at its new address, given what answered at each. */
+    Ruling on(Move asker, boolean oldAnswers, boolean newAnswers) {
+        Member listed = cluster.member(asker.id());
+        if (listed == null || !isSame(listed.peerUrls(), asker.from())) {
+            return Response.refuses("an operator has changed the member meanwhile");
+        }
+        if (oldAnswers) return Response.waits("its old address still answers");
+        if (!newAnswers) return Response.waits("it does not answer at its new address");
+        for (Member other : cluster.members()) {
+            if (other.id() == listed.id() || Collections.disjoint(other.peerUrls(), asker.peerUrls())) continue;
+            return Response.waits("its new address belongs to " + text(other));
+        }
+        if (asker.dryRun()) return new Response(Kind.READY, listed.id(), "");
+        return new Change(
+                ConfChangeType.UPDATE_NODE,
+                new Member(listed.id(), asker.peerUrls(), false, "", List.of()),
+                text(listed) + " is silent there, and answers at " + String.join(",", asker.peerUrls()));
+    }
+
+    /** The learner to promote, if any. Whoever added a foreign one gets the patience to do it. */
+    @Nullable
+    Change promotion() {
+        for (Member member : cluster.members()) {
+            Presence seen = presence(member);
+            if (!member.learner() || !member.hasRun()) continue;
+            if (seen.steadyNanos() < STEADY_ELECTIONS * electionNanos) continue;
+            if (cluster.isSuccessor(member))
+                return new Change(ConfChangeType.ADD_NODE, member, text(member) + " has caught up");
+            if (seen.waitedNanos() < patienceNanos) continue;
+            String why = " caught up " + GoDuration.format(patienceNanos) + " ago, and nobody has promoted it";
+            return new Change(ConfChangeType.ADD_NODE, member, text(member) + why);
+        }
+        return null;
+    }
+
+    private Presence presence(Member member) {
+        return presences.getOrDefault(member.id(), Presence.NEW);
+    }
+
+    static boolean isSame(List<String> urls, List<String> others) {
+        return Set.copyOf(urls).equals(Set.copyOf(others));
+    }
+
+    private static String text(Member member) {
+        return "member " + Member.hex(member.id()) + (member.name().isEmpty() ? "" : " (" + member.name() + ")")
+                + " at " + String.join(",", member.peerUrls());
+    }
+}

@@ -1,0 +1,259 @@
+package io.binnacle.member.autopilot.membership;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.io.Clock;
+import io.binnacle.io.DataLayout;
+import io.binnacle.io.Disk;
+import io.binnacle.io.MemberFiles;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.autopilot.membership.Ruling.Response;
+import io.binnacle.member.cluster.HttpRemoteCluster;
+import io.binnacle.member.cluster.PeerCalls;
+import io.binnacle.member.cluster.PeerGuard;
+import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.member.setup.MemberSetup;
+import io.binnacle.member.start.Loss;
+import io.binnacle.member.start.NewIdentity;
+import io.binnacle.member.start.RejoinFile;
+import io.binnacle.member.start.Remedy;
+import io.binnacle.member.start.StartError;
+import io.binnacle.member.transport.RemoteCluster;
+import io.binnacle.rpc.Metadata;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gets a new id for a member that has lost its data. Confined to the starting thread.
+ *
+ * <ol>
+ *   <li>It learns the voters from any peer, and asks one after the other until the leader answers.
+ *   <li>The leader finds its {@link AddressProof}, waits until the old id has been silent, and answers {@code READY}.
+ *   <li>It notes the old id on its disk, so that it can go on after a crash, and asks for the removal.
+ *   <li>The leader removes the old id, adds a learner, and answers {@code GRANTED}.
+ *   <li>It moves its old data aside, and starts as that learner. The leader promotes it once it has caught up.
+ * </ol>
+ */
+public final class Rejoin {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Rejoin.class);
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long SURVEY_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long REMINDER_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final int URLS_MAX = 128;
+    /** It gives up after this many rounds in which no leader answered, and some voter takes no requests. */
+    private static final int UNABLE_ROUNDS_MAX = 10;
+
+    private final MemberSetup setup;
+    private final Loss loss;
+    private final Clock clock;
+    private final PeerCalls calls;
+    private final AddressProof proof;
+    private final RejoinFile file;
+    private final MemberFiles oldData;
+    private final List<String> urls = new ArrayList<>();
+    /** The voters that are left in this round. The first is asked for as long as it leads. */
+    private final ArrayDeque<Member> voters = new ArrayDeque<>();
+    /** What those before them said, by name. */
+    private final Map<String, String> errors = new TreeMap<>();
+
+    private long clusterId;
+    private long replaces;
+    private boolean resumes;
+    private int surveys;
+    private boolean unable;
+    private int unableRounds;
+    private long remindNanos;
+    private @Nullable NewIdentity identity;
+    private volatile String obstacle = "it has only begun to ask";
+
+    /**
+     * Begins a rejoin, or resumes the one that is noted on the disk.
+     *
+     * @param proof what the caller serves on the peer port meanwhile
+     * @throws IOException if the old data could not be put aside
+     */
+    public Rejoin(MemberSetup setup, Loss loss, Disk disk, Clock clock, PeerCalls calls, AddressProof proof)
+            throws IOException {
+        this.setup = setup;
+        this.loss = loss;
+        this.clock = clock;
+        this.calls = calls;
+        this.proof = proof;
+        this.file = new RejoinFile(disk, setup);
+        Path data = setup.storage().dataDir();
+        Path wal = setup.log().walDir();
+        this.oldData = new MemberFiles(disk, data, wal.startsWith(data.resolve(DataLayout.MEMBER)) ? null : wal);
+        oldData.checkMovable();
+        RejoinFile.Note note = file.read();
+        this.replaces = note == null ? 0 : note.replaces();
+        this.resumes = replaces != 0;
+        this.clusterId = loss.clusterId();
+        this.remindNanos = clock.nanoTime();
+        learn(loss.peerUrls());
+        LOG.atWarn()
+                .addKeyValue("reason", loss.evidence())
+                .log("this member cannot go on under its id; asking the cluster for a new one");
+    }
+
+    /** Blocks until the member has its new identity. */
+    public NewIdentity await() throws StartError, IOException, InterruptedException {
+        BlockingQueue<PeerAnswer> responses = new ArrayBlockingQueue<>(1);
+        while (identity == null) {
+            ask(responses::add);
+            TimeUnit.NANOSECONDS.sleep(onResponse(responses.take()));
+        }
+        return identity;
+    }
+
+    /** The new identity, once the old data is aside; until then null. */
+    public @Nullable NewIdentity identity() {
+        return identity;
+    }
+
+    /** Sends the next request. Its response must go to {@link #onResponse}. */
+    public void ask(Consumer<PeerAnswer> then) {
+        Member voter = voters.peek();
+        if (voter == null) {
+            calls.call(List.of(surveyed()), "GET", "/members", Metadata.EMPTY, Bytes.EMPTY, SURVEY_NANOS, then);
+            return;
+        }
+        MembershipRequest request = new MembershipRequest.Replace(
+                setup.attributes().name(), ownUrls(), SemVer.SERVER, loss.memberId(), replaces, resumes, proof.nonce());
+        calls.call(
+                voter.peerUrls(),
+                "POST",
+                MembershipRoute.PATH,
+                PeerGuard.headers(clusterId),
+                request.toBytes(),
+                2 * setup.timing().requestTimeoutNanos(),
+                then);
+    }
+
+    private String surveyed() {
+        return urls.get(Math.floorMod(surveys, urls.size()));
+    }
+
+    private List<String> ownUrls() {
+        return setup.cluster().advertisePeerUrls();
+    }
+
+    /**
+     * Takes a response, and returns how long to pause before the next request.
+     *
+     * @throws StartError if only an operator can bring this member back
+     */
+    public long onResponse(PeerAnswer response) throws StartError, IOException {
+        Member voter = voters.peek();
+        if (voter == null) return onMembers(response);
+        MembershipResponse answer = MembershipResponse.in(response);
+        if (replaces != 0 && answer.acted()) resumes = true;
+        if (replaces != 0 && !resumes) { // nothing was done, so a later removal is an operator's
+            file.delete();
+            replaces = 0;
+        }
+        Response ruling = answer.ruling();
+        return switch (ruling.kind()) {
+            case ELSEWHERE -> passOver(voter, ruling.reason(), MembershipResponse.isUnable(response));
+            case WAIT -> {
+                unableRounds = 0;
+                yield pause(ruling.reason());
+            }
+            case READY -> {
+                replaces = ruling.id();
+                resumes = false;
+                note();
+                yield 0;
+            }
+            case GRANTED -> {
+                note();
+                putAside();
+                identity = new NewIdentity(ruling.id(), clusterId, List.of(), answer.members());
+                yield 0;
+            }
+            case REFUSED -> throw refusal(ruling.reason());
+        };
+    }
+
+    private long onMembers(PeerAnswer response) {
+        String url = surveyed();
+        surveys++;
+        RemoteCluster.Found found =
+                response instanceof PeerAnswer.Answered answered ? HttpRemoteCluster.foundIn(url, answered) : null;
+        if (found == null) return pause("no member answers at " + url);
+        if (clusterId != 0 && found.clusterId() != clusterId) return pause(url + " is of another cluster");
+        if (found.members().stream().noneMatch(this::mayLead)) return pause(url + " knows no other voter");
+        clusterId = found.clusterId();
+        for (Member member : found.members()) {
+            learn(member.peerUrls());
+            if (mayLead(member)) voters.add(member);
+        }
+        errors.clear();
+        unable = false;
+        return 0;
+    }
+
+    private boolean mayLead(Member member) {
+        return !member.learner() && Collections.disjoint(member.peerUrls(), ownUrls());
+    }
+
+    private void learn(List<String> more) {
+        for (String url : more) {
+            if (urls.size() < URLS_MAX && !urls.contains(url) && !ownUrls().contains(url)) urls.add(url);
+        }
+    }
+
+    private long passOver(Member voter, String why, boolean takesNoRequests) throws StartError {
+        voters.remove();
+        errors.put(voter.name().isEmpty() ? Member.hex(voter.id()) : voter.name(), why);
+        unable |= takesNoRequests;
+        if (!voters.isEmpty()) return 0;
+        String reason = "no leader in mode full takes the request " + errors;
+        unableRounds = unable ? unableRounds + 1 : 0;
+        if (unableRounds == UNABLE_ROUNDS_MAX) throw refusal(reason);
+        return pause(reason);
+    }
+
+    /** What the process waits for. Thread-safe. */
+    public String waitsFor() {
+        return "it waits to rejoin the cluster: " + obstacle;
+    }
+
+    private long pause(String reason) {
+        obstacle = reason;
+        if (clock.nanoTime() - remindNanos >= 0) {
+            remindNanos = clock.nanoTime() + REMINDER_NANOS;
+            LOG.atWarn().addKeyValue("reason", reason).log("waiting to rejoin the cluster");
+        }
+        return PAUSE_NANOS;
+    }
+
+    private void note() throws StartError, IOException {
+        file.write(new RejoinFile.Note(new Loss(clusterId, loss.memberId(), urls, loss.evidence()), replaces));
+    }
+
+    private void putAside() throws IOException {
+        Path kept = oldData.setAside(Instant.ofEpochMilli(clock.wallMillis()));
+        if (kept == null) return;
+        LOG.atWarn().addKeyValue("path", kept.toString()).log("put the old data aside; delete it when you like");
+    }
+
+    private StartError refusal(String why) {
+        return new StartError(loss.evidence() + ". The autopilot cannot bring this member back: " + why + ". "
+                + Remedy.replace(loss.memberId(), setup));
+    }
+}

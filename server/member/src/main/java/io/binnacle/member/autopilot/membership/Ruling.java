@@ -1,0 +1,54 @@
+package io.binnacle.member.autopilot.membership;
+
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.autopilot.Action;
+import io.binnacle.member.autopilot.Decision;
+import io.binnacle.raft.confchange.ConfChangeType;
+
+/** What the rules make of a request. */
+sealed interface Ruling {
+
+    /** One change of membership. {@code member} is its subject, as the log entry describes it. */
+    record Change(ConfChangeType type, Member member, String reason) implements Ruling, Decision {
+
+        @Override
+        public Action action() {
+            return switch (type) {
+                case REMOVE_NODE -> Action.REMOVE_MEMBER;
+                case ADD_LEARNER_NODE -> Action.ADD_LEARNER;
+                case ADD_NODE -> Action.PROMOTE;
+                case UPDATE_NODE -> Action.UPDATE_ADDRESS;
+            };
+        }
+    }
+
+    /** Whether, or why not. */
+    enum Kind {
+        /** The change would be made if it were asked for. */
+        READY,
+        /** The cluster lists the asker as it wants to be listed. */
+        GRANTED,
+        /** Not yet. */
+        WAIT,
+        /** This member cannot decide now; another may. */
+        ELSEWHERE,
+        /** Only an operator can help. */
+        REFUSED
+    }
+
+    /**
+     * An answer to the asker, with no change.
+     *
+     * @param id the member to be replaced if {@code READY}, the asker's id if {@code GRANTED}; otherwise 0
+     */
+    record Response(Kind kind, long id, String reason) implements Ruling {
+
+        static Response waits(String reason) {
+            return new Response(Kind.WAIT, 0, reason);
+        }
+
+        static Response refuses(String reason) {
+            return new Response(Kind.REFUSED, 0, reason);
+        }
+    }
+}

@@ -1,0 +1,230 @@
+package io.binnacle.member.autopilot.repair;
+
+import io.binnacle.backend.Backend;
+import io.binnacle.backend.BoltBackend;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.command.HumanBytes;
+import io.binnacle.bolt.BoltFile;
+import io.binnacle.bolt.BoltOptions;
+import io.binnacle.bolt.BoltSnapshot;
+import io.binnacle.io.DataLayout;
+import io.binnacle.io.Disk;
+import io.binnacle.io.DiskFile;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.MemberCounts;
+import io.binnacle.member.cluster.PeerCalls;
+import io.binnacle.member.cluster.PeerGuard;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.hashes.HashHttp;
+import io.binnacle.member.hashes.HashPoll;
+import io.binnacle.member.hashes.HashVote;
+import io.binnacle.member.hashes.KeysHash;
+import io.binnacle.member.hashes.PeerHash;
+import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.member.peer.PeerAnswer.Answered;
+import io.binnacle.member.setup.MemberWorld;
+import io.binnacle.member.snapshots.Replica;
+import io.binnacle.mvcc.MvccStore;
+import io.binnacle.mvcc.MvccView;
+import io.binnacle.mvcc.StoredKeys;
+import io.binnacle.rpc.Metadata;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * One attempt to get a database from one peer. The others are asked first what its keys must be, since a compaction may
+ * soon leave nothing to compare. The file counts only if it is well-formed, loads, and has those keys. Each step is
+ * offloaded, and begins the next.
+ */
+final class DatabaseFetch {
+
+    /** Syncing as it goes keeps one long sync from holding up the log. */
+    private static final long SYNC_BYTES = 16 << 20;
+
+    /** How an attempt has ended. */
+    sealed interface Outcome {}
+
+    /** {@link DataLayout#FETCHED} is durable, and holds the entries up to this index. */
+    record Confirmed(long index) implements Outcome {}
+
+    /** Nothing is left of the attempt. */
+    record Failed(String why) implements Outcome {}
+
+    private interface Step<T> {
+        void take(T input) throws IOException;
+    }
+
+    private final LocalMember member;
+    private final MemberWorld world;
+    private final PeerCalls calls;
+    private final Member donor;
+    private final Path file;
+    private final Consumer<Outcome> ended;
+
+    private volatile Metadata headers;
+
+    private volatile boolean abandoned;
+
+    DatabaseFetch(LocalMember member, MemberWorld world, PeerCalls calls, Member donor, Consumer<Outcome> ended) {
+        this.ended = ended;
+        this.member = member;
+        this.world = world;
+        this.calls = calls;
+        this.donor = donor;
+        this.file = member.setup().storage().dataDir().resolve(DataLayout.FETCHED);
+        this.headers = PeerGuard.headers(member.clusterId()).and(Metadata.of(HashHttp.MEMBER, Member.hex(member.id())));
+    }
+
+    /** Takes no further step. */
+    void abandon() {
+        abandoned = true;
+    }
+
+    void begin() {
+        ask("POST", DatabaseDonor.OFFER, Metadata.EMPTY, answer -> poll(Offer.parse(answer.body())));
+    }
+
+    /** Why a database of this size must not be fetched; empty if it may. The log needs room for two more segments. */
+    static String lackOfRoom(LocalMember member, MemberWorld world, long databaseBytes) throws IOException {
+        Path directory = member.setup().storage().dataDir();
+        long neededBytes = databaseBytes + 2 * world.log().segmentBytes();
+        return world.disk().usableBytes(directory) >= neededBytes
+                ? ""
+                : "the disk of " + directory + " has less than " + HumanBytes.format(neededBytes) + " free";
+    }
+
+    private void poll(Offer offer) throws IOException {
+        headers = headers.and(Metadata.of(DatabaseDonor.TRANSFER, Long.toString(offer.transfer())));
+        String lack = lackOfRoom(member, world, offer.lengthBytes());
+        if (!lack.isEmpty()) throw new IOException(lack);
+        HashPoll.audit(member, calls, offer.lengthBytes())
+                .ask(offer.members(), offer.revision(), peers -> offload(peers, answers -> download(offer, answers)));
+    }
+
+    private void download(Offer offer, List<PeerHash> peers) throws IOException {
+        HashVote vote = new HashVote(offer.members(), peers);
+        KeysHash wanted = peers.stream()
+                .filter(peer -> peer.peer().id() == donor.id())
+                .flatMap(peer -> Stream.ofNullable(peer.keys()))
+                .filter(keys -> keys.revision() == offer.revision() && vote.confirms(keys))
+                .findFirst()
+                .orElseThrow(() -> new IOException("no majority confirms its keys at revision " + offer.revision()));
+        world.disk().open(file, Disk.Open.CREATE_OR_TRUNCATE).close();
+        askPart(offer, wanted, 0);
+    }
+
+    private void askPart(Offer offer, KeysHash wanted, long offset) {
+        ask("GET", DatabaseDonor.PART, Metadata.of(DatabaseDonor.OFFSET, Long.toString(offset)), answer -> {
+            long end = store(answer, offset, offer.lengthBytes());
+            if (end < offer.lengthBytes()) {
+                askPart(offer, wanted, end);
+                return;
+            }
+            release();
+            checkPages();
+            checkContents(offer, wanted);
+            world.disk().syncDirectory(member.setup().storage().dataDir().resolve(DataLayout.SNAP));
+            ended.accept(new Confirmed(offer.index()));
+        });
+    }
+
+    /** Returns the offset of the next part. */
+    private long store(Answered answer, long offset, long lengthBytes) throws IOException {
+        Bytes part = answer.body();
+        long end = offset + part.length();
+        boolean intact = DatabaseDonor.checksum(part).equals(answer.headers().get(DatabaseDonor.CHECKSUM));
+        if (!intact || part.isEmpty() || end > lengthBytes) {
+            throw new IOException("the part at byte " + offset + " was changed on the way");
+        }
+        try (DiskFile out = world.disk().open(file, Disk.Open.WRITE)) {
+            out.write(offset, part.asByteBuffer());
+            if (end == lengthBytes || end / SYNC_BYTES != offset / SYNC_BYTES) out.sync();
+        }
+        return end;
+    }
+
+    private void checkPages() throws IOException {
+        try (BoltFile bolt =
+                        BoltFile.open(world.disk(), file, BoltOptions.defaults().withReadOnly(true));
+                BoltSnapshot snapshot = bolt.snapshot()) {
+            List<String> flaws = bolt.check(snapshot);
+            if (!flaws.isEmpty()) throw new IOException("its database is damaged: " + flaws.getFirst());
+        }
+    }
+
+    private void checkContents(Offer offer, KeysHash wanted) throws IOException {
+        try (Backend backend = BoltBackend.openReceived(world.disk(), file, world.backend(), world.clock())) {
+            if (backend.consistentIndex() != offer.index()) {
+                throw new IOException(
+                        "its database is at entry " + backend.consistentIndex() + ", not " + offer.index());
+            }
+            StoredKeys keys =
+                    StoredKeys.read(backend, world.readAhead(), world.limits().store());
+            MvccStore store = Replica.restore(backend, member.setup(), keys, new MemberCounts())
+                    .store();
+            MvccView view = store.view();
+            try {
+                if (!KeysHash.of(store.hash(view, 0)).matches(wanted)) {
+                    throw new IOException("its database has other keys than the majority");
+                }
+            } finally {
+                view.release();
+            }
+        }
+    }
+
+    private void ask(String method, String path, Metadata more, Step<Answered> then) {
+        long timeoutNanos = member.setup().timing().requestTimeoutNanos();
+        calls.call(
+                donor.peerUrls(),
+                method,
+                path,
+                headers.and(more),
+                Bytes.EMPTY,
+                timeoutNanos,
+                answer -> offload(answer, got -> then.take(accepted(got))));
+    }
+
+    private static Answered accepted(PeerAnswer answer) throws IOException {
+        return switch (answer) {
+            case PeerAnswer.Failed(String why) -> throw new IOException(why);
+            case Answered answered ->
+                switch (answered.status()) {
+                    case 200 -> answered;
+                    case 404 -> throw new IOException("it is etcd, or its autopilot is off");
+                    default -> throw new IOException(answered.body().toUtf8().strip());
+                };
+        };
+    }
+
+    private <T> void offload(T input, Step<T> step) {
+        world.offload().run(() -> {
+            try {
+                if (!abandoned) step.take(input);
+            } catch (IOException | RuntimeException failed) { // a damaged file can break any code that reads it
+                fail(String.valueOf(failed.getMessage()));
+            }
+        });
+    }
+
+    private void fail(String why) {
+        release();
+        String left = "";
+        try {
+            if (!abandoned && world.disk().exists(file)) world.disk().delete(file);
+        } catch (IOException failed) {
+            left = "; " + failed.getMessage();
+        }
+        ended.accept(new Failed("member " + Member.hex(donor.id()) + ": " + why + left));
+    }
+
+    /** If this is lost, the donor releases its pages a little later. */
+    private void release() {
+        if (headers.get(DatabaseDonor.TRANSFER) == null) return;
+        long timeoutNanos = member.setup().timing().requestTimeoutNanos();
+        calls.call(donor.peerUrls(), "POST", DatabaseDonor.END, headers, Bytes.EMPTY, timeoutNanos, answer -> {});
+    }
+}

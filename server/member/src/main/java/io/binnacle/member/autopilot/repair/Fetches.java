@@ -1,0 +1,115 @@
+package io.binnacle.member.autopilot.repair;
+
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.autopilot.repair.RepairRules.Fetch;
+import io.binnacle.member.cluster.Duty;
+import io.binnacle.member.cluster.PeerCalls;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.health.DatabaseMark;
+import io.binnacle.member.health.Reopening;
+import io.binnacle.member.setup.MemberWorld;
+import io.binnacle.member.start.Remedy;
+import io.binnacle.member.start.RepairingStart;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tries one peer after another for a database, and keeps the log fit for it. Core thread only. */
+final class Fetches {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Fetches.class);
+
+    /** Nothing trims a stand-in's log. With this many entries it takes no more until it has a database for them. */
+    private static final long STAND_IN_ENTRIES_MAX = 100_000;
+
+    private final LocalMember member;
+    private final MemberWorld world;
+    private final PeerCalls calls;
+    private final long restNanosMax;
+
+    private @Nullable DatabaseFetch running;
+    /** The index of the confirmed database; 0 while there is none. */
+    private long confirmed;
+
+    private int attempts;
+    private long restNanos;
+    private long notBeforeNanos;
+
+    Fetches(LocalMember member, MemberWorld world, PeerCalls calls, long restNanosMax) {
+        this.member = member;
+        this.world = world;
+        this.calls = calls;
+        this.restNanosMax = restNanosMax;
+        this.restNanos = member.setup().timing().electionNanos();
+        this.notBeforeNanos = member.clock().nanoTime();
+        if (member.health().standsIn()) {
+            member.raft().admission().limitLog(member.published().appliedIndex() + STAND_IN_ENTRIES_MAX);
+        }
+    }
+
+    Fetch state() {
+        // A database that is ahead of the log on disk could not be opened.
+        if (confirmed > 0) return member.applying().durableIndex() >= confirmed ? Fetch.READY : Fetch.RUNNING;
+        if (running != null) return Fetch.RUNNING;
+        boolean rested = member.clock().nanoTime() - notBeforeNanos >= 0;
+        return rested && RepairingStart.repairs(member.setup()) && !donors().isEmpty() ? Fetch.POSSIBLE : Fetch.BARRED;
+    }
+
+    private List<Member> donors() {
+        return member.membership().members().stream()
+                .filter(each -> each.id() != member.id() && !each.learner())
+                .toList();
+    }
+
+    /** The outcome arrives through the inbox of this duty. */
+    void begin(Duty duty) {
+        List<Member> donors = donors();
+        member.applying().holdSnapshots(true);
+        DatabaseFetch fetch = new DatabaseFetch(
+                member, world, calls, donors.get(attempts++ % donors.size()), duty.onCore(this::ended));
+        running = fetch;
+        fetch.begin();
+    }
+
+    /** Has the member opened again, which puts the confirmed database in place. */
+    void reopen() {
+        try {
+            DatabaseMark.fetched(world.disk(), member.setup()).set(Long.toString(confirmed));
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        throw new Reopening("it has a database that the majority confirms");
+    }
+
+    private void ended(DatabaseFetch.Outcome outcome) {
+        running = null;
+        switch (outcome) {
+            case DatabaseFetch.Confirmed(long index) -> {
+                confirmed = index;
+                member.raft().admission().limitLog(Long.MAX_VALUE);
+            }
+            case DatabaseFetch.Failed(String why) -> failed(why);
+        }
+    }
+
+    /** The rest grows once every peer has been tried. */
+    private void failed(String why) {
+        member.applying().holdSnapshots(false);
+        notBeforeNanos = member.clock().nanoTime();
+        var line = LOG.atError().addKeyValue("error", why);
+        if (attempts >= donors().size()) {
+            attempts = 0;
+            notBeforeNanos += restNanos;
+            restNanos = Math.min(2 * restNanos, restNanosMax);
+            line = line.addKeyValue("remedy", "It tries again. " + Remedy.replace(member.id(), member.setup()));
+        }
+        line.log("failed to fetch a database in place of the damaged one");
+    }
+
+    void close() {
+        if (running != null) running.abandon();
+    }
+}

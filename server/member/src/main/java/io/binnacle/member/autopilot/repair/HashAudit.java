@@ -1,0 +1,246 @@
+package io.binnacle.member.autopilot.repair;
+
+import io.binnacle.backend.StoreDamage;
+import io.binnacle.base.Check;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.applyloop.Published;
+import io.binnacle.member.cluster.Duty;
+import io.binnacle.member.cluster.PeerCalls;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.consensus.MemberClosed;
+import io.binnacle.member.guard.GuardFile;
+import io.binnacle.member.hashes.HashPoll;
+import io.binnacle.member.hashes.HashVerdict;
+import io.binnacle.member.hashes.HashVerdict.Kind;
+import io.binnacle.member.hashes.HashVote;
+import io.binnacle.member.hashes.KeysHash;
+import io.binnacle.member.hashes.PeerHash;
+import io.binnacle.member.setup.MemberWorld;
+import io.binnacle.mvcc.MvccStore;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Compares this member's keys with those of its peers. It asks etcd members only to break a tie, and one at a time. */
+final class HashAudit extends Duty {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HashAudit.class);
+
+    /**
+     * The wait after the start, after an unclear round, and after a CORRUPT alarm has named this member. An operator
+     * who has asked for that alarm must be able to see it.
+     */
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final int ROUNDS_PER_PATIENCE = 5;
+
+    /** A member reads its keys once for each member's round, and spends no more than this part of its time on that. */
+    private static final int SHARE = 20;
+
+    /** One comparison. Any thread fills it; the core thread reads it once it has ended. */
+    private static final class Round {
+        final MvccStore store;
+        final boolean asksEtcd;
+        volatile Map<Long, PeerRole> roles = Map.of();
+        volatile boolean unanimous;
+        volatile long scanNanos;
+
+        Round(MvccStore store, boolean asksEtcd) {
+            this.store = store;
+            this.asksEtcd = asksEtcd;
+        }
+
+        boolean isEtcd(Member peer) {
+            return roles.get(peer.id()) == PeerRole.ETCD;
+        }
+    }
+
+    private final PeerCalls calls;
+    private final MemberWorld world;
+    private final GuardFile file;
+    private final long periodNanos;
+
+    /** The round under way; null if there is none, or an alarm has overtaken it. */
+    private @Nullable Round round;
+
+    private boolean blamed;
+    private int outvoted;
+    private String obstacle = "";
+    private volatile HashVerdict finding = HashVerdict.NONE;
+
+    HashAudit(LocalMember member, PeerCalls calls, MemberWorld world, GuardFile file) {
+        super("hash-audit", member, PAUSE_NANOS);
+        this.calls = calls;
+        this.world = world;
+        this.file = file;
+        this.periodNanos = Math.max(PAUSE_NANOS, member.setup().autopilot().patienceNanos() / ROUNDS_PER_PATIENCE);
+    }
+
+    /** What the last round found. Thread-safe. */
+    HashVerdict finding() {
+        return finding;
+    }
+
+    /** In how many rounds the member was outvoted since it last was not. Unclear rounds do not count. */
+    int outvoted() {
+        return outvoted;
+    }
+
+    /** Whether nothing stood in the way of a repair when the member was last outvoted. */
+    boolean isRepairable() {
+        return obstacle.isEmpty();
+    }
+
+    /** Whether a CORRUPT alarm names this member. The finding is younger than the alarm. */
+    boolean isBlamed() {
+        return blamed;
+    }
+
+    /** The time between two rounds on a small database. */
+    long periodNanos() {
+        return periodNanos;
+    }
+
+    @Override
+    protected void turn() {
+        if (!member.health().isReady()) {
+            repeatIn(isFenced() ? 0 : PAUSE_NANOS);
+        } else if (blamed != member.published().alarms().blames(member.id())) {
+            blamed = !blamed;
+            if (!blamed || isFenced()) return;
+            round = null;
+            finding = HashVerdict.NONE;
+            repeatIn(PAUSE_NANOS);
+        }
+    }
+
+    private boolean isFenced() {
+        return member.health().state().isDamaged();
+    }
+
+    @Override
+    protected boolean isNeeded() {
+        return member.health().isReady()
+                && member.raft().leadership().leader() != 0
+                && (member.membership().members().size() > 1 || isFenced());
+    }
+
+    @Override
+    protected void round() {
+        boolean disputed = !finding.isSound() && !finding.dissenters().isEmpty();
+        Round begun = new Round(member.database().store(), member.health().isSuspect() || disputed);
+        round = begun;
+        Consumer<HashVerdict> ended = await(this::end);
+        PeerRole.ask(member, calls, roles -> {
+            begun.roles = roles;
+            world.offload().run(() -> compare(begun, ended));
+        });
+    }
+
+    private void compare(Round begun, Consumer<HashVerdict> then) {
+        long began = member.clock().nanoTime();
+        KeysHash keys = ownHash();
+        long ownNanos = member.clock().nanoTime() - began;
+        List<Member> present = member.membership().members().stream()
+                .filter(each -> begun.roles.containsKey(each.id()))
+                .toList();
+        List<Member> ours = present.stream().filter(each -> !begun.isEtcd(each)).toList();
+        List<Member> etcd = present.stream()
+                .filter(each -> begun.asksEtcd && begun.isEtcd(each))
+                .toList();
+        HashPoll poll =
+                HashPoll.audit(member, calls, member.database().backend().sizeInUseBytes());
+        poll.ask(ours, keys.revision(), first -> {
+            long asked = member.clock().nanoTime();
+            poll.askInTurn(etcd, keys.revision(), first, peers -> {
+                begun.scanNanos = Math.max(ownNanos, member.clock().nanoTime() - asked);
+                // No peer can be ahead of a member that has caught up after that peer's answer.
+                member.raft()
+                        .readBarrier(
+                                () -> then.accept(judge(begun, keys, peers)), why -> then.accept(HashVerdict.NONE));
+            });
+        });
+    }
+
+    private KeysHash ownHash() {
+        try {
+            return KeysHash.of(Check.present(member.database().rehash(0, () -> true)));
+        } catch (RuntimeException failed) {
+            if (failed instanceof MemberClosed || StoreDamage.in(failed) != null) throw failed;
+            throw new StoreDamage.BadRecord(failed); // a scan depends on nothing but the stored bytes
+        }
+    }
+
+    private HashVerdict judge(Round begun, KeysHash keys, List<PeerHash> peers) {
+        Published now = member.published();
+        var own = new HashVote.Own(
+                member.id(),
+                keys,
+                member.database().origin().isSecondHand(),
+                now.kv().revision(),
+                now.kv().compactRevision());
+        HashVote vote = new HashVote(now.membership().members(), peers);
+        begun.unanimous = vote.allAgree(own, peer -> begun.asksEtcd || !begun.isEtcd(peer));
+        return vote.judge(own);
+    }
+
+    private void end(HashVerdict found) throws IOException {
+        Round ended = round;
+        if (ended == null) return;
+        round = null;
+        if (member.database().store() != ended.store || member.agents().installsSnapshot()) {
+            finding = HashVerdict.NONE; // it was about another database
+            outvoted = 0;
+            repeatIn(member.setup().timing().electionNanos());
+            return;
+        }
+        finding = found;
+        if (found.kind() == Kind.CONFIRMED) member.database().origin().confirmed();
+        if (found.kind() != Kind.UNCLEAR) outvoted = found.kind() == Kind.OUTVOTED ? outvoted + 1 : 0;
+        if (ended.unanimous) file.agreed();
+        if (found.kind() == Kind.OUTVOTED) obstacle = obstacle(ended);
+        if (!found.dissenters().isEmpty()) log(found);
+        repeatIn(waitNanos(found, ended));
+    }
+
+    /** Why the member cannot be repaired, and so had better serve on; empty if it can. */
+    private String obstacle(Round ended) throws IOException {
+        if (!file.hasAgreed() && !blamed) return "they never had the same keys, so the others may share one bad copy";
+        if (!ended.roles.containsValue(PeerRole.DONOR)) return "no peer gives its database without peer certificates";
+        return DatabaseFetch.lackOfRoom(
+                member, world, member.database().backend().sizeBytes());
+    }
+
+    private long waitNanos(HashVerdict found, Round ended) {
+        long electionNanos = member.setup().timing().electionNanos();
+        boolean sparedEtcd = !ended.asksEtcd && ended.roles.containsValue(PeerRole.ETCD);
+        if (sparedEtcd && found.kind() == Kind.DISPUTED) return electionNanos;
+        boolean unclear = found.kind() == Kind.UNCLEAR;
+        if (outvoted == 1 && !unclear) return electionNanos;
+        long restNanos = ended.scanNanos * member.membership().members().size();
+        if (isFenced() && unclear) return Math.max(electionNanos, restNanos);
+        return Math.max(unclear && !sparedEtcd ? PAUSE_NANOS : periodNanos, SHARE * restNanos);
+    }
+
+    private void log(HashVerdict found) {
+        String what = switch (found.kind()) {
+            case OUTVOTED ->
+                "the majority has other keys than this member"
+                        + (obstacle.isEmpty() ? "" : "; repairing nothing, since " + obstacle);
+            case CONFIRMED, IN_MAJORITY -> "members have other keys than the majority";
+            case DISPUTED, UNCLEAR -> "members have different keys, and nothing shows who is right; repairing nothing";
+        };
+        (found.isSound() ? LOG.atWarn() : LOG.atError())
+                .addKeyValue("local-member-id", Member.hex(member.id()))
+                .addKeyValue("revision", found.revision())
+                .addKeyValue(
+                        "differing-members",
+                        found.dissenters().stream().map(Member::hex).toList())
+                .log(what);
+    }
+}

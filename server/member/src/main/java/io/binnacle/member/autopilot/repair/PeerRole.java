@@ -1,0 +1,46 @@
+package io.binnacle.member.autopilot.repair;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.cluster.Gathering;
+import io.binnacle.member.cluster.PeerCalls;
+import io.binnacle.member.cluster.PeerGuard;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.rpc.Metadata;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/** What a peer can do for a repair. */
+enum PeerRole {
+    /** It runs etcd, or its autopilot is off. etcd ends no write while it hashes. */
+    ETCD,
+    /** It hashes beside its writes, but would not give its database. */
+    WITNESS,
+    /** It would give its database too. */
+    DONOR;
+
+    /** Passes on the roles of the peers that answer, on any thread. A part of no transfer is cheap to ask for. */
+    static void ask(LocalMember member, PeerCalls calls, Consumer<Map<Long, PeerRole>> then) {
+        List<Member> peers = member.membership().members().stream()
+                .filter(each -> each.id() != member.id() && !each.peerUrls().isEmpty())
+                .toList();
+        Map<Long, PeerRole> roles = new ConcurrentHashMap<>();
+        Gathering gathering = new Gathering(peers.size(), () -> then.accept(roles));
+        Metadata headers = PeerGuard.headers(member.clusterId());
+        long timeoutNanos = member.setup().timing().requestTimeoutNanos();
+        for (Member peer : peers) {
+            calls.call(peer.peerUrls(), "GET", DatabaseDonor.PART, headers, Bytes.EMPTY, timeoutNanos, answer -> {
+                if (answer instanceof PeerAnswer.Answered answered) roles.put(peer.id(), of(peer, answered.status()));
+                gathering.arrived();
+            });
+        }
+    }
+
+    private static PeerRole of(Member peer, int status) {
+        if (status == 404) return ETCD;
+        return status == 410 && !peer.learner() ? DONOR : WITNESS;
+    }
+}

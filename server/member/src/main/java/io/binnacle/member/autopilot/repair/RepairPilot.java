@@ -1,0 +1,74 @@
+package io.binnacle.member.autopilot.repair;
+
+import io.binnacle.api.etcdserverpb.AlarmRequest.AlarmAction;
+import io.binnacle.api.etcdserverpb.AlarmType;
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.base.Bytes;
+import io.binnacle.member.apply.Alarms;
+import io.binnacle.member.apply.Identity;
+import io.binnacle.member.autopilot.repair.RepairRules.Seen;
+import io.binnacle.member.autopilot.repair.RepairRules.Step;
+import io.binnacle.member.cluster.Duty;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.guard.GuardFile;
+
+/** Carries out what {@link RepairRules} decides. */
+final class RepairPilot extends Duty {
+
+    private final GuardFile file;
+    private final HashAudit audit;
+    private final Fetches fetches;
+    private final boolean checksAlarm;
+
+    RepairPilot(LocalMember member, GuardFile file, HashAudit audit, Fetches fetches, boolean checksAlarm) {
+        super("repair", member, member.setup().timing().electionNanos() / 4);
+        this.file = file;
+        this.audit = audit;
+        this.fetches = fetches;
+        this.checksAlarm = checksAlarm;
+    }
+
+    @Override
+    protected void round() {
+        Step step = RepairRules.decide(observe());
+        if (step != null && member.autopilot().take(step.action(), step.reason())) act(step);
+    }
+
+    @Override
+    public void onClose() {
+        fetches.close();
+    }
+
+    private Seen observe() {
+        return new Seen(
+                file.damage(),
+                member.health().standsIn(),
+                audit.finding(),
+                audit.outvoted(),
+                audit.isRepairable(),
+                audit.isBlamed(),
+                checksAlarm,
+                fetches.state());
+    }
+
+    private void act(Step step) {
+        switch (step.action()) {
+            case FENCE -> verdict(step.reason());
+            case FETCH_DATABASE -> fetches.begin(this);
+            case REPLACE_DATABASE -> fetches.reopen();
+            case DISARM_CORRUPT -> disarm();
+            case UNFENCE -> verdict("");
+            default -> throw new IllegalArgumentException(step.action() + " is no part of a repair");
+        }
+    }
+
+    private void verdict(String reason) {
+        member.health().fence(!reason.isEmpty());
+        file.damage(reason);
+    }
+
+    private void disarm() {
+        Bytes request = Alarms.request(AlarmAction.DEACTIVATE, AlarmType.CORRUPT, member.id());
+        member.proposals().propose(Kind.ALARM, request, Identity.NONE, outcome -> {});
+    }
+}

@@ -1,0 +1,77 @@
+package io.binnacle.member.autopilot.repair;
+
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.autopilot.Action;
+import io.binnacle.member.autopilot.Decision;
+import io.binnacle.member.hashes.HashVerdict;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Decides the next step of a repair from what the member knows. */
+final class RepairRules {
+
+    /** One comparison can go wrong for reasons that pass. */
+    private static final int OUTVOTED_MIN = 2;
+
+    private RepairRules() {}
+
+    /** How far the member is with getting another database. */
+    enum Fetch {
+        /** It may begin. */
+        POSSIBLE,
+        /** It may not begin now. */
+        BARRED,
+        /** It is under way, or the database waits for the log. */
+        RUNNING,
+        /** The database is confirmed, and the log on disk has reached it. */
+        READY
+    }
+
+    /**
+     * What the member knows.
+     *
+     * @param verdict why it refuses its clients; empty if it does not
+     * @param standsIn whether it has no readable database
+     * @param outvoted in how many rounds in a row
+     * @param repairable whether it once agreed with its peers, and has room and a donor
+     * @param blamed whether a CORRUPT alarm names it
+     * @param checksAlarm whether etcd's checks are on, which raise that alarm. If not, a person has raised it
+     */
+    record Seen(
+            String verdict,
+            boolean standsIn,
+            HashVerdict finding,
+            int outvoted,
+            boolean repairable,
+            boolean blamed,
+            boolean checksAlarm,
+            Fetch fetch) {}
+
+    record Step(Action action, String reason) implements Decision {}
+
+    static @Nullable Step decide(Seen seen) {
+        boolean fenced = !seen.verdict().isEmpty();
+        boolean outvoted = seen.outvoted() >= OUTVOTED_MIN;
+        HashVerdict finding = seen.finding();
+        if (seen.fetch() == Fetch.RUNNING) return null;
+        if (seen.fetch() == Fetch.READY) return new Step(Action.REPLACE_DATABASE, seen.verdict());
+        if (outvoted && !fenced) {
+            if (!seen.repairable()) return null;
+            String others = finding.dissenters().stream().map(Member::hex).collect(Collectors.joining(", "));
+            return new Step(
+                    Action.FENCE, "its keys differ at revision " + finding.revision() + " from those of " + others);
+        }
+        if (outvoted || seen.standsIn()) {
+            return seen.fetch() == Fetch.POSSIBLE ? new Step(Action.FETCH_DATABASE, seen.verdict()) : null;
+        }
+        if (!finding.isSound()) return null;
+        String sound = "a majority has its keys at revision " + finding.revision();
+        if (seen.blamed()) {
+            // etcd's leader blames whoever differs from it, and then the alarm is all that shows its own damage.
+            boolean spent =
+                    fenced || (seen.checksAlarm() && finding.dissenters().isEmpty());
+            return spent ? new Step(Action.DISARM_CORRUPT, sound) : null;
+        }
+        return fenced ? new Step(Action.UNFENCE, sound + "; before, " + seen.verdict()) : null;
+    }
+}

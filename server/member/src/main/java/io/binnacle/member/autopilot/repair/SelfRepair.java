@@ -1,0 +1,114 @@
+package io.binnacle.member.autopilot.repair;
+
+import io.binnacle.api.wire.ProtoFormatException;
+import io.binnacle.backend.StoreDamage;
+import io.binnacle.io.Agent;
+import io.binnacle.member.apply.UnreadableEntry;
+import io.binnacle.member.autopilot.Action;
+import io.binnacle.member.cluster.PeerCalls;
+import io.binnacle.member.cluster.PeerGuard;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.guard.GuardFile;
+import io.binnacle.member.health.DatabaseMark;
+import io.binnacle.member.health.Health;
+import io.binnacle.member.health.Reopening;
+import io.binnacle.member.setup.MemberWorld;
+import io.binnacle.member.start.RepairingStart;
+import io.binnacle.rpc.HttpRoutes;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * A member's part in repairs: its own, and those of its peers. Thread-safe.
+ *
+ * <ol>
+ *   <li>{@link HashAudit} finds the member outvoted twice, and it is fenced. Or some code cannot read the database, and
+ *       the member is opened again on a stand-in.
+ *   <li>{@link DatabaseFetch} has a peer's {@link DatabaseDonor} pin its database, and asks all peers for their hash at
+ *       that revision. It keeps the download only if that has the majority's hash.
+ *   <li>Once the log on disk has reached that database, the member is opened again on it, still fenced.
+ *   <li>When an audit confirms its keys, it clears its alarm and serves again.
+ * </ol>
+ */
+public final class SelfRepair {
+
+    private final LocalMember member;
+    private final DatabaseMark unreadable;
+    private final HashAudit audit;
+    private final DatabaseDonor donor;
+    private final List<Agent> agents;
+
+    /**
+     * Takes up a repair that an earlier run or the start has begun.
+     *
+     * @param checksAlarm whether etcd's own hash checks are on
+     */
+    public SelfRepair(LocalMember member, MemberWorld world, PeerCalls calls, GuardFile file, boolean checksAlarm)
+            throws IOException {
+        this.member = member;
+        this.unreadable = DatabaseMark.unreadable(world.disk(), member.setup());
+        this.audit = new HashAudit(member, calls, world, file);
+        if (member.raft().admission().isBlank()) file.agreed(); // it begins with the same keys as its peers, or none
+        this.donor = new DatabaseDonor(member, world.offload());
+        Health health = member.health();
+        if (!member.autopilot().allows(Action.FENCE)) {
+            this.agents = List.of();
+            return;
+        }
+        if (health.standsIn()) {
+            String reason = "its database is damaged; " + health.unreadable();
+            member.autopilot().take(Action.FENCE, reason);
+            file.damage(reason);
+            // The fault may have been the storage's, so the next start tries the file again, still fenced.
+            if (!file.isUnsaved()) unreadable.clear();
+        }
+        health.fence(!file.damage().isEmpty());
+        Fetches fetches = new Fetches(member, world, calls, audit.periodNanos());
+        RepairPilot pilot = new RepairPilot(member, file, audit, fetches, checksAlarm);
+        this.agents = List.of(audit, pilot, donor);
+    }
+
+    /** The core agents; none if the autopilot is off. */
+    public List<Agent> agents() {
+        return agents;
+    }
+
+    /** Adds the routes through which peers fetch this member's database, unless the autopilot is off. */
+    public void addRoutes(HttpRoutes.Builder routes, PeerGuard guard) {
+        if (member.autopilot().allows(Action.FENCE)) donor.addTo(routes, guard);
+    }
+
+    /** Whether the last comparison found a member with other keys than this one. */
+    public boolean seesMismatch() {
+        return !audit.finding().dissenters().isEmpty();
+    }
+
+    /**
+     * Whether the member is to be closed and opened again after this failure, instead of ending. If the failure shows
+     * damage in the database, that is stored first.
+     */
+    public boolean reopensAfter(Throwable failure) {
+        if (failure instanceof Reopening) return true;
+        boolean repairable = RepairingStart.repairs(member.setup())
+                && member.membership().members().size() > 1
+                && !member.health().standsIn();
+        if (!repairable || !showsDamage(failure)) return false;
+        try {
+            member.health().unreadable(String.valueOf(failure.getMessage()));
+            unreadable.set(member.health().unreadable());
+            return true;
+        } catch (IOException failed) {
+            failure.addSuppressed(failed);
+            return false;
+        }
+    }
+
+    /** Apart from the log's entries, agents parse only what the database holds. */
+    private static boolean showsDamage(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof UnreadableEntry) return false;
+            if (cause instanceof ProtoFormatException) return true;
+        }
+        return StoreDamage.isInContents(failure);
+    }
+}

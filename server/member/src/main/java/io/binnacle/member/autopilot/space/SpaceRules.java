@@ -1,0 +1,237 @@
+package io.binnacle.member.autopilot.space;
+
+import static io.binnacle.base.command.HumanBytes.format;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.autopilot.Action;
+import io.binnacle.member.autopilot.Decision;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** What to do about space. Pure functions. */
+final class SpaceRules {
+
+    /** How long a state must last before it is believed. */
+    static final long SETTLED_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final long WASTE_BYTES_MIN = 8_000_000;
+    private static final int FUTILE_PATIENCES = 12;
+    private static final int REFUSED_MAX = 4;
+
+    /**
+     * One look at a member.
+     *
+     * @param possible the actions that the mode and their rests allow
+     * @param refused the prefixes that are refused; the empty one stands for all keys
+     */
+    record Seen(
+            Watermarks marks,
+            Set<Action> possible,
+            File file,
+            Contents contents,
+            Alarm alarm,
+            List<Bytes> refused,
+            long patienceNanos) {}
+
+    /**
+     * The database file.
+     *
+     * @param wantedBytes what is in use, or would be with the writes that wait
+     * @param wastefulNanos for how long {@link #isWasteful} has held
+     * @param leftBytes what the last defragmentation left free; 0 before the first
+     * @param busy whether a snapshot pins pages, a compaction runs or the disk has stalled
+     * @param easedNanos for how long {@link #easedBelow} has held
+     */
+    record File(
+            long bytes,
+            long usedBytes,
+            long wantedBytes,
+            long wastefulNanos,
+            long leftBytes,
+            boolean busy,
+            long easedNanos) {}
+
+    /**
+     * What is in it.
+     *
+     * @param base the census with which growth is compared
+     * @param grownBytes by how much the bytes in use have grown since
+     * @param history none while a compaction runs
+     * @param compactedByKubernetes whether its compactor has been here
+     */
+    record Contents(Census now, Census base, long grownBytes, History history, boolean compactedByKubernetes) {}
+
+    /**
+     * The NOSPACE alarms.
+     *
+     * @param leads whether this member leads
+     * @param raisedNanos for how long there has been any
+     * @param clearable the member of one that is this member's to clear; 0 for none
+     * @param roomyNanos for how long there has been such an alarm, a leader and room
+     */
+    record Alarm(boolean leads, long raisedNanos, long clearable, long roomyNanos) {}
+
+    /** What can be decided. */
+    sealed interface Step extends Decision {}
+
+    /** Refuses the writes that make a prefix grow. */
+    record Refuse(Bytes prefix, String reason) implements Step {
+        @Override
+        public Action action() {
+            return Action.REFUSE_PREFIX;
+        }
+    }
+
+    /** Lifts all such refusals. */
+    record Admit(String reason) implements Step {
+        @Override
+        public Action action() {
+            return Action.ADMIT_PREFIX;
+        }
+    }
+
+    /** Proposes a compaction. */
+    record Compact(long revision, String reason) implements Step {
+        @Override
+        public Action action() {
+            return Action.COMPACT;
+        }
+    }
+
+    /** Proposes the end of a member's NOSPACE alarm. */
+    record Disarm(long member, String reason) implements Step {
+        @Override
+        public Action action() {
+            return Action.DISARM;
+        }
+    }
+
+    /** Shrinks the file. */
+    record Defragment(String reason) implements Step {
+        @Override
+        public Action action() {
+            return Action.DEFRAGMENT;
+        }
+    }
+
+    private SpaceRules() {}
+
+    /** The most urgent step that is possible, or null. */
+    static @Nullable Step decide(Seen seen) {
+        for (Step step :
+                new @Nullable Step[] {refuse(seen), compact(seen), disarm(seen), admit(seen), defragment(seen)}) {
+            if (step != null && seen.possible().contains(step.action())) return step;
+        }
+        return null;
+    }
+
+    /** The first prefix is refused where the reserve begins. The others may take half of that before the next is. */
+    private static @Nullable Step refuse(Seen seen) {
+        Watermarks marks = seen.marks();
+        Contents contents = seen.contents();
+        long wanted = seen.file().wantedBytes();
+        if (!marks.hasReserve() || seen.refused().size() >= REFUSED_MAX) return null;
+        if (wanted < (seen.refused().isEmpty() ? marks.reserve() : marks.critical())) return null;
+        Bytes prefix = runaway(contents, seen.refused());
+        if (prefix != null && growth(contents, prefix) >= Math.max(marks.step(), contents.grownBytes() / 4)) {
+            long bytes = contents.now().of(prefix).bytes();
+            return new Refuse(prefix, Keys.name(prefix) + " has grown to " + format(bytes) + ", and " + use(seen));
+        }
+        // An alarm would refuse the compactor's key too, and so keep Kubernetes from curing this.
+        boolean curable = contents.compactedByKubernetes() && contents.history().bytes() >= marks.quarter();
+        if (!curable || wanted < marks.critical() || seen.refused().contains(Bytes.EMPTY)) return null;
+        return new Refuse(Bytes.EMPTY, "all but leases must wait for Kubernetes to compact: " + use(seen));
+    }
+
+    /** The unit that has grown most, narrowed to a part of it as long as that has three quarters of the growth. */
+    private static @Nullable Bytes runaway(Contents contents, List<Bytes> refused) {
+        Bytes found = contents.now().units().stream()
+                .map(Census.Prefix::name)
+                .filter(name -> !refused.contains(name))
+                .max(Comparator.comparingLong(name -> growth(contents, name)))
+                .orElse(null);
+        if (found == null) return null;
+        long most = growth(contents, found) / 4 * 3;
+        for (Census.Prefix each : contents.now().prefixes()) {
+            boolean within =
+                    each.name().length() > found.length() && each.name().startsWith(found);
+            if (within && growth(contents, each.name()) >= most && !refused.contains(each.name())) found = each.name();
+        }
+        return found;
+    }
+
+    private static long growth(Contents contents, Bytes prefix) {
+        return contents.now().of(prefix).bytes() - contents.base().of(prefix).bytes();
+    }
+
+    /** Keeps the newer half of the history if that leaves enough room, so that most watchers notice nothing. */
+    private static @Nullable Step compact(Seen seen) {
+        Watermarks marks = seen.marks();
+        History history = seen.contents().history();
+        long wanted = seen.file().wantedBytes();
+        boolean full = (marks.hasReserve() && wanted >= marks.reserve())
+                || (seen.alarm().raisedNanos() >= SETTLED_NANOS && wanted >= marks.low());
+        if (!full || !seen.alarm().leads() || history.bytes() < marks.tenth()) return null;
+        long revision = history.revisionToFree(Math.max(history.bytes() / 2, wanted - marks.low()));
+        return new Compact(
+                revision, use(seen) + ", " + format(history.bytes()) + " by history; up to revision " + revision);
+    }
+
+    /** The room that a member needs before it clears an alarm: less if what filled it is refused. */
+    static long roomBytes(Watermarks marks, List<Bytes> refused) {
+        return refused.isEmpty() ? marks.tenth() : marks.step();
+    }
+
+    private static @Nullable Step disarm(Seen seen) {
+        if (seen.alarm().roomyNanos() < SETTLED_NANOS) return null;
+        long member = seen.alarm().clearable();
+        return new Disarm(member, "NOSPACE of " + Member.hex(member) + " is over: " + use(seen));
+    }
+
+    /** The use below which refusals are lifted. That of all keys ends as soon as it can. */
+    static long easedBelow(Watermarks marks, List<Bytes> refused) {
+        return refused.contains(Bytes.EMPTY) ? marks.reserve() : marks.resume();
+    }
+
+    private static @Nullable Step admit(Seen seen) {
+        return seen.refused().isEmpty() || seen.file().easedNanos() < SETTLED_NANOS ? null : new Admit(use(seen));
+    }
+
+    /** Whether a defragmentation would give enough back. */
+    static boolean isWasteful(Watermarks marks, long fileBytes, long usedBytes) {
+        long waste = fileBytes - usedBytes;
+        return isTooLong(marks, fileBytes, usedBytes) || (waste >= usedBytes && waste >= wasteMin(marks));
+    }
+
+    private static long wasteMin(Watermarks marks) {
+        return Math.min(WASTE_BYTES_MIN, marks.quarter());
+    }
+
+    /** A file that is a quarter longer than the quota takes no more writes. */
+    private static boolean isTooLong(Watermarks marks, long fileBytes, long usedBytes) {
+        return fileBytes > marks.whole() && fileBytes - usedBytes >= marks.quarter();
+    }
+
+    /** What a compaction has freed is usually filled again, so it must stay free for the patience. */
+    private static @Nullable Step defragment(Seen seen) {
+        File file = seen.file();
+        boolean urgent = isTooLong(seen.marks(), file.bytes(), file.usedBytes());
+        long waitNanos = urgent ? Math.min(SETTLED_NANOS, seen.patienceNanos()) : seen.patienceNanos();
+        // A defragmentation cannot fill gaps that are shorter than the values. If the waste is little more than the
+        // last one left behind, another would gain nothing.
+        boolean futile = file.bytes() - file.usedBytes() - file.leftBytes() < wasteMin(seen.marks()) / 2;
+        if (file.busy() || file.wastefulNanos() < waitNanos) return null;
+        if (futile && file.wastefulNanos() / FUTILE_PATIENCES < seen.patienceNanos()) return null;
+        return new Defragment(format(file.usedBytes()) + " of a file of " + format(file.bytes()) + " are in use");
+    }
+
+    private static String use(Seen seen) {
+        String used = format(seen.file().usedBytes());
+        long quota = seen.marks().quotaBytes();
+        return used + (quota < 0 ? "" : " of " + format(quota)) + " are in use";
+    }
+}

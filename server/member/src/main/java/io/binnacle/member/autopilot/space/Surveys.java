@@ -1,0 +1,100 @@
+package io.binnacle.member.autopilot.space;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.io.Offload;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.mvcc.MvccView;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Has the store counted on another thread, one survey at a time. The more there is to count, the longer it rests, so
+ * that it takes a small and fixed share of a processor. Core thread only.
+ */
+final class Surveys {
+
+    private static final long REST_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
+    /** About twenty times what it takes to count one. */
+    private static final long REST_NANOS_PER_RECORD = 1_000;
+    /** The rest is this many times as long while nothing depends on the result. */
+    private static final int CALM_FACTOR = 10;
+
+    /**
+     * One result.
+     *
+     * @param history counted only if the store is nearly full
+     * @param wantedBytes what was in use, or would have been with the writes that waited
+     */
+    record Survey(Census census, History history, long revision, long usedBytes, long wantedBytes) {
+        static final Survey NONE = new Survey(Census.NONE, History.NONE, -1, 0, 0);
+    }
+
+    private final LocalMember member;
+    private final SpaceGuard guard;
+    private final Offload offload;
+
+    private Survey last = Survey.NONE;
+    private boolean running;
+    private long endedNanos;
+
+    Surveys(LocalMember member, SpaceGuard guard, Offload offload) {
+        this.member = member;
+        this.guard = guard;
+        this.offload = offload;
+    }
+
+    /** Whether writes wait for a survey to begin. */
+    boolean isUrgent() {
+        return !running && guard.wantedBytes() != 0;
+    }
+
+    Survey last() {
+        return last;
+    }
+
+    void ended(Survey result) {
+        last = result;
+        guard.keys(result.census().keys());
+        running = false;
+        endedNanos = member.clock().nanoTime();
+    }
+
+    boolean isDue() {
+        if (running) return false;
+        if (isUrgent() || last.revision() < 0) return true;
+        long used = member.database().backend().usedBytes();
+        boolean limited = !guard.limits().isEmpty();
+        if (!limited && used == last.usedBytes() && member.published().kv().revision() == last.revision()) return false;
+        long records = last.census().all().keys() + last.history().records();
+        long rest = Math.max(REST_NANOS_MIN, records * REST_NANOS_PER_RECORD);
+        boolean calm =
+                !limited && Math.max(used, last.wantedBytes()) < guard.marks().low();
+        return member.clock().nanoTime() - endedNanos >= (calm ? CALM_FACTOR * rest : rest);
+    }
+
+    /** The result must come back to {@link #ended}. */
+    void begin(Consumer<Survey> then) {
+        running = true;
+        List<SpaceGuard.Limit> limits = guard.limits();
+        long[] before = limits.stream().mapToLong(limit -> limit.bytes.get()).toArray();
+        List<Bytes> asked = Stream.concat(
+                        limits.stream().map(limit -> limit.prefix),
+                        guard.refused().stream().filter(prefix -> !prefix.isEmpty()))
+                .toList();
+        MvccView view = member.published().kv();
+        long used = member.database().backend().usedBytes();
+        long wanted = Math.max(used, guard.wantedBytes());
+        offload.run(() -> {
+            Census census = Census.take(view.index(), asked);
+            for (int at = 0; at < before.length; at++) {
+                SpaceGuard.Limit limit = limits.get(at);
+                long bytes = limit.bytes.addAndGet(census.of(limit.prefix).bytes() - before[at]);
+                if (bytes < limit.bytesMax - limit.bytesMax / 10) limit.reached = false;
+            }
+            History history = wanted >= guard.marks().low() ? History.of(view) : History.NONE;
+            then.accept(new Survey(census, history, view.revision(), used, wanted));
+        });
+    }
+}

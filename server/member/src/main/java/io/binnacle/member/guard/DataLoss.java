@@ -1,0 +1,78 @@
+package io.binnacle.member.guard;
+
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.applyloop.Published;
+import io.binnacle.member.consensus.Admission;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.health.Reopening;
+import io.binnacle.member.start.Loss;
+import io.binnacle.member.start.Losses;
+import io.binnacle.member.start.Remedy;
+import io.binnacle.member.start.StartError;
+import io.binnacle.member.transport.Caller;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Words and stores the finding that a member has lost its memory. */
+record DataLoss(LocalMember member, GuardFile file) {
+
+    /**
+     * Stores the verdict, so that a restart changes nothing, and returns what ends the member.
+     *
+     * @param knownId the id under which the cluster knows it
+     * @param witness the peer URLs of the member that has shown it, if those may be new
+     * @param report what that member has said
+     */
+    RuntimeException of(long knownId, List<String> witness, PeerReport report, String evidence) {
+        Admission admission = member.raft().admission();
+        List<String> urls = new ArrayList<>(witness);
+        admission.peers().values().forEach(urls::addAll);
+        return store(new Loss(member.clusterId(), knownId, urls, evidence), report);
+    }
+
+    /** For a member that took itself to be alone. */
+    RuntimeException ofSoleVoter(Caller caller, String evidence) {
+        return store(new Loss(caller.clusterId(), caller.to(), caller.peerUrls(), evidence), PeerReport.NONE);
+    }
+
+    /**
+     * Whether the member may hold data that its cluster lacks: a snapshot that an operator has restored, or writes that
+     * it has acknowledged alone. Only a person may set those aside.
+     */
+    private boolean mayHoldOwnData(PeerReport witness) {
+        Admission admission = member.raft().admission();
+        if (witness.progress().missesRestore(member.id(), file.restore())) return true;
+        if (admission.isEmpty() || !admission.isSoleVoter()) return false;
+        Published now = member.published();
+        return !member.health().isReady()
+                || now.kv().revision() > 1
+                || !member.published().leases().all().isEmpty()
+                || !now.auth().users().isEmpty()
+                || !now.auth().roles().isEmpty();
+    }
+
+    private RuntimeException store(Loss found, PeerReport witness) {
+        String evidence = found.evidence();
+        String text = "member " + Member.hex(found.memberId())
+                + " has lost data that it may have acknowledged, and must not use its id again: " + evidence + ". "
+                + Remedy.replace(found.memberId(), member.setup());
+        Loss loss = mayHoldOwnData(witness) ? null : found;
+        member.health().lost();
+        file.amnesia(text, loss);
+        boolean rejoins = loss != null && new Losses(member.setup()).rejoins() && !file.isUnsaved();
+        return rejoins ? new Reopening(evidence) : new Amnesia(message());
+    }
+
+    /** Refuses the start if an earlier run has stored a verdict. */
+    void check() throws StartError {
+        Loss loss = file.loss();
+        if (loss != null) new Losses(member.setup()).raise(loss);
+        if (!file.amnesia().isEmpty()) throw new StartError(message());
+    }
+
+    /** The stored verdict, with the way around it. */
+    private String message() {
+        return file.amnesia() + ". If this data is meant to replace the cluster's, stop every member that still has"
+                + " the other data, delete " + file.path() + " and start again";
+    }
+}

@@ -1,0 +1,12 @@
+package io.binnacle.member.health;
+
+/** Thrown by an agent to have the member closed and opened again inside its process. The message says why. */
+public final class Reopening extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    /** Takes the reason. */
+    public Reopening(String why) {
+        super(why);
+    }
+}

@@ -1,0 +1,34 @@
+package io.binnacle.member.setup;
+
+import io.binnacle.base.Check;
+import io.binnacle.base.HeapShares;
+import io.binnacle.mvcc.StoreLimits;
+
+/**
+ * Limits that a member reaches only under heavy load; the simulator lowers them.
+ *
+ * @param store the store's limits
+ * @param logBatches maximum batches queued for the log writer
+ * @param logBytes maximum bytes in those batches, which the last one may exceed
+ * @param applyLag maximum entries by which apply may trail commit before new requests are rejected, as in etcd
+ * @param catchupBytes the log retained for a member receiving a snapshot is limited to this plus twice the database
+ *     size; beyond that, another snapshot is faster and the transfer is aborted
+ */
+public record MemberLimits(StoreLimits store, int logBatches, long logBytes, long applyLag, long catchupBytes) {
+
+    private static final long CATCHUP_BYTES = 1L << 30;
+
+    /** The production limits. */
+    public static final MemberLimits DEFAULT =
+            new MemberLimits(StoreLimits.DEFAULT, 4096, HeapShares.PROCESS.appendBytes(), 5000, CATCHUP_BYTES);
+
+    /** Checks that the limits allow progress. */
+    public MemberLimits {
+        Check.that(logBatches >= 4 && logBytes > 0 && applyLag > 0 && catchupBytes >= 0, "invalid member limits");
+    }
+
+    /** Allows 4 KiB a batch on average, and uses the production limit for catching up. */
+    public MemberLimits(StoreLimits store, int logBatches, long applyLag) {
+        this(store, logBatches, logBatches * 4096L, applyLag, CATCHUP_BYTES);
+    }
+}

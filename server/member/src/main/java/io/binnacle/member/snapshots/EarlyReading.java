@@ -1,0 +1,156 @@
+package io.binnacle.member.snapshots;
+
+import io.binnacle.backend.Backend;
+import io.binnacle.backend.BoltBackend;
+import io.binnacle.member.setup.MemberWorld;
+import io.binnacle.mvcc.StoredKeys;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the keys of a received database while it is still being synced to disk, which takes about as long. This is only
+ * an optimization: the database is installed once it is durable and Raft accepts it, whether or not it was read early.
+ * Handles one database at a time. Thread-safe.
+ */
+final class EarlyReading {
+
+    private static final Logger LOG = LoggerFactory.getLogger(EarlyReading.class);
+
+    /**
+     * A database whose keys have been read. The recipient must pass it to a backend or close it.
+     *
+     * @param fileKey uniquely identifies its file
+     */
+    record Database(Object fileKey, Backend backend, StoredKeys keys) {}
+
+    /** The state of one read; guarded by the outer object. */
+    private static final class Course {
+        final long index;
+        boolean ended;
+
+        @Nullable
+        Database read;
+
+        @Nullable
+        Consumer<@Nullable Database> taker; // callback waiting for the result
+
+        Course(long index) {
+            this.index = index;
+        }
+    }
+
+    private final MemberWorld world;
+    private @Nullable Course course;
+    /** Superseded reads that are still running. Their files cannot be reopened until they finish. */
+    private final List<Course> overtaken = new ArrayList<>();
+
+    private long reached; // databases up to this index are obsolete
+
+    EarlyReading(MemberWorld world) {
+        this.world = world;
+    }
+
+    /**
+     * Starts reading the fully received database of the snapshot at an index. Does nothing if one at least as new is
+     * already being read.
+     */
+    synchronized void begin(long index, Path file) {
+        if (index <= reached || (course != null && course.index >= index)) return;
+        drop();
+        Course begun = new Course(index);
+        course = begun;
+        world.offload().run(() -> run(begun, file));
+    }
+
+    private void run(Course begun, Path file) {
+        Database read = null;
+        try {
+            read = read(file);
+        } catch (IOException | RuntimeException unreadable) { // the install will hit the same error and report it
+            LOG.atInfo()
+                    .addKeyValue("path", file.toString())
+                    .addKeyValue("error", String.valueOf(unreadable.getMessage()))
+                    .log("failed to preload a received database");
+        }
+        Consumer<@Nullable Database> taker;
+        synchronized (this) {
+            begun.ended = true;
+            begun.read = read;
+            taker = begun.taker;
+            overtaken.remove(begun);
+            if (course == begun) return;
+        }
+        if (taker != null) {
+            taker.accept(read);
+        } else if (read != null) {
+            read.backend().close();
+        }
+    }
+
+    private @Nullable Database read(Path file) throws IOException {
+        if (!world.disk().exists(file)) return null; // already durable and renamed
+        Backend backend = BoltBackend.openReceived(world.disk(), file, world.backend(), world.clock());
+        boolean done = false;
+        try {
+            // after opening; if it was renamed first, the file is missing or a different one
+            Object fileKey = world.disk().fileKey(file);
+            Database read = new Database(
+                    fileKey,
+                    backend,
+                    StoredKeys.read(backend, world.readAhead(), world.limits().store()));
+            done = true;
+            return read;
+        } finally {
+            if (!done) backend.close();
+        }
+    }
+
+    /**
+     * Transfers ownership of a snapshot's pre-read database, passing null if it was not read.
+     *
+     * @param taker called once, on this thread or on the thread that is still reading
+     */
+    void take(long index, Consumer<@Nullable Database> taker) {
+        Database read = null;
+        synchronized (this) {
+            Course now = course;
+            if (now != null && now.index == index) {
+                course = null;
+                now.taker = taker;
+                if (!now.ended) return;
+                read = now.read;
+            }
+            for (Course old : overtaken) {
+                if (old.index != index || old.taker != null) continue;
+                old.taker = taker;
+                return;
+            }
+        }
+        taker.accept(read);
+    }
+
+    /**
+     * Records that entries up to this index are applied, and releases any pre-read database that this makes obsolete.
+     */
+    synchronized void reached(long index) {
+        reached = index;
+        if (course != null && course.index <= index) drop();
+    }
+
+    private void drop() {
+        Course old = course;
+        course = null;
+        if (old == null) return;
+        if (!old.ended) {
+            overtaken.add(old); // closed on completion unless claimed
+        } else if (old.read != null) {
+            old.read.backend().close();
+        }
+    }
+}

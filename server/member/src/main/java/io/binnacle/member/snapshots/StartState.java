@@ -1,0 +1,69 @@
+package io.binnacle.member.snapshots;
+
+import io.binnacle.api.raftpb.Entry;
+import io.binnacle.base.Bytes;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Membership;
+import io.binnacle.member.apply.SemVer;
+import io.binnacle.raft.ConfState;
+import io.binnacle.raft.EntryType;
+import io.binnacle.raft.confchange.ConfChange;
+import io.binnacle.raft.confchange.ConfChangeType;
+import io.binnacle.raft.confchange.MalformedChange;
+import io.binnacle.raft.confchange.MembershipChange;
+import io.binnacle.wal.MembershipDocument;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Derives the Raft configuration from the members stored in the database, as etcd 3.7 does. */
+public final class StartState {
+
+    private StartState() {}
+
+    /** The voters and learners among these members. */
+    public static ConfState confStateOf(Membership.State members) {
+        List<Long> voters = new ArrayList<>();
+        List<Long> learners = new ArrayList<>();
+        for (Member member : members.members()) (member.learner() ? learners : voters).add(member.id());
+        return ConfState.of(voters, learners);
+    }
+
+    /**
+     * The members added by these entries, committed or not. Provides peers for a member that joined but stopped before
+     * applying anything.
+     */
+    public static List<Member> named(List<Entry> entries) {
+        List<Member> named = new ArrayList<>();
+        for (Entry entry : entries) {
+            Member member = entry.type() == EntryType.CONF_CHANGE.number() ? addedBy(entry) : null;
+            if (member != null && !member.peerUrls().isEmpty()) named.add(member); // a promotion has no URLs
+        }
+        return named;
+    }
+
+    /** Returns null if the entry describes no member. Corruption is detected only if and when the entry is applied. */
+    private static @Nullable Member addedBy(Entry entry) {
+        try {
+            if (!(MembershipChange.of(EntryType.CONF_CHANGE, entry.data()) instanceof ConfChange change)) return null;
+            boolean adds = change.type() == ConfChangeType.ADD_NODE || change.type() == ConfChangeType.ADD_LEARNER_NODE;
+            return adds && change.context() != null ? Member.fromJson(change.context()) : null;
+        } catch (IOException | MalformedChange invalid) {
+            return null;
+        }
+    }
+
+    /** The snapshot file contents that an etcd 3.6 member expects. */
+    public static Bytes document(Membership.State cluster) {
+        List<MembershipDocument.Member> members = new ArrayList<>();
+        for (Member member : cluster.members()) {
+            members.add(new MembershipDocument.Member(
+                    member.id(), member.name(), member.peerUrls(), member.clientUrls(), member.learner()));
+        }
+        SemVer version = cluster.clusterVersion();
+        List<Long> removed = new ArrayList<>(cluster.removed());
+        removed.sort(Long::compareUnsigned);
+        return MembershipDocument.of(members, removed, version == null ? null : version.toString());
+    }
+}
