@@ -13,6 +13,7 @@ import io.binnacle.sim.check.Invariants;
 import io.binnacle.sim.check.KvHistory;
 import io.binnacle.sim.check.Loyalty;
 import io.binnacle.sim.check.Restraint;
+import io.binnacle.sim.check.StateCheck;
 import io.binnacle.sim.check.WireInvariants;
 import io.binnacle.sim.client.ClientKind;
 import io.binnacle.sim.client.Insistent;
@@ -73,6 +74,7 @@ final class Simulation implements Cluster, LifeWatcher {
     private final Faults faults;
     private final Invariants invariants = new Invariants();
     private final WireInvariants wire = new WireInvariants();
+    private final StateCheck states = new StateCheck();
     private final Loyalty loyalty = new Loyalty();
     private final Restraint restraint;
     private final AutopilotSettings autopilot;
@@ -442,6 +444,7 @@ final class Simulation implements Cluster, LifeWatcher {
     public void sent(Life life, Message message) {
         if (endToEnd) return;
         wire.sent(message);
+        states.sent(life, message);
         loyalty.sent(life, message, world.now());
     }
 
@@ -453,7 +456,10 @@ final class Simulation implements Cluster, LifeWatcher {
     @Override
     public void turned(Life life) {
         retention.look(life);
-        if (!endToEnd) restraint.look(life);
+        if (!endToEnd) {
+            restraint.look(life);
+            states.look(life);
+        }
         if (life.member().autopilot().count(Action.DISARM) > 0)
             workload.records().spaces().doubt();
         if (!invariants.look(life, !endToEnd)) return;

@@ -69,7 +69,7 @@ class RepairConditionsTest {
     }
 
     @Test
-    void aMajorityThatHasCondemnedSoundFilesServesOnThemAfterARestart() throws Exception {
+    void aMajorityThatHasCondemnedSoundFilesServesOnThemAgainByItself() throws Exception {
         List<Host> victims = cluster.others(script.leader());
         for (Host host : victims) {
             script.damaged.add(host);
@@ -77,13 +77,7 @@ class RepairConditionsTest {
             host.stop();
             script.start(host);
         }
-        script.run(MANY_ROUNDS);
         assertThat(victims).allMatch(Rotten::isFenced);
-
-        for (Host host : victims) {
-            host.stop();
-            script.start(host);
-        }
 
         script.until("both serve", () -> victims.stream().noneMatch(Rotten::isFenced));
         victims.forEach(cluster::assertKeys);

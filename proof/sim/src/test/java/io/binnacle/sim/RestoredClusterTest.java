@@ -3,39 +3,17 @@ package io.binnacle.sim;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.api.etcdserverpb.SnapshotResponse;
-import io.binnacle.base.Bytes;
-import io.binnacle.base.Check;
 import io.binnacle.base.Seed;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.Output;
-import io.binnacle.etcdutl.Etcdutl;
-import io.binnacle.io.Disk;
-import io.binnacle.io.DiskFile;
 import io.binnacle.io.sim.SimDisk;
-import io.binnacle.rpc.Metadata;
-import io.binnacle.rpc.Status;
 import io.binnacle.sim.world.Bounds;
-import io.binnacle.sim.world.ClientCall;
 import io.binnacle.sim.world.Host;
-import io.binnacle.sim.world.Replies;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,9 +41,10 @@ class RestoredClusterTest {
         SplittableRandom random = new SplittableRandom(seed + members + bump);
         Script old = new Script(seed, 3, 30);
         long acknowledged = fill(old, random);
-        Files.write(temp.resolve("saved"), saveWhileWriting(old));
+        Restores.saveWhileWriting(temp, old);
 
-        Script restored = new Script(seed, members, 30, Bounds.WIDE, host -> restore(temp, host, members, bump, "new"));
+        Script restored =
+                new Script(seed, members, 30, Bounds.WIDE, host -> Restores.restore(temp, host, members, bump, "new"));
         blackout(restored, random);
         long saved = all(restored, restored.leader(), 0).getHeader().getRevision() - bump;
         assertThat(saved).isGreaterThanOrEqualTo(acknowledged);
@@ -103,12 +82,12 @@ class RestoredClusterTest {
         for (Host host : script.hosts.subList(0, 2)) restoreInPlace(temp, script, host);
         script.put(script.leader(), "since", "v");
 
+        script.puts(script.leader(), "longer than the old log", 100);
         script.start(old);
         script.run(20 * SECOND);
         Host restarted = script.leader();
         restarted.kill(true);
         script.start(restarted);
-        script.puts(script.leader(), "longer than the old log", 100);
         script.run(20 * SECOND);
 
         assertThat(script.deaths).isEmpty();
@@ -140,7 +119,7 @@ class RestoredClusterTest {
     /** A cluster in mode full that has gone through some terms and writes since its snapshot. */
     private static Script savedAndSpoilt(Path temp) throws IOException {
         Script script = new Piloted(3).script;
-        Files.write(temp.resolve("saved"), saveWhileWriting(script));
+        Restores.saveWhileWriting(temp, script);
         script.hosts.forEach(script::lead);
         script.puts(script.leader(), "accident", 40);
         script.run(5 * SECOND);
@@ -152,7 +131,7 @@ class RestoredClusterTest {
         host.kill(false);
         host.replaceDisk();
         host.raisesAlarms(false); // as by default: etcd's checks would stop all writes on an old member's hash
-        restore(temp, host, script.hosts.size(), 0, script.token);
+        Restores.restore(temp, host, script.hosts.size(), 0, script.token);
         script.start(host);
     }
 
@@ -198,83 +177,5 @@ class RestoredClusterTest {
                 .setRevision(revision)
                 .build();
         return script.must(host, "KV/Range", range, RangeResponse.parser());
-    }
-
-    private static byte[] saveWhileWriting(Script script) {
-        Host host = script.leader();
-        Download download = new Download();
-        ClientCall call = host.call(
-                script.link(2, host), "/etcdserverpb.Maintenance/Snapshot", Metadata.EMPTY, 10 * SECOND, download);
-        Check.present(call).send(Bytes.EMPTY);
-        while (download.end == null) script.put(host, "meanwhile", "v");
-        assertThat(download.end.ok()).as("%s", download.end).isTrue();
-        return download.bytes.toByteArray();
-    }
-
-    private static final class Download implements Replies {
-        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-
-        @Nullable
-        Status end;
-
-        @Override
-        public long message(Bytes message) {
-            try {
-                bytes.writeBytes(SnapshotResponse.parseFrom(message.asByteBuffer())
-                        .getBlob()
-                        .toByteArray());
-            } catch (InvalidProtocolBufferException malformed) {
-                throw new AssertionError(malformed);
-            }
-            return SECOND / 20;
-        }
-
-        @Override
-        public void ended(Status status) {
-            end = status;
-        }
-    }
-
-    private static void restore(Path temp, Host host, int members, long bump, String token) throws IOException {
-        List<String> cluster = new ArrayList<>();
-        for (int number = 1; number <= members; number++) cluster.add("m" + number + "=" + Setups.peerUrl(number));
-        String name = "m" + host.number();
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
-        Output output = new Output(said);
-        int exit = Etcdutl.run(
-                List.of(
-                        "snapshot",
-                        "restore",
-                        "saved",
-                        "--name=" + name,
-                        "--data-dir=" + name,
-                        "--initial-cluster-token=" + token,
-                        "--initial-cluster=" + String.join(",", cluster),
-                        "--initial-advertise-peer-urls=" + Setups.peerUrl(host.number()),
-                        "--bump-revision=" + bump,
-                        "--mark-compacted=" + (bump > 0)),
-                new Console(Map.of(), temp, InputStream.nullInputStream(), output, output, false));
-        assertThat(exit).as("%s", said).isZero();
-        copy(temp.resolve(name), host.disk(), Path.of("/d/data"));
-    }
-
-    private static void copy(Path from, SimDisk disk, Path to) throws IOException {
-        if (Files.isDirectory(from)) {
-            disk.createDirectories(to);
-            try (Stream<Path> children = Files.list(from)) {
-                for (Path child : children.sorted().toList()) copy(child, disk, to.resolve(child.getFileName()));
-            }
-        } else {
-            try (InputStream in = Files.newInputStream(from);
-                    DiskFile file = disk.open(to, Disk.Open.CREATE_NEW)) {
-                // all but the beginning of a new log segment is preallocated zeros
-                file.write(
-                        0,
-                        ByteBuffer.wrap(to.toString().endsWith(".wal") ? in.readNBytes(1 << 16) : in.readAllBytes()));
-                file.allocate(Files.size(from));
-                file.sync();
-            }
-        }
-        disk.syncDirectory(Check.present(to.getParent()));
     }
 }

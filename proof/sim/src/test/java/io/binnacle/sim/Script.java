@@ -21,6 +21,7 @@ import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.sim.check.Invariants;
 import io.binnacle.sim.check.Loyalty;
+import io.binnacle.sim.check.StateCheck;
 import io.binnacle.sim.check.WireInvariants;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Bounds;
@@ -79,6 +80,7 @@ final class Script implements LifeWatcher {
     private final Links links;
     private final Invariants invariants = new Invariants();
     private final WireInvariants wire = new WireInvariants();
+    private final StateCheck states = new StateCheck();
     private final Loyalty loyalty = new Loyalty();
     private final long snapshotCount;
     private boolean forked;
@@ -376,6 +378,7 @@ final class Script implements LifeWatcher {
 
     @Override
     public void sent(Life life, io.binnacle.raft.Message message) {
+        states.sent(life, message);
         if (forked) return;
         wire.sent(message);
         loyalty.sent(life, message, world.now());
@@ -388,6 +391,7 @@ final class Script implements LifeWatcher {
 
     @Override
     public void turned(Life life) {
+        states.look(life);
         if (!damaged.contains(life.host())) invariants.look(life, true);
     }
 

@@ -3,6 +3,8 @@ package io.binnacle.sim;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
+import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.base.Seed;
@@ -112,6 +114,46 @@ class SlowDiskTest {
 
         assertThat(actions(leader)).containsExactly("hand-over");
         assertThat(script.ask(leader, "KV/Put", put("v"), PutResponse.parser())).isInstanceOf(Rpc.Answered.class);
+    }
+
+    @Test
+    void aLeaderDoesNotHandOverForAStallThatHasEnded() {
+        script.hosts.forEach(host -> delay(host, LOG, 5 * SECOND));
+        write(leader, SECOND);
+        script.hosts.forEach(host -> host.disk().faults(_ -> null));
+
+        script.run(10 * SECOND);
+
+        assertThat(actions(leader)).doesNotContain("hand-over");
+    }
+
+    @Test
+    void aLeaseKeepsItsTimeThroughAHandOverFromASlowDisk() {
+        leaseKeepsItsTime(() -> slow(leader, SLOW));
+    }
+
+    @Test
+    void aLeaseKeepsItsTimeThroughAHandOverInAStall() {
+        leaseKeepsItsTime(() -> delay(leader, DATABASE, 10 * SECOND));
+    }
+
+    private void leaseKeepsItsTime(Runnable trouble) {
+        LeaseGrantRequest grant =
+                LeaseGrantRequest.newBuilder().setID(7).setTTL(60).build();
+        script.must(leader, "Lease/LeaseGrant", grant, LeaseGrantResponse.parser());
+        script.put(leader, "leased", "v", 7);
+        script.run(40 * SECOND);
+
+        trouble.run();
+        write(follower, 6 * SECOND);
+
+        assertThat(script.leader()).isNotEqualTo(leader);
+        script.run(13 * SECOND);
+        assertThat(script.get(follower, "leased").getCount()).isOne();
+        script.run(11 * SECOND);
+        assertThat(script.get(follower, "leased").getCount())
+                .as("keys of the expired lease")
+                .isZero();
     }
 
     private void restartLeader(Mode mode) throws Exception {

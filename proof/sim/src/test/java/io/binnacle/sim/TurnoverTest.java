@@ -202,12 +202,12 @@ class TurnoverTest {
     }
 
     @Test
-    void aPetitionNeedsTheClustersIdAndAGoodAddress() {
+    void aRequestNeedsTheClustersIdAndAGoodAddress() {
         Metadata headers = PeerGuard.headers(clusterId());
         String bad = "{\"petition\":\"move\",\"peerURLs\":[\"nowhere\"]}";
 
         assertThat(post(Metadata.EMPTY, bad)).startsWith("412");
-        assertThat(post(headers, bad)).startsWith("400 invalid petition: invalid peerURLs");
+        assertThat(post(headers, bad)).startsWith("400 invalid request: invalid peerURLs");
         assertThat(post(headers, "{")).startsWith("400");
         assertThat(post(headers, " ".repeat(1 << 20))).startsWith("413");
     }

@@ -2,6 +2,7 @@ package io.binnacle.etcd;
 
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.http.PlainAnswers;
+import io.binnacle.etcd.metrics.AutopilotSeries;
 import io.binnacle.etcd.net.ClientListeners;
 import io.binnacle.etcd.net.HostShares;
 import io.binnacle.etcd.net.TlsSide;
@@ -40,6 +41,12 @@ record RejoinPorts(ServerConfig config, RpcLoops loops, HostShares shares, TlsSi
     }
 
     private static void answer(HttpExchange exchange, Rejoin rejoin) {
+        if (exchange.path().equals("/metrics")) {
+            StringBuilder page = new StringBuilder();
+            AutopilotSeries.waiting(page, rejoin.waitsFor());
+            PlainAnswers.text(exchange, 200, page.toString());
+            return;
+        }
         boolean liveness = exchange.path().startsWith("/livez")
                 || (exchange.path().equals("/health")
                         && String.valueOf(exchange.query()).contains("serializable=true"));

@@ -86,6 +86,10 @@ final class FollowerRole {
         core.outbox.sendAfterAppend(Message.rejectedAppend(m.from(), core.id, core.term(), m.index(), hint, hintTerm));
     }
 
+    boolean disownsLeader() {
+        return divergedTerm == core.term();
+    }
+
     /** Compares the last committed entry that the append names. Logs that agree there agree before it, too. */
     private boolean contradictsCommitted(Message m) {
         int committed = (int) Math.min(m.entries().size(), core.log.committed() - m.index());

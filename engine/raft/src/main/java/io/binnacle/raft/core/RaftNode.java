@@ -45,6 +45,7 @@ public final class RaftNode {
     public static final long NO_MATCH = -1;
 
     private final Core core;
+    private final FollowerRole follower;
     private final Replication replication;
     private final Memberships memberships;
     private final LeaderRole leaderRole;
@@ -75,7 +76,7 @@ public final class RaftNode {
         memberships = new Memberships(core, replication, reads);
         Elections elections = new Elections(core, replication);
         leaderRole = new LeaderRole(core, replication, reads);
-        FollowerRole follower = new FollowerRole(core, elections, memberships);
+        this.follower = new FollowerRole(core, elections, memberships);
         CandidateRole candidate = new CandidateRole(core, elections, follower);
         stepper = new Stepper(core, elections, leaderRole, candidate, follower);
 
@@ -337,6 +338,11 @@ public final class RaftNode {
      */
     public boolean handsOver() {
         return core.isLeader() && core.transferee() != NodeId.NONE;
+    }
+
+    /** Whether this member ignores the leader of its term, because that lacks entries which are committed here. */
+    public boolean disownsLeader() {
+        return follower.disownsLeader();
     }
 
     /** The last entry that is both applied and known to be in the storage. */

@@ -23,9 +23,7 @@ final class Cures {
     static List<String> reclaim(ClusterStatus status) {
         long revision = Long.MAX_VALUE;
         for (MemberStatus member : status.members()) {
-            long own = member.vitals() != null
-                    ? member.vitals().revision()
-                    : member.sample() != null ? member.sample().revision() : 0;
+            long own = member.sample() == null ? 0 : member.sample().revision();
             if (own > 0 && member.state() == State.HEALTHY) revision = Math.min(revision, own);
         }
         return List.of(

@@ -156,6 +156,16 @@ final class Prognosis {
                     "etcdctl endpoint hashkv --cluster",
                     "binnacle member replace NAME");
         }
+        if (vitals.damagedCopyBytes() > 0) {
+            add(
+                    NOTE,
+                    "damage",
+                    member.label()
+                            + " has repaired itself: check its memory and its disk. It keeps the old database of "
+                            + HumanBytes.format(vitals.damagedCopyBytes())
+                            + ", with all secrets of that day, until you delete it on its host",
+                    "rm DIRECTORY/member/snap/db.damaged");
+        }
         if (vitals.descriptorsPercent() >= DESCRIPTORS_PERCENT_FULL) {
             add(
                     DEGRADED,

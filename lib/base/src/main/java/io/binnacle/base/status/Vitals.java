@@ -8,6 +8,7 @@ import java.util.Set;
  * What only a member's metrics tell.
  *
  * @param time when they were read, by the observer's clock
+ * @param damagedCopyBytes the size of the old database that a repair has kept; 0 for none
  * @param logSyncs since the member started
  * @param damaged whether it knows that its database is damaged
  * @param hashMismatch whether its last comparison of hashes found a difference that no member will mend
@@ -17,7 +18,7 @@ import java.util.Set;
  */
 public record Vitals(
         Instant time,
-        long revision,
+        long damagedCopyBytes,
         Timing logSyncs,
         boolean diskStalled,
         boolean damaged,

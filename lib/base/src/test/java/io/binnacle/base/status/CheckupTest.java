@@ -30,6 +30,7 @@ class CheckupTest {
         Instant time = NOW;
         Vitals.Timing syncs = new Vitals.Timing(1000, 1);
         boolean stalled;
+        long keptBytes;
         Set<Long> peers = Set.of();
 
         @Nullable
@@ -41,9 +42,19 @@ class CheckupTest {
 
         MemberStatus status() {
             boolean silent = state == State.UNREACHABLE;
-            Sample sample = new Sample(Server.ETCD, version, true, 1, 9, 9, fileBytes, inUseBytes, 1000 * MB)
-                    .with(space == null ? null : new AutopilotStatus("self", Duration.ZERO, List.of(), space));
-            Vitals vitals = new Vitals(time, 70 + id, syncs, stalled, false, false, 1, peers, List.of());
+            Sample sample = new Sample(
+                    Server.ETCD,
+                    version,
+                    true,
+                    1,
+                    9,
+                    9,
+                    fileBytes,
+                    inUseBytes,
+                    1000 * MB,
+                    70 + id,
+                    space == null ? null : new AutopilotStatus("self", Duration.ZERO, List.of(), space));
+            Vitals vitals = new Vitals(time, keptBytes, syncs, stalled, false, false, 1, peers, List.of());
             return new MemberStatus(
                     id,
                     "m" + id,
@@ -180,5 +191,12 @@ class CheckupTest {
                         "DEGRADED backup [etcdctl snapshot save FILE]",
                         "HEALTHY fragmentation [etcdctl --endpoints=h1:1 defrag]",
                         "HEALTHY version [binnacle check takeover]");
+    }
+
+    @Test
+    void theFileThatARepairHasKeptIsWorthANote() {
+        m2.keptBytes = MB;
+
+        assertThat(findings()).containsExactly("HEALTHY damage [rm DIRECTORY/member/snap/db.damaged]");
     }
 }

@@ -59,6 +59,9 @@ final class Probe implements AutoCloseable {
     private @Nullable MemberListResponse list;
     private boolean committed;
     private boolean mute;
+    /** A process that asks to rejoin tells this, though it has no id. */
+    private String waitsFor = "";
+
     private @Nullable RpcFailure failure;
 
     /** Prepares for one endpoint, without connecting. */
@@ -105,9 +108,7 @@ final class Probe implements AutoCloseable {
     /** A member that waits, is damaged or has a stalled disk may take no gRPC, but still serves its metrics. */
     private void readMetricsOfShedding(long nanos) throws InterruptedException {
         readMetrics(nanos);
-        if (scrape != null
-                && !scrape.vitals().shedsClients()
-                && scrape.waitsFor().isEmpty()) scrape = null;
+        if (scrape != null && !scrape.vitals().shedsClients() && waitsFor.isEmpty()) scrape = null;
     }
 
     /**
@@ -141,8 +142,9 @@ final class Probe implements AutoCloseable {
 
     private void readMetrics(long nanos) throws InterruptedException {
         try {
-            Scrape read = Scrape.of(HttpPage.get(transport, "/metrics", nanos));
-            if (read != null && (scrape == null || read.memberId() == scrape.memberId())) scrape = read;
+            Scrape read = Scrape.parse(HttpPage.get(transport, "/metrics", nanos));
+            waitsFor = read.waitsFor();
+            if (read.memberId() != 0 && (scrape == null || read.memberId() == scrape.memberId())) scrape = read;
         } catch (IOException unserved) {
             return; // a member may serve HTTP on another port; the API tells most of it
         }
@@ -246,7 +248,7 @@ final class Probe implements AutoCloseable {
     /** Why it told no more, and what to try; empty if it told all. */
     String error() {
         if (failure == null) return "";
-        if (scrape != null && !scrape.waitsFor().isEmpty()) return scrape.waitsFor();
+        if (!waitsFor.isEmpty()) return waitsFor;
         Matcher dial = DIAL_ERROR.matcher(failure.description());
         if (dial.matches()) return dial.group(1) + "; " + failure.hint();
         if (failure.code() == Code.DEADLINE_EXCEEDED) return TIMED_OUT;

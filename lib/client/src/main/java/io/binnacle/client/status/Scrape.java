@@ -81,14 +81,16 @@ public final class Scrape {
                 gauge("etcd_server_proposals_applied_total"),
                 gauge("etcd_mvcc_db_total_size_in_bytes"),
                 gauge("etcd_mvcc_db_total_size_in_use_in_bytes"),
-                Math.max(0, gauge("etcd_server_quota_backend_bytes")));
+                Math.max(0, gauge("etcd_server_quota_backend_bytes")),
+                gauge("etcd_debugging_mvcc_current_revision"),
+                null);
     }
 
     Vitals vitals() {
         long descriptors = gauge("process_max_fds");
         return new Vitals(
                 read,
-                gauge("etcd_debugging_mvcc_current_revision"),
+                gauge("binnacle_damaged_copy_bytes"),
                 new Vitals.Timing(gauge(LOG_SYNCS + "_count"), sum(LOG_SYNCS + "_sum")),
                 gauge("binnacle_disk_stalled") == 1,
                 gauge("binnacle_damaged") == 1,

@@ -21,11 +21,9 @@ public final class StatusJson {
 
     private StatusJson() {}
 
-    /** One object. */
-    public static String of(ClusterStatus status) {
-        return begin(status, status.verdict(), status.findings(), null)
-                .close('}')
-                .toString();
+    /** One object, with these findings. */
+    public static String of(ClusterStatus status, List<Finding> findings) {
+        return begin(status, status.verdict(), findings, null).close('}').toString();
     }
 
     /** The object of its status, with the checkup's verdict, these findings and some more fields. */

@@ -44,7 +44,7 @@ final class DataMishaps {
         if (random.nextInt(3) == 0) site.token = "token" + random.nextInt();
     }
 
-    /** Puts some or all hosts back on images of different ages. The newest data starts first. */
+    /** Puts some or all hosts back on images of different ages. If they are a majority, the newest starts first. */
     static void rollBack(Site site, List<Host> order, SplittableRandom random) throws IOException, Site.Failed {
         List<Host> victims = order.subList(0, Math.min(order.size(), random.nextInt(1, 5)));
         boolean ofDisks = random.nextInt(4) > 0;
@@ -55,10 +55,10 @@ final class DataMishaps {
             host.takeImage(ofDisks);
             site.write(order.getLast(), NOTICED_SECONDS);
         }
-        if (victims.size() > 1) site.owed.retainAll(kept);
+        if (victims.size() == order.size()) site.owed.retainAll(kept);
         order.forEach(Host::kill);
         for (Host host : victims) host.revertToImage();
-        for (Host host : order.reversed()) {
+        for (Host host : victims.size() == 1 ? order : order.reversed()) {
             host.start();
             site.during(3, () -> {});
         }

@@ -102,22 +102,19 @@ final class Site implements AutoCloseable {
         List<String> line =
                 new ArrayList<>(List.of(tools.ctl(), "--endpoints=" + at.address(), "--command-timeout=20s"));
         line.addAll(List.of(words));
-        boolean done = within(SERVE_MAX, () -> {
+        await("etcdctl " + words[0], () -> {
             if (ToolRun.of(line).exit() == 0) return true;
             Waiting.pause(Duration.ofSeconds(1));
             return false;
         });
-        observe("etcdctl " + words[0], done);
     }
 
     /** Waits for a leader among these hosts. */
     Host leader(List<Host> among) throws Failed {
         List<Host> found = new ArrayList<>();
-        observe(
+        await(
                 "somebody leads",
-                within(
-                        SERVE_MAX,
-                        () -> found.addAll(among.stream().filter(Host::leads).toList())));
+                () -> found.addAll(among.stream().filter(Host::leads).toList()));
         return found.getFirst();
     }
 
@@ -174,6 +171,13 @@ final class Site implements AutoCloseable {
                 lost.size(),
                 Duration.ofNanos(observedNanos - began),
                 started ? SLACK_AFTER_START : SLACK));
+    }
+
+    /** Records how long it takes for a claim to hold. */
+    private void await(String claim, BooleanSupplier holds) throws Failed {
+        long began = System.nanoTime();
+        boolean held = within(SERVE_MAX, holds);
+        record(new Observation(claim, held ? "" : "no", 0, Duration.ofNanos(System.nanoTime() - began), SLACK));
     }
 
     /** Records whether a claim holds. */

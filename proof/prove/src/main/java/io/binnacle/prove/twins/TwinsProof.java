@@ -28,6 +28,7 @@ public record TwinsProof(ServerCommand server, RealEtcd etcd, Path directory, lo
         }
         System.out.println(
                 "seed " + seed + " " + script() + ": " + server.name() + " " + end(ours) + "; etcd " + end(theirs));
+        if (!theirs.getFirst().isGood()) return Optional.of("etcd did not even start: " + theirs.getFirst());
         return IntStream.range(0, ours.size())
                 .mapToObj(at -> ours.get(at).breach(theirs.stream().skip(at).findFirst()))
                 .flatMap(Optional::stream)

@@ -340,9 +340,11 @@ public final class PeerNet {
             }
             world.at(due, () -> {
                 Port receiver = port(to);
-                if (receiver == null || way.cut) return;
+                if (receiver == null
+                        || way.cut
+                        || receiver.life().member().clusterId() != life.member().clusterId()) return;
                 if (receiver.inbox().removed(self)) {
-                    if (!life.ended()) inbox.refusedAsRemoved();
+                    if (!life.ended()) inbox.refusedAsRemoved(to);
                     return;
                 }
                 world.trace().event(world.now(), 100, bytes.hashCode(), to);

@@ -89,7 +89,7 @@ final class HealthHttp {
 
     /** A full prefix leaves the member healthy, or load balancers would take all other keys out of service too. */
     private String refusals() {
-        return member.autopilot().status().space().prefixes().stream()
+        return member.autopilot().space().prefixes().stream()
                 .filter(Space.Prefix::refused)
                 .map(prefix -> "PREFIX FULL:" + prefix.name())
                 .collect(Collectors.joining(", "));

@@ -5,13 +5,12 @@ import io.binnacle.base.status.Space.Prefix;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.autopilot.Autopilot;
-import io.binnacle.member.health.Health;
 import io.binnacle.member.wiring.WiredMember;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
 /** Metrics for what the autopilot may do, has done and sees. */
-final class AutopilotSeries {
+public final class AutopilotSeries {
 
     private static final String WAITING = "binnacle_waiting";
     private static final String ACTIONS = "binnacle_autopilot_actions_total";
@@ -19,7 +18,17 @@ final class AutopilotSeries {
     private AutopilotSeries() {}
 
     static void health(Series series, WiredMember wired) {
-        waiting(series, wired.member().health());
+        series.family(out -> waiting(out, wired.member().health().waitsFor()));
+        series.read(
+                "binnacle_hash_compared_timestamp_seconds",
+                "gauge",
+                "When a comparison of the members' keys last came to a result. 0 if none has since the start.",
+                () -> wired.repair().comparedMillis() / 1e3);
+        series.read(
+                "binnacle_damaged_copy_bytes",
+                "gauge",
+                "The size of the damaged database that a repair has kept. 0 if there is none.",
+                wired.repair()::keptBytes);
         series.read(
                 "binnacle_damaged",
                 "gauge",
@@ -32,13 +41,11 @@ final class AutopilotSeries {
                 () -> wired.repair().seesMismatch() ? 1 : 0);
     }
 
-    private static void waiting(Series series, Health health) {
-        series.family(out -> {
-            String reason = health.waitsFor();
-            if (reason.isEmpty()) return;
-            Series.head(out, WAITING, "gauge", "1 while the member is held back at its start, with the reason.");
-            Series.line(out, WAITING, "reason=\"" + Series.escaped(reason) + "\"", 1);
-        });
+    /** Writes what holds a member back, unless that is empty. */
+    public static void waiting(StringBuilder out, String reason) {
+        if (reason.isEmpty()) return;
+        Series.head(out, WAITING, "gauge", "1 while the member is held back at its start, with the reason.");
+        Series.line(out, WAITING, "reason=\"" + Series.escaped(reason) + "\"", 1);
     }
 
     static void add(Series series, Autopilot autopilot, MemberCounts counts) {
@@ -63,7 +70,7 @@ final class AutopilotSeries {
                 "counter",
                 "Writes that were refused because of their prefix.",
                 counts.prefixRefusals::sum);
-        series.family(out -> prefixes(out, autopilot.status().space().prefixes()));
+        series.family(out -> prefixes(out, autopilot.space().prefixes()));
     }
 
     private static void prefixes(StringBuilder out, List<Prefix> all) {

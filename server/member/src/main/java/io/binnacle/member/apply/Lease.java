@@ -18,6 +18,9 @@ public final class Lease {
 
     private final long id;
     private final long ttlSeconds;
+    /** An entry by which it was granted. An earlier lease may have had its id. */
+    private final long knownAtIndex;
+
     private final ConcurrentSkipListSet<Bytes> keys = new ConcurrentSkipListSet<>();
     /** The remaining TTL at the last checkpoint; 0 means the full TTL. */
     private volatile long checkpointedSeconds;
@@ -28,8 +31,10 @@ public final class Lease {
     // guarded by keys; null if empty, since there may be many leases
     private @Nullable Set<Runnable> endListeners;
     private boolean ended; // guarded by keys
+    private boolean renewed; // under this leader; guarded by keys
 
-    Lease(long id, long ttlSeconds, long checkpointedSeconds) {
+    Lease(long id, long ttlSeconds, long checkpointedSeconds, long knownAtIndex) {
+        this.knownAtIndex = knownAtIndex;
         this.id = id;
         this.ttlSeconds = ttlSeconds;
         this.checkpointedSeconds = checkpointedSeconds;
@@ -108,6 +113,32 @@ public final class Lease {
 
     void expiryNanos(long expiryNanos) {
         this.expiryNanos = expiryNanos;
+    }
+
+    void renew(long untilNanos) {
+        synchronized (keys) {
+            renewed = true;
+            expiryNanos = untilNanos;
+        }
+    }
+
+    /** Stops its clock, and returns when it would have expired. */
+    long suspend() {
+        synchronized (keys) {
+            long before = expiryNanos;
+            renewed = false;
+            expiryNanos = NEVER;
+            return before;
+        }
+    }
+
+    /** Lets it expire sooner, unless it was granted after this entry or has been renewed. Returns whether it did. */
+    boolean shorten(long untilNanos, long index) {
+        synchronized (keys) {
+            if (renewed || knownAtIndex > index || untilNanos >= expiryNanos) return false;
+            expiryNanos = untilNanos;
+            return true;
+        }
     }
 
     void checkpointedSeconds(long seconds) {

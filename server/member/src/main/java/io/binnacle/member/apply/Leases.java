@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,21 @@ public final class Leases implements LeaseBook {
             new TreeSet<>(Comparator.comparingLong(Lease::dueNanos).thenComparingLong(Lease::id));
 
     private volatile boolean primary;
+    /** The term in which this member has begun a hand-over by itself; 0 for none. Core thread only. */
+    private long handOverTerm;
+
+    private @Nullable Handover handover;
+
+    /**
+     * What was left of the leases when this member stopped leading.
+     *
+     * @param index the last entry that it had applied
+     * @param times pairs of an id and its remaining nanoseconds
+     */
+    public record Handover(long term, long index, Bytes times) {
+        /** The length of one pair. */
+        public static final int PAIR_BYTES = 2 * Long.BYTES;
+    }
 
     private Leases(Backend backend, long ttlSecondsMin, MemberCounts counts) {
         this.backend = backend;
@@ -68,7 +84,8 @@ public final class Leases implements LeaseBook {
             io.binnacle.api.leasepb.Lease stored =
                     Stored.parse("lease", key, value, io.binnacle.api.leasepb.Lease.parser());
             long ttl = Math.max(stored.getTTL(), ttlSecondsMin);
-            leases.byId.put(stored.getID(), new Lease(stored.getID(), ttl, stored.getRemainingTTL()));
+            leases.byId.put(
+                    stored.getID(), new Lease(stored.getID(), ttl, stored.getRemainingTTL(), backend.appliedIndex()));
         });
         return leases;
     }
@@ -87,7 +104,7 @@ public final class Leases implements LeaseBook {
         if (id == 0) return new Grant.Denied(Refusal.LEASE_NOT_FOUND);
         if (ttlSeconds > TTL_SECONDS_MAX) return new Grant.Denied(Refusal.LEASE_TTL_TOO_LARGE);
         if (byId.containsKey(id)) return new Grant.Denied(Refusal.LEASE_EXISTS);
-        Lease lease = new Lease(id, Math.max(ttlSeconds, ttlSecondsMin), 0);
+        Lease lease = new Lease(id, Math.max(ttlSeconds, ttlSecondsMin), 0, backend.appliedIndex() + 1);
         byId.put(id, lease);
         store(lease, 0);
         counts.leasesGranted.increment();
@@ -156,11 +173,55 @@ public final class Leases implements LeaseBook {
 
     /** Stops lease expiry when this member loses leadership. */
     public void demote() {
+        stop((lease, expiryNanos) -> {});
+    }
+
+    /** Like {@link #demote()}, but keeps the remaining times if the member has ended this term by itself. */
+    public void demote(long term, long nowNanos) {
+        if (term != handOverTerm) {
+            demote();
+            return;
+        }
+        ByteBuffer times = ByteBuffer.allocate(byId.size() * Handover.PAIR_BYTES);
+        stop((lease, expiryNanos) -> times.putLong(lease.id()).putLong(expiryNanos - nowNanos));
+        handover = new Handover(term, backend.appliedIndex(), Bytes.of(times.array()));
+    }
+
+    private void stop(ObjLongConsumer<Lease> expiries) {
         primary = false;
         due.clear();
         for (Lease lease : byId.values()) {
-            lease.expiryNanos(Lease.NEVER);
+            expiries.accept(lease, lease.suspend());
             lease.release();
+        }
+    }
+
+    /** Records that the member is ending this term by itself, where etcd would go on leading. Core thread only. */
+    public void expectHandover(long term) {
+        handOverTerm = term;
+    }
+
+    /** The times that wait to be passed on, once; otherwise null. Core thread only. */
+    public @Nullable Handover takeHandover() {
+        Handover taken = handover;
+        handover = null;
+        return taken;
+    }
+
+    /**
+     * Lets the leases go on where the previous leader has left them, but none for longer than {@link #promote} allows.
+     * Apply agent only.
+     *
+     * @param fromNanos when the remaining times begin to count
+     */
+    public void resume(Handover previous, long fromNanos) {
+        ByteBuffer times = previous.times().asByteBuffer();
+        while (primary && times.remaining() >= Handover.PAIR_BYTES) {
+            Lease lease = byId.get(times.getLong());
+            long expiryNanos = after(fromNanos, Math.max(0, times.getLong()));
+            if (lease == null || !lease.shorten(expiryNanos, previous.index())) continue;
+            due.remove(lease);
+            enqueue(lease, expiryNanos);
         }
     }
 
@@ -199,7 +260,8 @@ public final class Leases implements LeaseBook {
         Lease lease = byId.get(id);
         if (lease == null) return new Renewal.Unknown();
         if (lease.remainingNanos(nowNanos) <= 0) return new Renewal.Expired(lease);
-        lease.expiryNanos(after(nowNanos, TimeUnit.SECONDS.toNanos(lease.ttlSeconds())));
+        lease.renew(after(nowNanos, TimeUnit.SECONDS.toNanos(lease.ttlSeconds())));
+        if (!primary) return new Renewal.NotPrimary(); // a hand-over may have passed on the earlier time
         if (lease.checkpointedSeconds() > 0) return new Renewal.Checkpointed();
         counts.leasesRenewed.increment();
         return new Renewal.Renewed(lease.ttlSeconds());

@@ -82,6 +82,11 @@ public final class Autopilot {
         space = now;
     }
 
+    /** What was last reported of the store's contents. */
+    public Space space() {
+        return space;
+    }
+
     /** All that an operator may want to see. */
     public AutopilotStatus status() {
         return new AutopilotStatus(

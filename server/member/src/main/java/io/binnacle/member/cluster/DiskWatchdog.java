@@ -21,7 +21,7 @@ public final class DiskWatchdog implements Agent {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskWatchdog.class);
 
-    private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final LocalMember member;
     private final WatchedDisk disk;

@@ -12,6 +12,10 @@ public final class StepDown extends Duty {
     /** Once in a stall, or members whose disks all stall would pass leadership around for ever. */
     private boolean triedInStall;
 
+    private long diskWaitNanos;
+    /** Whether the core has missed looks of the watchdog. Then it was the one that waited, and the stall is over. */
+    private boolean hasWaited;
+
     /** Tries at most once in two election timeouts. */
     public StepDown(LocalMember member) {
         super("step-down", member, 2 * member.setup().timing().electionNanos());
@@ -20,6 +24,9 @@ public final class StepDown extends Duty {
 
     @Override
     protected void turn() {
+        long now = member.health().diskWaitNanos();
+        if (now != diskWaitNanos) hasWaited = now - diskWaitNanos > DiskWatchdog.PERIOD_NANOS;
+        diskWaitNanos = now;
         if (!member.health().isDiskStalled()) triedInStall = false;
     }
 
@@ -27,7 +34,10 @@ public final class StepDown extends Duty {
     protected boolean isNeeded() {
         if (!member.raft().leadership().local()) return false;
         return member.health().isSuspect()
-                || (!member.health().state().mayLead() && !triedInStall && DiskWatchdog.isDispensable(member));
+                || (!member.health().state().mayLead()
+                        && !triedInStall
+                        && !hasWaited
+                        && DiskWatchdog.isDispensable(member));
     }
 
     @Override
@@ -42,6 +52,7 @@ public final class StepDown extends Duty {
             triedInStall = true;
             member.counts().slowDiskTransfers.increment();
         }
+        member.published().leases().expectHandover(term());
         member.raft().transferLeadership(heir, term());
     }
 }

@@ -30,6 +30,16 @@ public final class Admission {
         /** Whether to take a message from this member now. */
         boolean admits(long sender);
 
+        /** Whether to take what this member forwards. That can do harm only if it has another history. */
+        default boolean admitsProposals(long sender) {
+            return true;
+        }
+
+        /** Whether to stop because this member says that it was removed. It will say so again. */
+        default boolean believesRemoval(long sender) {
+            return true;
+        }
+
         /**
          * Stops the member by throwing: a leader holds its acknowledgement of entries that its log lacks.
          *
@@ -119,6 +129,11 @@ public final class Admission {
         return raft.isSoleVoter();
     }
 
+    /** Whether the leader lacks entries that are committed here, so that this member cannot follow it. */
+    public boolean disownsLeader() {
+        return raft.disownsLeader();
+    }
+
     /** The next caller, or null. */
     public @Nullable Caller nextCaller() {
         return inbox.nextCaller();
@@ -139,16 +154,24 @@ public final class Admission {
             return;
         }
         if (message.type() == MessageType.TIMEOUT_NOW && !mayCampaign()) return;
-        if (message.type() == MessageType.VOTE || message.type() == MessageType.PRE_VOTE) {
+        if (asksForVote(message)) {
             if (!health.state().mayVote(new LogEnd(message.logTerm(), message.index()))) return;
             if (!mayCampaign()) raft.forgetLeader(); // without ticks, it would wait for a dead leader for ever
         }
         if (raft.step(message) == StepResult.LOG_LOST) policy.get().logLost(message.from(), message.commit());
     }
 
+    boolean admitsProposal(Message forwarded) {
+        return policy.get().admitsProposals(forwarded.from());
+    }
+
     /** Nobody joins a sole voter's cluster without its consent, so a sender that it does not know is no member. */
     private boolean isUsurper(long sender) {
         return raft.role() == Role.LEADER && raft.match(sender) == RaftNode.NO_MATCH && raft.isSoleVoter();
+    }
+
+    private static boolean asksForVote(Message message) {
+        return message.type() == MessageType.VOTE || message.type() == MessageType.PRE_VOTE;
     }
 
     private boolean mayCampaign() {
@@ -157,6 +180,8 @@ public final class Admission {
 
     /** Advances the core's clock. A member that may not campaign has no use for it. */
     void tick() {
+        // A leader repeats itself. Its old message must not pass once another process answers under its id.
+        held.values().removeIf(message -> !asksForVote(message));
         if (mayCampaign()) raft.tick();
     }
 

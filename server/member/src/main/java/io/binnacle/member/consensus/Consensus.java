@@ -119,7 +119,7 @@ final class Consensus implements Agent {
         this.log = log;
         this.handoff = handoff;
         this.appends = new PendingAppends(handoff.writer(), limits);
-        this.slowLeader = new SlowLeader(raft, clock, setup.timing(), ends.counts(), autopilot);
+        this.slowLeader = new SlowLeader(raft, clock, setup.timing(), ends.counts(), autopilot, apply::published);
         this.apply = apply;
         this.pending = pending;
         this.proposals = new ProposalQueue(raft, pending, transport, clock, setup.timing(), ends);
@@ -410,7 +410,7 @@ final class Consensus implements Agent {
         while (proposed < PROPOSALS_PER_TURN && proposals.taken()) {
             Message next = fromPeers.nextProposal();
             if (next == null) break;
-            proposals.forwarded(next);
+            if (admission.admitsProposal(next)) proposals.forwarded(next);
             proposed++;
         }
         return work + proposed;

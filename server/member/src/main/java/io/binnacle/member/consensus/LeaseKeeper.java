@@ -38,7 +38,8 @@ final class LeaseKeeper {
     int doWork(long appliedTerm) {
         Leadership now = member.raft().leadership();
         Leases leases = member.published().leases();
-        if (leases.primary() && (!now.local() || now.term() != primaryTerm)) leases.demote();
+        if (leases.primary() && (!now.local() || now.term() != primaryTerm))
+            leases.demote(primaryTerm, clock.nanoTime());
         if (!leases.primary() && now.local() && now.term() == appliedTerm) {
             primaryTerm = appliedTerm;
             leases.promote(electionNanos, clock.nanoTime());

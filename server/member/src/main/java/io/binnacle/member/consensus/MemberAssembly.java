@@ -93,7 +93,7 @@ public final class MemberAssembly {
         this.autopilot = new Autopilot(setup.autopilot(), clock);
         this.snapFiles = new SnapFiles(world.disk(), setup.storage().dataDir().resolve(DataLayout.SNAP));
         this.origin = new DatabaseOrigin(world.disk(), setup);
-        this.selfRemoval = new SelfRemoval(log.memberId(), clock, listener::removed);
+        this.selfRemoval = new SelfRemoval(log.memberId(), clock, listener::removed, policy);
     }
 
     /**

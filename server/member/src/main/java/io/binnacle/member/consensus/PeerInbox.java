@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,7 @@ final class PeerInbox implements TransportInbox {
     private final long self;
     private final LongPredicate removed;
     private final Waker waker;
-    private final Runnable selfRemoved;
+    private final LongConsumer selfRemoved;
     private final SnapshotInstall install;
     private final Queue<Message> messages = new MpscVarHandleArrayQueue<>(MESSAGES_MAX);
     private final Queue<Message> proposals = new MpscVarHandleArrayQueue<>(PROPOSALS_MAX);
@@ -55,7 +56,7 @@ final class PeerInbox implements TransportInbox {
      * @param selfRemoved called when a peer reports that this member was removed
      * @param install notified of incoming databases
      */
-    PeerInbox(long self, LongPredicate removed, Waker waker, Runnable selfRemoved, SnapshotInstall install) {
+    PeerInbox(long self, LongPredicate removed, Waker waker, LongConsumer selfRemoved, SnapshotInstall install) {
         this.self = self;
         this.removed = removed;
         this.waker = waker;
@@ -104,8 +105,8 @@ final class PeerInbox implements TransportInbox {
     }
 
     @Override
-    public void refusedAsRemoved() {
-        selfRemoved.run();
+    public void refusedAsRemoved(long by) {
+        selfRemoved.accept(by);
     }
 
     // Called by the consensus agent.

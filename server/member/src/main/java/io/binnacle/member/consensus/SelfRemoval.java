@@ -5,6 +5,8 @@ import io.binnacle.io.Clock;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,12 +22,14 @@ final class SelfRemoval implements Agent {
     private final long self;
     private final Clock clock;
     private final Runnable listener;
+    private final Supplier<Admission.Policy> policy;
     private boolean reported;
-    private volatile boolean refused;
+    private final AtomicLong refusedBy = new AtomicLong();
     private volatile boolean removed;
     private volatile long endNanos;
 
-    SelfRemoval(long self, Clock clock, Runnable listener) {
+    SelfRemoval(long self, Clock clock, Runnable listener, Supplier<Admission.Policy> policy) {
+        this.policy = policy;
         this.self = self;
         this.clock = clock;
         this.listener = listener;
@@ -35,8 +39,8 @@ final class SelfRemoval implements Agent {
      * Records that a peer rejected this member as removed. May be called from any thread, which must then wake the
      * agent.
      */
-    void refused() {
-        refused = true;
+    void refused(long by) {
+        refusedBy.set(by);
     }
 
     /** Called by the apply agent when the membership changes. */
@@ -56,7 +60,7 @@ final class SelfRemoval implements Agent {
 
     @Override
     public int doWork() {
-        if (refused && !removed) begin();
+        if (refusedBy.get() != 0 && !removed && policy.get().believesRemoval(refusedBy.getAndSet(0))) begin();
         if (reported || !removed || clock.nanoTime() - endNanos < 0) return 0;
         reported = true;
         LOG.atWarn()

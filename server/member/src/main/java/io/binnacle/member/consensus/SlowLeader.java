@@ -4,6 +4,7 @@ import io.binnacle.base.command.GoDuration;
 import io.binnacle.io.Clock;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.MemberCounts;
+import io.binnacle.member.applyloop.Published;
 import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.autopilot.Autopilot;
 import io.binnacle.member.setup.MemberSetup;
@@ -12,6 +13,7 @@ import io.binnacle.raft.Role;
 import io.binnacle.raft.core.RaftNode;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +42,7 @@ final class SlowLeader {
 
     /**
      * A member that leads again this soon after a transfer keeps leading, unless its disk stalls. The rest doubles each
-     * time, because a new leader gives every lease its full time again, and leases must still expire.
+     * time, because an etcd leader gives every lease its full time again, and leases must still expire.
      */
     private static final long REST_NANOS_MIN = TimeUnit.MINUTES.toNanos(1);
 
@@ -50,6 +52,7 @@ final class SlowLeader {
     private final Clock clock;
     private final MemberCounts counts;
     private final Autopilot autopilot;
+    private final Supplier<Published> state;
     private final long electionNanos;
 
     private long term;
@@ -67,7 +70,14 @@ final class SlowLeader {
     /** How long the quorum of others took; negative until it has the entry. */
     private long othersNanos;
 
-    SlowLeader(RaftNode raft, Clock clock, MemberSetup.Timing timing, MemberCounts counts, Autopilot autopilot) {
+    SlowLeader(
+            RaftNode raft,
+            Clock clock,
+            MemberSetup.Timing timing,
+            MemberCounts counts,
+            Autopilot autopilot,
+            Supplier<Published> state) {
+        this.state = state;
         this.raft = raft;
         this.clock = clock;
         this.counts = counts;
@@ -129,9 +139,10 @@ final class SlowLeader {
 
     private void transfer(Action action, long ownNanos, long now) {
         forget();
+        if (raft.handsOver() || !autopilot.mayTake(action)) return;
         String reason =
                 "its disk took " + GoDuration.format(ownNanos) + ", the others' " + GoDuration.format(othersNanos);
-        if (raft.handsOver() || !autopilot.take(action, reason)) return;
+        if (!autopilot.take(action, reason)) return;
         LOG.atWarn()
                 .addKeyValue("local-member-id", Member.hex(raft.id()))
                 .addKeyValue("transferee-member-id", Member.hex(fastest))
@@ -141,6 +152,7 @@ final class SlowLeader {
         counts.slowDiskTransfers.increment();
         restUntilNanos = now + restNanos;
         restNanos = Math.min(2 * restNanos, REST_NANOS_MAX);
+        state.get().leases().expectHandover(term);
         raft.transferLeader(fastest);
     }
 }

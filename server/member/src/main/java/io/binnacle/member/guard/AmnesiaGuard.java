@@ -8,6 +8,7 @@ import io.binnacle.member.consensus.Admission;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.health.LogEnd;
 import io.binnacle.member.setup.MemberWorld;
+import io.binnacle.member.start.Remedy;
 import io.binnacle.member.start.StartError;
 import io.binnacle.member.transport.Caller;
 import java.io.IOException;
@@ -81,7 +82,7 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
         this.listening = listening;
         this.dataLoss = new DataLoss(member, file);
         if (admission.isBlank() && !admission.isEmpty() && file.restore() == 0) {
-            file.restored(member.clock().wallMillis());
+            file.restored(member.clock().wallMillis(), member.published().kv().revision());
         }
         dataLoss.check();
         this.log = admission.logEnd();
@@ -104,8 +105,19 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
 
     @Override
     public boolean admits(long sender) {
-        if (caughtUp) return file.restore() == 0 || peers.isVerified(sender);
+        if (caughtUp) return admitsProposals(sender);
         return !forced && peers.isVerified(sender) && !listens && quarantine.admitsMessages();
+    }
+
+    @Override
+    public boolean admitsProposals(long sender) {
+        return file.restore() == 0 || peers.isVerified(sender);
+    }
+
+    /** A restore with the old token can give an id that the old members have removed. */
+    @Override
+    public boolean believesRemoval(long sender) {
+        return admitsProposals(sender) || peers.wasRestoredSince(sender);
     }
 
     @Override
@@ -148,7 +160,11 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
     private void holdBack(long now) throws IOException {
         quarantine.look(notice.isReleased());
         if (listens) listen(now);
-        if (listens || peers.conflict().isEmpty()) {
+        if (admission.disownsLeader()) {
+            notice.show("the others have gone on from an earlier state, and this member may have the only copy of some"
+                    + " writes. Keep its data. "
+                    + Remedy.replace(member.id(), member.setup()));
+        } else if (listens || peers.conflict().isEmpty()) {
             notice.showWithRelease(listens ? formerPeers.waitsFor() : quarantine.waitsFor());
         } else {
             notice.show(peers.conflict());
@@ -158,7 +174,12 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
     /** What this member tells its peers. Thread-safe. */
     PeerReport report() {
         return new PeerReport(
-                withOwn(file.progress()), file.isStale(), !member.health().isReady(), file.restore(), log);
+                withOwn(file.progress()),
+                file.isStale(),
+                !member.health().isReady(),
+                file.restore(),
+                file.restoredRevision(),
+                log);
     }
 
     /** Entries of the first term come from the flags or a restore, and the member has promised nobody to keep them. */

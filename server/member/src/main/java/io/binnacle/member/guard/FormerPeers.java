@@ -6,9 +6,9 @@ import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.start.Losses;
 import io.binnacle.member.transport.Caller;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +25,10 @@ final class FormerPeers {
     private final GuardFile file;
     private final PeerQueries queries;
     private final DataLoss dataLoss;
-    /** The callers that were judged harmless before the member served, so that they hold it up only once. */
-    private final Set<Long> strangers = new HashSet<>();
+    /**
+     * The callers that were judged harmless before the member served, with their clusters. Each holds it up only once.
+     */
+    private final Map<Long, Long> strangers = new HashMap<>();
 
     /** The caller that is yet to be judged. */
     private @Nullable Caller suspect;
@@ -43,7 +45,7 @@ final class FormerPeers {
     }
 
     void called(Caller caller) {
-        if (asking || !isSuspect(caller) || (!member.health().isReady() && strangers.contains(caller.id()))) return;
+        if (asking || !isSuspect(caller) || (!member.health().isReady() && strangers.containsKey(caller.id()))) return;
         suspect = caller;
         ask();
     }
@@ -61,7 +63,7 @@ final class FormerPeers {
         asking = true;
         queries.members(caller.clusterId(), caller.peerUrls(), members -> {
             if (members == null || members.isEmpty()) {
-                end(caller, false);
+                end(caller, strangers.containsValue(caller.clusterId()));
             } else if (!isSuspect(caller) || !namesThisMember(caller, members) || hasNewToken(caller, members)) {
                 end(caller, true);
             } else if (file.restore() == 0) {
@@ -104,7 +106,7 @@ final class FormerPeers {
                 member.clock().nanoTime() + (member.health().isReady() ? timing.electionNanos() : timing.tickNanos());
         if (!harmless) return;
         suspect = null;
-        if (strangers.size() < STRANGERS_MAX) strangers.add(caller.id());
+        if (strangers.size() < STRANGERS_MAX) strangers.put(caller.id(), caller.clusterId());
     }
 
     /** A token that explains none of the caller's ids is the operator's word that this is a new cluster. */

@@ -33,6 +33,7 @@ public final class GuardFile {
     private volatile boolean foundedAlone;
     private volatile boolean agreed;
     private volatile long restore;
+    private volatile long restoredRevision;
     private volatile boolean stale;
     private volatile String amnesia = "";
     private volatile @Nullable Loss loss;
@@ -69,6 +70,7 @@ public final class GuardFile {
             agreed = json.get("agreed").isTrue();
             foundedAlone = json.get("foundedAlone").isTrue();
             restore = json.wholeOrZero("restore");
+            restoredRevision = json.wholeOrZero("restoredRevision");
             Progress known = Progress.of(json);
             Long recorded = json.get("created").whole();
             stale = json.get("copy").isTrue()
@@ -154,8 +156,14 @@ public final class GuardFile {
         return restore;
     }
 
+    /** The revision of that snapshot, which all members that were restored from it share. */
+    long restoredRevision() {
+        return restoredRevision;
+    }
+
     /** Stores the restore. That lifts the verdict which earlier releases passed on a member that met old peers. */
-    void restored(long wallMillis) {
+    void restored(long wallMillis, long revision) {
+        restoredRevision = revision;
         restore = Math.max(1, wallMillis);
         amnesia("", null);
     }
@@ -206,7 +214,7 @@ public final class GuardFile {
 
     private String fields() {
         JsonObject json = progress.addTo(new JsonObject().put("owner", owner));
-        if (restore != 0) json.put("restore", restore);
+        if (restore != 0) json.put("restore", restore).put("restoredRevision", restoredRevision);
         if (stale) json.put("copy", true);
         if (agreed) json.put("agreed", true);
         if (foundedAlone) json.put("foundedAlone", true);

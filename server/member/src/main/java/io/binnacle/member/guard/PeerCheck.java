@@ -40,6 +40,15 @@ final class PeerCheck {
     /** A peer that is heard for this many election timeouts but cannot be asked is admitted: it cannot tell. */
     private static final int UNASKED_ELECTIONS_MAX = 15;
 
+    /** How a peer's log relates to this member's. */
+    private enum History {
+        SHARED,
+        /** This member was restored, and the peer has the data from before. */
+        OLDER,
+        /** The peer was restored, and this member has the data from before. */
+        NEWER
+    }
+
     private static final class Peer {
         List<String> advertised = List.of();
         boolean asking;
@@ -49,8 +58,7 @@ final class PeerCheck {
         boolean answers;
 
         PeerReport report = PeerReport.NONE;
-        /** Why its log is unrelated to this member's, and what to do; empty if it is not. */
-        String conflict = "";
+        History history = History.SHARED;
         /** The first and the last message of a run without long pauses. */
         long heardFromNanos;
 
@@ -81,7 +89,7 @@ final class PeerCheck {
     /** Whether a peer that has sent a message has nothing against this member. Asks it if that is still open. */
     boolean isVerified(long id) {
         Peer peer = peer(id);
-        if (peer == null || !peer.conflict.isEmpty()) return false;
+        if (peer == null || peer.history != History.SHARED) return false;
         if (peer.verified) return true;
         long now = member.clock().nanoTime();
         long electionNanos = member.setup().timing().electionNanos();
@@ -125,11 +133,27 @@ final class PeerCheck {
 
     /** Why some peer is ignored, and what to do; empty if none is. */
     String conflict() {
-        return peers.values().stream()
-                .map(peer -> peer.conflict)
-                .filter(why -> !why.isEmpty())
+        return peers.entrySet().stream()
+                .filter(each -> each.getValue().answers && each.getValue().history != History.SHARED)
+                .map(each -> conflict(each.getKey(), each.getValue().history))
                 .findFirst()
                 .orElse("");
+    }
+
+    private String conflict(long id, History history) {
+        return history == History.OLDER
+                ? "this member was restored from a snapshot, and member " + Member.hex(id)
+                        + " still has the data from before. Restore that member too. To keep the old data instead, stop"
+                        + " this one and run '" + Remedy.command(member.id(), member.setup()) + "'"
+                : "member " + Member.hex(id)
+                        + " was restored from a snapshot, and this member still has the data from before. Restore all"
+                        + " members from that snapshot, or stop the unwanted one and replace it";
+    }
+
+    /** Whether a peer was restored or recovered, and this member was not. */
+    boolean wasRestoredSince(long id) {
+        Peer peer = peers.get(id);
+        return peer != null && peer.history == History.NEWER;
     }
 
     /** Where each peer may be reached, by id. */
@@ -183,37 +207,49 @@ final class PeerCheck {
                     "member " + Member.hex(id)
                             + " knows that it has already been bootstrapped, but its log holds nothing from that time");
         }
-        String conflict = conflict(id, peer, report, formerId != 0);
-        if (!conflict.isEmpty() && peer.conflict.isEmpty()) {
-            LOG.atWarn().addKeyValue("reason", conflict).log("ignoring a member that has another history");
+        History history = formerId != 0 ? History.OLDER : history(id, peer, report);
+        boolean shared = history == History.SHARED;
+        if (!shared && peer.history == History.SHARED) {
+            LOG.atWarn().addKeyValue("reason", conflict(id, history)).log("ignoring a member that has another history");
         }
-        peer.conflict = conflict;
-        peer.report = conflict.isEmpty() ? report : PeerReport.NONE;
+        peer.history = history;
+        peer.report = shared ? report : PeerReport.NONE;
         boolean wasVerified = peer.verified;
-        peer.verified = conflict.isEmpty() && compareProgress(id, peer);
+        peer.verified = shared && compareProgress(id, peer);
         if (peer.verified && !wasVerified) admission.reconsider();
     }
 
-    /** A conflict that was found lasts, also when the restored log has grown as long as the old one. */
-    private String conflict(long id, Peer peer, PeerReport report, boolean hasRun) {
-        boolean lasts = !peer.conflict.isEmpty();
+    /**
+     * A member is of the time before a restore if it knows the restored one's progress, but not of the restore. An
+     * earlier release passes on progress without that knowledge, so there must be more: the progress is beyond the
+     * restored log, or the restored member has never heard of the other. A conflict that was found lasts.
+     */
+    private History history(long id, Peer peer, PeerReport report) {
+        boolean lasts = peer.history != History.SHARED;
         Progress theirs = report.progress();
         Progress ours = file.progress();
-        if (hasRun
-                || (theirs.missesRestore(member.id(), file.restore())
-                        && theirs.of(member.id()) > (lasts ? 0 : admission.lastIndex()))) {
-            return "this member was restored from a snapshot, and member " + Member.hex(id)
-                    + " still has the data from before. Restore that member too. To keep the old data instead, stop"
-                    + " this one and run '"
-                    + Remedy.command(member.id(), member.setup()) + "'";
-        }
-        if (ours.missesRestore(id, report.restore())
-                && ours.of(id) > (lasts ? 0 : report.log().index())) {
-            return "member " + Member.hex(id)
-                    + " was restored from a snapshot, and this member still has the data from before. Restore all"
-                    + " members from that snapshot, or stop the unwanted one and run 'binnacle member replace' on it";
-        }
-        return "";
+        boolean firstMeeting = !peer.verified && !report.log().equals(LogEnd.NONE);
+        boolean unknownHere = firstMeeting && ours.of(id) == 0 && !file.isStale();
+        boolean unknownThere = firstMeeting && theirs.of(member.id()) == 0 && !report.stale();
+        if (firstMeeting && hasRunElsewhere(id, report)) return History.OLDER;
+        if (theirs.missesRestore(member.id(), file.restore())
+                && theirs.of(member.id()) > (lasts || unknownHere ? 0 : admission.lastIndex())) return History.OLDER;
+        boolean newer = ours.missesRestore(id, report.restore())
+                && ours.of(id) > (lasts || unknownThere ? 0 : report.log().index());
+        return newer ? History.NEWER : History.SHARED;
+    }
+
+    /** Whether a founder of the restored cluster that has not run in it yet has a leader's entries on other data. */
+    private boolean hasRunElsewhere(long id, PeerReport report) {
+        Member listed = member.membership().member(id);
+        boolean awaited = listed != null
+                && !listed.hasRun()
+                && !listed.learner()
+                && !listed.name().isEmpty();
+        return awaited
+                && file.restore() != 0
+                && report.log().term() > 1
+                && report.restoredRevision() != file.restoredRevision();
     }
 
     /** Returns whether the peer's messages may be taken. */
@@ -221,7 +257,9 @@ final class PeerCheck {
         Progress theirs = peer.report.progress();
         long reached = theirs.of(member.id());
         if (reached <= admission.lastIndex()) {
-            file.progress(file.progress().merged(theirs.only(admission.peers().keySet())));
+            // A caller that is not listed may be of the cluster before a restore, and know the same ids.
+            Set<Long> listed = admission.peers().keySet();
+            if (listed.contains(id)) file.progress(file.progress().merged(theirs.only(listed)));
             return true;
         }
         if (admission.isSoleVoter() && !admission.peers().containsKey(id)) return false; // FormerPeers judges it

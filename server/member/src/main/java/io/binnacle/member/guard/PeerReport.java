@@ -12,10 +12,10 @@ import java.io.IOException;
  * @param starting whether it has not served since it started
  * @param restore see {@link GuardFile#restore}
  */
-record PeerReport(Progress progress, boolean stale, boolean starting, long restore, LogEnd log) {
+record PeerReport(Progress progress, boolean stale, boolean starting, long restore, long restoredRevision, LogEnd log) {
 
     /** Stands for etcd, which has no such route. */
-    static final PeerReport NONE = new PeerReport(Progress.NONE, false, false, 0, LogEnd.NONE);
+    static final PeerReport NONE = new PeerReport(Progress.NONE, false, false, 0, 0, LogEnd.NONE);
 
     static PeerReport of(Json json) throws IOException {
         return new PeerReport(
@@ -23,6 +23,7 @@ record PeerReport(Progress progress, boolean stale, boolean starting, long resto
                 json.get("copy").isTrue(),
                 json.get("starting").isTrue(),
                 json.wholeOrZero("restore"),
+                json.wholeOrZero("restoredRevision"),
                 new LogEnd(json.wholeOrZero("lastTerm"), json.wholeOrZero("lastIndex")));
     }
 
@@ -31,6 +32,7 @@ record PeerReport(Progress progress, boolean stale, boolean starting, long resto
                 .put("copy", stale)
                 .put("starting", starting)
                 .put("restore", restore)
+                .put("restoredRevision", restoredRevision)
                 .put("lastTerm", log.term())
                 .put("lastIndex", log.index());
     }

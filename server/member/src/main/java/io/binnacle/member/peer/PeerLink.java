@@ -271,7 +271,7 @@ final class PeerLink {
     String refusal(HttpTarget target, String path, int code, Metadata headers, String text) {
         switch (code) {
             case 403, 410 -> {
-                inbox().refusedAsRemoved();
+                inbox().refusedAsRemoved(id);
                 return "the member has been permanently removed from the cluster";
             }
             case 412 -> {

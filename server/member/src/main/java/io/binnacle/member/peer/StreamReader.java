@@ -155,7 +155,7 @@ final class StreamReader {
             String said = text.strip();
             switch (status) {
                 case 410 -> {
-                    link.inbox().refusedAsRemoved();
+                    link.inbox().refusedAsRemoved(link.id());
                     refused("the member has been permanently removed from the cluster", true);
                 }
                 case 404 ->

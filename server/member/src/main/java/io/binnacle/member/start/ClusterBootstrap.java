@@ -205,9 +205,20 @@ final class ClusterBootstrap {
             return join(found, byName);
         }
         for (RemoteCluster.Found view : views) losses.raiseEmpty(view.clusterId(), view.members());
-        if (mismatch != null) throw mismatch;
+        if (mismatch != null) throw new StartError(mismatch.getMessage() + remedyIfWiped(views.getFirst()));
         throw new StartError(
                 "cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs");
+    }
+
+    /** The flags of a member that joined long ago name the cluster of that day, so a wipe first shows as a mismatch. */
+    private String remedyIfWiped(RemoteCluster.Found found) {
+        return found.members().stream()
+                .filter(each -> each.hasRun() && losses.isListedAs(each))
+                .findFirst()
+                .map(self -> ". Member " + Member.hex(self.id())
+                        + " has already run with this name or address. If that is this member, it has lost its data. "
+                        + Remedy.replace(self.id(), setup))
+                .orElse("");
     }
 
     private NewIdentity join(RemoteCluster.Found found, Map<String, Member> byName) throws StartError {

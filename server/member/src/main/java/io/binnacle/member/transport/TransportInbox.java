@@ -36,5 +36,5 @@ public interface TransportInbox {
     boolean removed(long id);
 
     /** Called when a peer reports that this member was removed from the cluster. */
-    void refusedAsRemoved();
+    void refusedAsRemoved(long by);
 }

@@ -7,6 +7,7 @@ import io.binnacle.io.Waker;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.auth.Passwords;
 import io.binnacle.member.autopilot.Action;
+import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.autopilot.membership.AddressUpdate;
 import io.binnacle.member.autopilot.membership.MembershipDuty;
 import io.binnacle.member.autopilot.membership.MembershipRoute;
@@ -20,6 +21,7 @@ import io.binnacle.member.cluster.HttpMembers;
 import io.binnacle.member.cluster.InitialPeerCheck;
 import io.binnacle.member.cluster.LeaderCalls;
 import io.binnacle.member.cluster.LeaderLeases;
+import io.binnacle.member.cluster.LeaseHandover;
 import io.binnacle.member.cluster.MembershipLog;
 import io.binnacle.member.cluster.OtherMembers;
 import io.binnacle.member.cluster.PeerGuard;
@@ -94,6 +96,7 @@ public final class WiredMember {
     private final SelfRepair repair;
     private final PeerGuard peerGuard;
     private final MembershipDuty membership;
+    private final LeaseHandover leaseHandover;
     private final List<Agent> duties;
 
     /**
@@ -136,6 +139,7 @@ public final class WiredMember {
             this.repair = new SelfRepair(member, world, host.peerCalls(), guardFile, checksAlarm);
             this.peerGuard = new PeerGuard(member, settings.auth().certificatesNeeded());
             this.membership = new MembershipDuty(member);
+            this.leaseHandover = new LeaseHandover(member, host.peerCalls());
             this.duties = listDuties();
             done = true;
         } finally {
@@ -173,6 +177,7 @@ public final class WiredMember {
         if (member.health().standsIn()) return all; // the other duties need a state
         all.add(new MembershipLog(member));
         all.add(new StepDown(member));
+        all.add(leaseHandover);
         all.addAll(VersionMonitor.duties(member, others, wanted.downgradeCheckNanos()));
         all.addAll(HashMonitor.duties(
                 member, host.peerCalls(), offload, wanted.keysCheckNanos(), wanted.compactionsCheckNanos()));
@@ -195,6 +200,8 @@ public final class WiredMember {
         HttpHandler notFound = exchange -> PeerHttp.error(exchange, 404, "404 page not found");
         HttpRoutes.Builder own = HttpRoutes.builder(new ProgressRoute(member, guard, notFound));
         new HashHttp(member, offload).addTo(own);
+        if (member.autopilot().settings().mode() != Mode.OFF)
+            own.exact(LeaseHandover.PATH, peerGuard.guard("POST", leaseHandover));
         repair.addRoutes(own, peerGuard);
         if (changesMembers()) {
             own.exact(

@@ -11,6 +11,7 @@ import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.member.apply.Leases.Renewal;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +40,25 @@ class LeasesTest {
         assertThat(found(1).ttlSeconds()).isEqualTo(AppliedState.TTL_SECONDS_MIN);
         assertThat(found(-5).ttlSeconds()).isEqualTo(AppliedState.TTL_SECONDS_MIN);
         assertThat(state.store.revision()).as("a grant uses no revision").isEqualTo(1);
+    }
+
+    @Test
+    void aHandOverShortensOnlyLeasesThatWereNeitherRenewedNorGrantedAgainSince() {
+        Leases leases = state.leases;
+        for (long id = 1; id <= 3; id++) grant(id, 100);
+        leases.promote(0, 0);
+        leases.expectHandover(5);
+        leases.demote(5, 90 * SECOND);
+        Leases.Handover times = Check.present(leases.takeHandover());
+        revoke(3);
+        grant(3, 100);
+        leases.promote(0, 0);
+        leases.renew(2, 0);
+
+        leases.resume(times, SECOND);
+
+        assertThat(leases.takeExpired(9, 11 * SECOND - 1)).isEmpty();
+        assertThat(leases.takeExpired(9, 99 * SECOND)).containsExactly(1L);
     }
 
     @Test

@@ -122,7 +122,7 @@ final class SimNetwork {
                 if (!port.inbox().removed(from)) {
                     port.inbox().received(message);
                 } else if (sender != null) {
-                    sender.inbox().refusedAsRemoved();
+                    sender.inbox().refusedAsRemoved(to);
                 }
             });
         }

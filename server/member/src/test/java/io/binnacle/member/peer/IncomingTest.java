@@ -71,5 +71,5 @@ class IncomingTest implements TransportInbox {
     public void snapshotSent(long id, boolean delivered) {}
 
     @Override
-    public void refusedAsRemoved() {}
+    public void refusedAsRemoved(long by) {}
 }

@@ -132,7 +132,7 @@ final class TestMember implements AutoCloseable {
             }
 
             @Override
-            public void refusedAsRemoved() {
+            public void refusedAsRemoved(long by) {
                 refusals.add(true);
             }
         };

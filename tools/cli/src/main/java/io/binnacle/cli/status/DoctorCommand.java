@@ -46,10 +46,7 @@ public final class DoctorCommand {
             Surveyor surveyor = patient.hasty();
             List<String> writers = call.flags().strings("backup-metrics");
             Checkup checkup = surveyor.checkup(observe, writers.isEmpty() ? null : surveyor.backup(writers));
-            PastedFlags pasted = new PastedFlags(call);
-            List<Finding> findings = checkup.findings().stream()
-                    .map(each -> each.withCure(pasted))
-                    .toList();
+            List<Finding> findings = new PastedFlags(call).inCures(checkup.findings());
             call.out().print(json ? StatusJson.of(checkup, findings) + "\n" : DoctorText.of(checkup, findings));
             return checkup.verdict();
         });

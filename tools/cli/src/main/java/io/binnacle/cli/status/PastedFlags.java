@@ -3,6 +3,7 @@ package io.binnacle.cli.status;
 import static io.binnacle.base.status.Words.forShell;
 
 import io.binnacle.base.command.Invocation;
+import io.binnacle.base.status.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -57,5 +58,9 @@ public final class PastedFlags implements UnaryOperator<String> {
         return flags.stream()
                 .filter(flag -> !namesMember || !(flag.startsWith(" --endpoints") || flag.startsWith(" --discovery")))
                 .collect(Collectors.joining("", head.group(), rest));
+    }
+
+    List<Finding> inCures(List<Finding> findings) {
+        return findings.stream().map(each -> each.withCure(this)).toList();
     }
 }

@@ -4,8 +4,10 @@ import io.binnacle.base.command.Command;
 import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.command.Invocation;
 import io.binnacle.base.status.ClusterStatus;
+import io.binnacle.base.status.Finding;
 import io.binnacle.client.status.StatusJson;
 import io.binnacle.etcdctl.ConnectionFlags;
+import java.util.List;
 
 /** {@code status}: its help and its formats. */
 public final class StatusCommand {
@@ -32,7 +34,8 @@ public final class StatusCommand {
     private static void run(Invocation call) throws CommandFailure, InterruptedException {
         Examination.run(call, (surveyor, json) -> {
             ClusterStatus status = surveyor.status();
-            call.out().print(json ? StatusJson.of(status) + "\n" : StatusText.of(status));
+            List<Finding> findings = new PastedFlags(call).inCures(status.findings());
+            call.out().print(json ? StatusJson.of(status, findings) + "\n" : StatusText.of(status));
             return status.verdict();
         });
     }

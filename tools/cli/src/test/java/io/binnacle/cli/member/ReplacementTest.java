@@ -50,7 +50,7 @@ class ReplacementTest {
                     1,
                     0);
             Vitals vitals =
-                    new Vitals(Instant.EPOCH, 1, new Vitals.Timing(0, 0), false, false, false, 0, connected, List.of());
+                    new Vitals(Instant.EPOCH, 0, new Vitals.Timing(0, 0), false, false, false, 0, connected, List.of());
             members.add(new MemberStatus(
                     id,
                     parts[0],

@@ -65,7 +65,7 @@ class StatusFormatsTest {
         ClusterStatus status = new ClusterStatus(NOW, 0xc1, true, members, List.of(), List.of(), List.of());
 
         assertThat(StatusText.of(status)).contains("│ 2030-01-01T00:00:00Z │      a │ hand-over │   slow │");
-        assertThat(StatusJson.of(status)).contains("""
+        assertThat(StatusJson.of(status, status.findings())).contains("""
             "autopilot":{"mode":"self","patienceSeconds":300,\
             "actions":[{"time":"2030-01-01T00:00:00.005Z","action":"hand-over","reason":"slow"}],\
             """);
@@ -115,7 +115,7 @@ class StatusFormatsTest {
 
     @Test
     void theJsonKeepsItsFields() {
-        assertThat(StatusJson.of(STATUS)).isEqualTo("""
+        assertThat(StatusJson.of(STATUS, STATUS.findings())).isEqualTo("""
             {"verdict":"degraded","time":"2030-01-01T00:00:00Z","clusterId":"c1","leader":"ffffffffffffffff",\
             "voters":1,"healthyVoters":1,"tolerance":0,"members":[\
             {"id":"ffffffffffffffff","name":"a","endpoint":"a:1","learner":false,"state":"healthy","error":"",\

@@ -98,7 +98,7 @@ public record Overview(Source source, Observer observer) implements Route.Answer
     private static void cluster(JsonWriter json, Checkup checkup) {
         ClusterStatus status = checkup.status();
         json.field("verdict", Words.of(checkup.verdict())).field("sentence", sentence(checkup));
-        json.name("status").next().append(StatusJson.of(status));
+        json.name("status").next().append(StatusJson.of(status, status.findings()));
         json.field("snapshot", null).name("findings").open('[');
         for (Finding finding : checkup.findings()) {
             json.open('{')

@@ -99,6 +99,10 @@ final class Fetches {
     private void failed(String why) {
         member.applying().holdSnapshots(false);
         notBeforeNanos = member.clock().nanoTime();
+        if (member.health().standsIn() && restNanos == restNanosMax && attempts >= donors().size()) {
+            // A fault of shared storage can condemn the files of a majority, and then nobody can confirm a donor.
+            throw new Reopening("no peer gives it a database, so it tries its own file again; " + why);
+        }
         var line = LOG.atError().addKeyValue("error", why);
         if (attempts >= donors().size()) {
             attempts = 0;

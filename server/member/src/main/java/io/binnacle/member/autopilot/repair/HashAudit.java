@@ -2,6 +2,7 @@ package io.binnacle.member.autopilot.repair;
 
 import io.binnacle.backend.StoreDamage;
 import io.binnacle.base.Check;
+import io.binnacle.io.DataLayout;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.applyloop.Published;
 import io.binnacle.member.cluster.Duty;
@@ -71,6 +72,8 @@ final class HashAudit extends Duty {
     private boolean blamed;
     private int outvoted;
     private String obstacle = "";
+    private volatile long comparedMillis;
+    private volatile long keptBytes;
     private volatile HashVerdict finding = HashVerdict.NONE;
 
     HashAudit(LocalMember member, PeerCalls calls, MemberWorld world, GuardFile file) {
@@ -84,6 +87,24 @@ final class HashAudit extends Duty {
     /** What the last round found. Thread-safe. */
     HashVerdict finding() {
         return finding;
+    }
+
+    /** When a round last came to a result, by the wall clock; 0 if none has. Thread-safe. */
+    long comparedMillis() {
+        return comparedMillis;
+    }
+
+    /** The size of the file that the last repair has put aside, as of the last round. Thread-safe. */
+    long keptBytes() {
+        return keptBytes;
+    }
+
+    private long readKeptBytes() {
+        try {
+            return world.disk().size(member.setup().storage().dataDir().resolve(DataLayout.DAMAGED));
+        } catch (IOException absent) {
+            return 0;
+        }
     }
 
     /** In how many rounds the member was outvoted since it last was not. Unclear rounds do not count. */
@@ -143,6 +164,7 @@ final class HashAudit extends Duty {
     }
 
     private void compare(Round begun, Consumer<HashVerdict> then) {
+        keptBytes = readKeptBytes();
         long began = member.clock().nanoTime();
         KeysHash keys = ownHash();
         long ownNanos = member.clock().nanoTime() - began;
@@ -201,7 +223,10 @@ final class HashAudit extends Duty {
         }
         finding = found;
         if (found.kind() == Kind.CONFIRMED) member.database().origin().confirmed();
-        if (found.kind() != Kind.UNCLEAR) outvoted = found.kind() == Kind.OUTVOTED ? outvoted + 1 : 0;
+        if (found.kind() != Kind.UNCLEAR) {
+            outvoted = found.kind() == Kind.OUTVOTED ? outvoted + 1 : 0;
+            comparedMillis = member.clock().wallMillis();
+        }
         if (ended.unanimous) file.agreed();
         if (found.kind() == Kind.OUTVOTED) obstacle = obstacle(ended);
         if (!found.dissenters().isEmpty()) log(found);
@@ -222,7 +247,11 @@ final class HashAudit extends Duty {
         if (sparedEtcd && found.kind() == Kind.DISPUTED) return electionNanos;
         boolean unclear = found.kind() == Kind.UNCLEAR;
         if (outvoted == 1 && !unclear) return electionNanos;
-        long restNanos = ended.scanNanos * member.membership().members().size();
+        // A scan that took longer than any peer would wait has met a pause of the machine.
+        long scanNanosMax =
+                HashPoll.timeoutNanos(member, member.database().backend().sizeInUseBytes());
+        long restNanos = Math.min(ended.scanNanos, scanNanosMax)
+                * member.membership().members().size();
         if (isFenced() && unclear) return Math.max(electionNanos, restNanos);
         return Math.max(unclear && !sparedEtcd ? PAUSE_NANOS : periodNanos, SHARE * restNanos);
     }

@@ -78,6 +78,16 @@ public final class SelfRepair {
         if (member.autopilot().allows(Action.FENCE)) donor.addTo(routes, guard);
     }
 
+    /** When a comparison last came to a result, in milliseconds since 1970; 0 if none has since the start. */
+    public long comparedMillis() {
+        return audit.comparedMillis();
+    }
+
+    /** The size of the damaged file that a repair has kept; 0 if the last comparison found none. */
+    public long keptBytes() {
+        return audit.keptBytes();
+    }
+
     /** Whether the last comparison found a member with other keys than this one. */
     public boolean seesMismatch() {
         return !audit.finding().dissenters().isEmpty();
