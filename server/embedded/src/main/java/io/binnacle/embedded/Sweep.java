@@ -76,8 +76,8 @@ final class Sweep {
 
     /** The quota counts free pages too, so a database that has come near it is also shrunk. */
     private void dropHistory() {
-        CompactionRequest.Builder compaction =
-                CompactionRequest.newBuilder().setRevision(leader.published().kv().revision());
+        CompactionRequest.Builder compaction = CompactionRequest.newBuilder()
+                .setRevision(leader.published().kv().revision());
         propose(Kind.COMPACTION, compaction);
         settle();
         for (LocalMember member : members) {
