@@ -27,6 +27,8 @@
     <module>proof/tally</module>
     <module>lib/base</module>
     <module>lib/io</module>
+    <module>lib/tls</module>
+    <module>lib/command</module>
     <module>lib/api</module>
     <module>lib/rpc</module>
     <module>lib/client</module>
@@ -48,6 +50,7 @@
     <module>server/embedded</module>
     <module>server/junit</module>
     <module>server/bom</module>
+    <module>tools/toolkit</module>
     <module>tools/etcdctl</module>
     <module>tools/etcdutl</module>
     <module>tools/etcdbrctl</module>
@@ -73,16 +76,16 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed time makes the jars reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <errorprone.version>2.53.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <grpc.version>1.86.0</grpc.version>
     <grpc.protoc.version>1.83.0</grpc.protoc.version>
     <netty.version>4.2.22.Final</netty.version>
-    <opentelemetry.version>1.69.0</opentelemetry.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
     <jackson.version>2.23.1</jackson.version>
-    <google.auth.version>1.58.0</google.auth.version>
-    <google.http.version>2.2.0</google.http.version>
+    <google.auth.version>1.61.0</google.auth.version>
+    <google.http.version>2.2.1</google.http.version>
     <junit.version>6.1.3</junit.version>
     <jmh.version>1.37</jmh.version>
     <!-- Modules that a launcher in bin/ runs set this to "package". -->
@@ -165,7 +168,7 @@
       <dependency>
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
-        <version>1.6.8</version>
+        <version>1.6.10</version>
       </dependency>
       <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>
@@ -194,7 +197,7 @@
         <!-- bcrypt, for the passwords of users. -->
         <groupId>org.springframework.security</groupId>
         <artifactId>spring-security-crypto</artifactId>
-        <version>7.2.0</version>
+        <version>7.2.1</version>
       </dependency>
       <dependency>
         <!-- Latencies without loss of the tail, recorded by many threads. -->
@@ -211,12 +214,12 @@
       <dependency>
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
-        <version>33.7.2-jre</version>
+        <version>33.8.0-jre</version>
       </dependency>
       <dependency>
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
-        <version>2.14.0</version>
+        <version>2.15.0</version>
       </dependency>
       <dependency>
         <groupId>com.google.http-client</groupId>
@@ -304,7 +307,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.7.0</version>
           <executions>
             <execution>
               <goals>
@@ -329,19 +332,19 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <!-- target/dist holds all jars of a program. It is assembled beside the old one and then swapped in, so no stale
              jar stays on the class path and none is overwritten under a running member. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
           <executions>
             <execution>
               <id>dist</id>
@@ -391,7 +394,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <release>${java.release}</release>
             <parameters>true</parameters>
@@ -410,7 +413,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.6.1</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <reportFormat>plain</reportFormat>
@@ -422,7 +425,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.6.1</version>
           <configuration>
             <systemPropertyVariables>
               <server.jvm.options>${test.jit}</server.jvm.options>
@@ -447,7 +450,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <executions>
             <!-- Test fixtures for the modules above. Built even when tests are skipped, because Maven still resolves them. -->
             <execution>
@@ -467,7 +470,7 @@
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.2</version>
+          <version>3.10.3</version>
         </plugin>
       </plugins>
     </pluginManagement>

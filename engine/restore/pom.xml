@@ -16,6 +16,11 @@
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-command</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>binnacle-base</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -16,6 +16,16 @@
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-tls</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-command</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>binnacle-base</artifactId>
       <version>${project.version}</version>
     </dependency>

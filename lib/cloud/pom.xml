@@ -14,10 +14,15 @@
   <description>The object stores of S3, Google, Azure, Swift and Alibaba.</description>
 
   <properties>
-    <aws.version>2.59.7</aws.version>
+    <aws.version>2.61.4</aws.version>
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-tls</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>io.binnacle</groupId>
       <artifactId>binnacle-base</artifactId>
@@ -95,7 +100,7 @@
     <dependency>
       <groupId>com.azure</groupId>
       <artifactId>azure-storage-blob</artifactId>
-      <version>12.35.0</version>
+      <version>12.37.2</version>
       <exclusions>
         <exclusion>
           <groupId>com.azure</groupId>

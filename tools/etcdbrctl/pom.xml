@@ -21,6 +21,11 @@
   <dependencies>
     <dependency>
       <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-toolkit</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
       <artifactId>binnacle-base</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -1,11 +1,11 @@
 package io.binnacle.restore;
 
 import io.binnacle.base.MemberIds;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.json.JsonObject;
+import io.binnacle.base.text.GoQuote;
 import io.binnacle.base.url.ResolvedUrls;
-import io.binnacle.base.url.UrlCheck;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.UrlCheck;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.Skip;
-import io.binnacle.base.command.CommandFailure;
+import io.binnacle.command.CommandFailure;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.io.ForwardingDisk;

@@ -1,6 +1,6 @@
 package io.binnacle.client;
 
-import io.binnacle.base.pem.HostNames;
+import io.binnacle.tls.HostNames;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;

@@ -2,7 +2,7 @@ package io.binnacle.client;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.binnacle.base.command.GoQuote;
+import io.binnacle.base.text.GoQuote;
 import io.binnacle.base.url.ProxyRules.Forwarder;
 import java.io.IOException;
 import java.io.InputStream;

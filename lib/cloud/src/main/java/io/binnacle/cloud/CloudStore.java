@@ -1,7 +1,7 @@
 package io.binnacle.cloud;
 
 import io.binnacle.base.Check;
-import io.binnacle.base.command.GoQuote;
+import io.binnacle.base.text.GoQuote;
 import io.binnacle.cloud.bucket.CloudSettings;
 import io.binnacle.cloud.http.Refusal;
 import io.binnacle.cloud.http.Retries;

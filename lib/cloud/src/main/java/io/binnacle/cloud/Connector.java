@@ -1,14 +1,14 @@
 package io.binnacle.cloud;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.pem.PemFile;
-import io.binnacle.base.pem.Trust;
 import io.binnacle.cloud.bucket.Access;
 import io.binnacle.cloud.bucket.Bucket;
 import io.binnacle.cloud.bucket.CloudSettings;
 import io.binnacle.cloud.bucket.Credentials;
 import io.binnacle.cloud.http.Transport;
 import io.binnacle.objects.Pause;
+import io.binnacle.tls.PemFile;
+import io.binnacle.tls.Trust;
 import java.io.Closeable;
 import java.io.IOException;
 import java.security.GeneralSecurityException;

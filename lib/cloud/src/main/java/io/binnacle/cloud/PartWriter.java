@@ -1,7 +1,7 @@
 package io.binnacle.cloud;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.HumanBytes;
+import io.binnacle.base.text.HumanBytes;
 import io.binnacle.cloud.bucket.Bucket;
 import io.binnacle.cloud.bucket.CloudSettings;
 import io.binnacle.objects.Pause;

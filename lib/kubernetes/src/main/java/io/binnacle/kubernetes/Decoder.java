@@ -2,7 +2,7 @@ package io.binnacle.kubernetes;
 
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.RawText;
+import io.binnacle.base.text.RawText;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes any value, in bounded time and memory. Thread-safe. */

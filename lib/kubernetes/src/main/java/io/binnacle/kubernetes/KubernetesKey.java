@@ -1,7 +1,7 @@
 package io.binnacle.kubernetes;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.RawText;
+import io.binnacle.base.text.RawText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

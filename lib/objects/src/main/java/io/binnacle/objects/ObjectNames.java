@@ -1,7 +1,7 @@
 package io.binnacle.objects;
 
 import io.binnacle.base.Check;
-import io.binnacle.base.command.GoQuote;
+import io.binnacle.base.text.GoQuote;
 import java.io.IOException;
 
 /** The names that every store accepts. Pure functions. */

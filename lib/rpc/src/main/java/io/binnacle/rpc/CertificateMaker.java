@@ -1,6 +1,6 @@
 package io.binnacle.rpc;
 
-import io.binnacle.base.pem.Der;
+import io.binnacle.tls.Der;
 import java.io.ByteArrayInputStream;
 import java.math.BigInteger;
 import java.net.InetAddress;

@@ -1,6 +1,6 @@
 package io.binnacle.rpc;
 
-import io.binnacle.base.pem.Authorities;
+import io.binnacle.tls.Authorities;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,8 +2,8 @@ package io.binnacle.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.base.pem.HostNames;
 import io.binnacle.rpc.CertificateMaker.Subject;
+import io.binnacle.tls.HostNames;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.pem.HostNames;
-import io.binnacle.base.pem.PemFile;
 import io.binnacle.rpc.CertificateMaker.Made;
 import io.binnacle.rpc.CertificateMaker.Subject;
+import io.binnacle.tls.HostNames;
+import io.binnacle.tls.PemFile;
 import java.security.InvalidKeyException;
 import java.security.PrivateKey;
 import java.security.SecureRandom;

@@ -1,7 +1,7 @@
 package io.binnacle.yaml;
 
-import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.json.JsonWriter;
+import io.binnacle.base.text.GoQuote;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;

@@ -58,7 +58,6 @@ final class Comparison {
             double[] ofB = values(b, figure);
             double[] ratios = new double[ofA.length];
             for (int run = 0; run < ratios.length; run++) ratios[run] = ofA[run] / ofB[run];
-            double ratio = Figures.median(ratios);
             boolean moreIsBetter = first.get(figure).moreIsBetter();
             table.append(String.format(
                     Locale.ROOT,
@@ -67,14 +66,16 @@ final class Comparison {
                     spread(ofA),
                     spread(ofB),
                     spread(ratios),
-                    better(ratio, moreIsBetter)));
+                    better(ratios, moreIsBetter)));
         }
         return table.toString();
     }
 
-    private String better(double ratio, boolean moreIsBetter) {
-        if (!Double.isFinite(ratio) || ratio == 1) return "–";
-        return ratio > 1 == moreIsBetter ? nameOfA : nameOfB;
+    /** Names a server only if it won every pair of runs. */
+    private String better(double[] ratios, boolean moreIsBetter) {
+        if (Arrays.stream(ratios).allMatch(ratio -> ratio > 1)) return moreIsBetter ? nameOfA : nameOfB;
+        if (Arrays.stream(ratios).allMatch(ratio -> ratio < 1)) return moreIsBetter ? nameOfB : nameOfA;
+        return "–";
     }
 
     private static double[] values(List<Figures> runs, int figure) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
-import io.binnacle.base.command.RawText;
+import io.binnacle.base.text.RawText;
 import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.prove.cases.InProcessTool;
 import io.binnacle.prove.cases.ProcessTool;

@@ -3,8 +3,8 @@ package io.binnacle.prove;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.LongTest;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.Output;
+import io.binnacle.command.Console;
+import io.binnacle.command.Output;
 import io.binnacle.etcd.flags.OwnFlags;
 import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.prove.client.EtcdClient;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Skip;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.Output;
+import io.binnacle.command.Console;
+import io.binnacle.command.Output;
 import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.etcdutl.Etcdutl;
 import io.binnacle.prove.cases.InProcessTool;

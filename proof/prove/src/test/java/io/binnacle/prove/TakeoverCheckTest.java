@@ -2,8 +2,8 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.Output;
+import io.binnacle.command.Console;
+import io.binnacle.command.Output;
 import io.binnacle.etcdutl.Etcdutl;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;

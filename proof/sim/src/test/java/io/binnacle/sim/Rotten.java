@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.base.status.AutopilotStatus.Taken;
+import io.binnacle.api.status.AutopilotStatus.Taken;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;

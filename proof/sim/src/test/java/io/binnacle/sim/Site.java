@@ -82,8 +82,7 @@ final class Site {
     }
 
     void note(String event) {
-        long tenths = script.world.now() / (SECOND / 10);
-        events.add(tenths / 10.0 + " s: " + event);
+        events.add(script.world.now() / (SECOND / 10) / 10.0 + " s: " + event);
     }
 
     /** Gives a host new flags, and starts it. */

@@ -2,9 +2,8 @@ package io.binnacle.etcd;
 
 import io.binnacle.base.Release;
 import io.binnacle.base.Threads;
-import io.binnacle.base.command.ShownLine;
-import io.binnacle.base.pem.LenientCertificateFactory;
 import io.binnacle.client.dns.NameCache;
+import io.binnacle.command.ShownLine;
 import io.binnacle.etcd.config.DiscoveryFlags;
 import io.binnacle.etcd.config.LogFlags;
 import io.binnacle.etcd.config.ServerConfig;
@@ -114,8 +113,7 @@ public final class Etcd {
         }
         logArguments(arguments);
         config.network().defaultHost().log();
-        // It loads all security providers, which a start without certificates is spared.
-        if (config.clientTls().filesGiven() || config.peerTls().filesGiven()) LenientCertificateFactory.install();
+
         return serve(config, arguments, ending, ready);
     }
 

@@ -1,7 +1,7 @@
 package io.binnacle.etcd;
 
 import io.binnacle.base.Threads;
-import io.binnacle.base.command.ShownLine;
+import io.binnacle.command.ShownLine;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.EtcdFlags;

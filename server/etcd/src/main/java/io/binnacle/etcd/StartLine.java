@@ -1,8 +1,8 @@
 package io.binnacle.etcd;
 
 import io.binnacle.base.Release;
-import io.binnacle.base.command.GoDuration;
-import io.binnacle.base.command.ShownLine;
+import io.binnacle.base.text.GoDuration;
+import io.binnacle.command.ShownLine;
 import io.binnacle.etcd.config.CheckFlags;
 import io.binnacle.etcd.config.DirectoryFlags;
 import io.binnacle.etcd.config.DiscoveryFlags;

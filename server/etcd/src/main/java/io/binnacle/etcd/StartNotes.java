@@ -1,7 +1,7 @@
 package io.binnacle.etcd;
 
-import io.binnacle.base.command.GoDuration;
-import io.binnacle.base.command.HumanBytes;
+import io.binnacle.base.text.GoDuration;
+import io.binnacle.base.text.HumanBytes;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.config.StorageFlags;
 import io.binnacle.member.auth.TokenScheme;

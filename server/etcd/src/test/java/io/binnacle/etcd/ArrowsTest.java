@@ -103,6 +103,8 @@ class ArrowsTest {
         Set<String> underConsole = // see ADR 0025
                 Set.of("binnacle-cli", "binnacle-etcdbrctl", "binnacle-embedded", "binnacle-pages");
         uses.forEach((artifact, used) -> assertThat(used.stream()
+                        .filter(each ->
+                                !(each.equals("binnacle-toolkit") && "tools".equals(groupOfArtifact.get(artifact))))
                         .filter(each -> !(artifact.equals("binnacle-cli") && underCli.contains(each)))
                         .filter(each -> !(artifact.equals("binnacle-console") && underConsole.contains(each)))
                         .map(groupOfArtifact::get))

@@ -1,20 +1,20 @@
 package io.binnacle.cli;
 
 import io.binnacle.base.Release;
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Completion;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
-import io.binnacle.base.command.NativeLine;
-import io.binnacle.base.command.Program;
-import io.binnacle.base.command.ProgramStyle;
 import io.binnacle.cli.member.ReplaceCommand;
 import io.binnacle.cli.recover.RecoverCommand;
 import io.binnacle.cli.status.DoctorCommand;
 import io.binnacle.cli.status.StatusCommand;
 import io.binnacle.client.dns.NameCache;
+import io.binnacle.command.Command;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Completion;
+import io.binnacle.command.Console;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.NativeLine;
+import io.binnacle.command.Program;
+import io.binnacle.command.ProgramStyle;
 import io.binnacle.etcdctl.ConnectionFlags;
 import java.util.List;
 

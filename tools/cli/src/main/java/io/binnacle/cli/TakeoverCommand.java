@@ -1,10 +1,10 @@
 package io.binnacle.cli;
 
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
-import io.binnacle.base.command.Invocation;
+import io.binnacle.command.Command;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.Invocation;
 
 /** {@code check takeover}: the hidden commands of that name in etcdctl and etcdutl, as one. */
 final class TakeoverCommand {

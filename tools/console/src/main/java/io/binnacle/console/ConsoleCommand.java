@@ -1,18 +1,18 @@
 package io.binnacle.console;
 
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
-import io.binnacle.base.command.FlagValues;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.pem.RotatingKey;
 import io.binnacle.cli.Binnacle;
+import io.binnacle.command.Command;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.FlagValues;
+import io.binnacle.command.Invocation;
 import io.binnacle.console.demo.Demo;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.web.Site;
-import io.binnacle.etcdbrctl.cli.Log;
-import io.binnacle.etcdbrctl.http.WebServer;
+import io.binnacle.tls.RotatingKey;
+import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.web.WebServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;

@@ -2,23 +2,23 @@ package io.binnacle.console;
 
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
-import io.binnacle.base.command.FlagValues;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.command.RawText;
+import io.binnacle.base.text.RawText;
 import io.binnacle.cli.Binnacle;
+import io.binnacle.command.Command;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.FlagValues;
+import io.binnacle.command.Invocation;
 import io.binnacle.console.source.Keys;
 import io.binnacle.console.source.Moment;
 import io.binnacle.console.source.Preparing;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.Source;
-import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.kubernetes.Decoded;
 import io.binnacle.kubernetes.Format;
 import io.binnacle.kubernetes.View;
+import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
 
 /** {@code get}: prints one value, decoded. */

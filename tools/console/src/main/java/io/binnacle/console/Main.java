@@ -1,11 +1,11 @@
 package io.binnacle.console;
 
 import io.binnacle.base.Threads;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.NativeLine;
 import io.binnacle.cli.Binnacle;
-import io.binnacle.etcdbrctl.HeapGrowth;
-import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.command.Console;
+import io.binnacle.command.NativeLine;
+import io.binnacle.toolkit.cli.HeapGrowth;
+import io.binnacle.toolkit.cli.Log;
 import java.time.Duration;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package io.binnacle.console;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Release;
-import io.binnacle.base.command.Invocation;
 import io.binnacle.base.json.JsonWriter;
+import io.binnacle.command.Invocation;
 import io.binnacle.console.api.Heat;
 import io.binnacle.console.api.Leases;
 import io.binnacle.console.api.Pairs;
@@ -25,7 +25,7 @@ import io.binnacle.console.source.Keys;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.web.Route;
-import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.toolkit.cli.Log;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.HashMap;

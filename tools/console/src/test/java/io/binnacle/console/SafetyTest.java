@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.binnacle.base.pem.Trust;
 import io.binnacle.embedded.EtcdCluster;
-import io.binnacle.etcdbrctl.http.Tls;
+import io.binnacle.tls.Trust;
+import io.binnacle.toolkit.web.Tls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

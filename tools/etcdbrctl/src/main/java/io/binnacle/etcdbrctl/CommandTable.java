@@ -1,12 +1,10 @@
 package io.binnacle.etcdbrctl;
 
 import io.binnacle.base.Release;
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.Completion;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.etcdbrctl.cli.Log;
-import io.binnacle.etcdbrctl.cli.OutputFormat;
+import io.binnacle.command.Command;
+import io.binnacle.command.Completion;
+import io.binnacle.command.Flag;
+import io.binnacle.command.Invocation;
 import io.binnacle.etcdbrctl.initialize.InitializeCommand;
 import io.binnacle.etcdbrctl.inspect.AcceptCommand;
 import io.binnacle.etcdbrctl.inspect.CopyCommand;
@@ -22,6 +20,8 @@ import io.binnacle.etcdbrctl.restore.RestoreCommand;
 import io.binnacle.etcdbrctl.restore.VerifyCommand;
 import io.binnacle.etcdbrctl.sidecar.ServerCommand;
 import io.binnacle.etcdbrctl.snapshot.SnapshotCommand;
+import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.cli.OutputFormat;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,11 +1,12 @@
 package io.binnacle.etcdbrctl;
 
 import io.binnacle.base.Threads;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.NativeLine;
-import io.binnacle.base.command.Program;
-import io.binnacle.base.command.ProgramStyle;
-import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.command.Console;
+import io.binnacle.command.NativeLine;
+import io.binnacle.command.Program;
+import io.binnacle.command.ProgramStyle;
+import io.binnacle.toolkit.cli.HeapGrowth;
+import io.binnacle.toolkit.cli.Log;
 import java.time.Duration;
 import java.util.List;
 

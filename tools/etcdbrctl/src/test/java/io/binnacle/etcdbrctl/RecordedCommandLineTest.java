@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.base.SharedFolder;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.Output;
+import io.binnacle.command.Console;
+import io.binnacle.command.Output;
 import io.binnacle.etcdbrctl.cli.Invocations;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

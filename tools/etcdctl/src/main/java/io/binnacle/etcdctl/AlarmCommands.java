@@ -3,9 +3,9 @@ package io.binnacle.etcdctl;
 import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmResponse;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Invocation;
 import io.binnacle.client.etcd.Rpc;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
 
 /** {@code alarm}. */
 final class AlarmCommands {

@@ -6,10 +6,10 @@ import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
 import io.binnacle.api.etcdserverpb.AuthStatusRequest;
 import io.binnacle.api.etcdserverpb.AuthStatusResponse;
 import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Invocation;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
 
 /** {@code auth}. */
 final class AuthCommands {

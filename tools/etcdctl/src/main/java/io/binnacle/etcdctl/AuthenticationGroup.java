@@ -1,8 +1,8 @@
 package io.binnacle.etcdctl;
 
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
+import io.binnacle.command.Command;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
 
 /** The flags and help text of the authentication commands. */
 final class AuthenticationGroup {

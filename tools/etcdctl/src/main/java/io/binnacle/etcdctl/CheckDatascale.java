@@ -1,12 +1,12 @@
 package io.binnacle.etcdctl;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.Invocation;
 import io.binnacle.base.url.ProxyRules;
 import io.binnacle.base.url.ProxyRules.Forwarder;
 import io.binnacle.client.Endpoint;
 import io.binnacle.client.etcd.ClientConfig;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Console;
+import io.binnacle.command.Invocation;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;

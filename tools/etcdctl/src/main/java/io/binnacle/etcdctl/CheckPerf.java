@@ -1,8 +1,8 @@
 package io.binnacle.etcdctl;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.command.Output;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
+import io.binnacle.command.Output;
 import java.util.Locale;
 import java.util.Map;
 

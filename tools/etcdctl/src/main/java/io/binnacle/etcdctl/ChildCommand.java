@@ -1,7 +1,7 @@
 package io.binnacle.etcdctl;
 
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.RawText;
+import io.binnacle.base.text.RawText;
+import io.binnacle.command.Console;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.binnacle.etcdctl;
 
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.ProgramStyle;
+import io.binnacle.command.Command;
+import io.binnacle.command.ProgramStyle;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

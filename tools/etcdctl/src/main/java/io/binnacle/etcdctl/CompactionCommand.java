@@ -1,10 +1,10 @@
 package io.binnacle.etcdctl;
 
 import io.binnacle.api.etcdserverpb.CompactionRequest;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.GoNumbers;
-import io.binnacle.base.command.Invocation;
+import io.binnacle.base.text.GoNumbers;
 import io.binnacle.client.etcd.Rpc;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
 
 /** {@code compaction}. */
 final class CompactionCommand {

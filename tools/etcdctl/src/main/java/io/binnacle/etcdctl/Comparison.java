@@ -3,11 +3,11 @@ package io.binnacle.etcdctl;
 import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.Compare.CompareResult;
 import io.binnacle.api.etcdserverpb.Compare.CompareTarget;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.GoNumbers;
-import io.binnacle.base.command.GoQuote;
-import io.binnacle.base.command.Output;
+import io.binnacle.base.text.GoNumbers;
+import io.binnacle.base.text.GoQuote;
 import io.binnacle.client.etcd.KeyRanges;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Output;
 
 /** One comparison in a transaction: {@code target("key") op "value"}. */
 final class Comparison {

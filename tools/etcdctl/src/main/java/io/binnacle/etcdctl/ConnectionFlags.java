@@ -1,11 +1,11 @@
 package io.binnacle.etcdctl;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.Invocation;
 import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.etcd.ClientConfig;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Console;
+import io.binnacle.command.Flag;
+import io.binnacle.command.Invocation;
 import java.util.List;
 
 /** etcdctl's global flags and their {@code ETCDCTL_…} variables, for another program that connects the same way. */

@@ -1,8 +1,6 @@
 package io.binnacle.etcdctl;
 
 import io.binnacle.base.Release;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Console;
 import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.Peer;
 import io.binnacle.client.etcd.Client;
@@ -10,6 +8,8 @@ import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.client.etcd.TlsSettings;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Console;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 

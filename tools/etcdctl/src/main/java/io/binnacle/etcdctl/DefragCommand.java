@@ -2,13 +2,13 @@ package io.binnacle.etcdctl;
 
 import io.binnacle.api.etcdserverpb.DefragmentRequest;
 import io.binnacle.api.etcdserverpb.StatusRequest;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.GoDuration;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.command.ProgressBar;
+import io.binnacle.base.text.GoDuration;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
+import io.binnacle.command.ProgressBar;
 
 /** {@code defrag}: defragments one member at a time, since each may pause while it works. */
 final class DefragCommand {

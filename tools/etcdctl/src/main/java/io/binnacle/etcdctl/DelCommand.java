@@ -2,12 +2,12 @@ package io.binnacle.etcdctl;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.FlagValues;
-import io.binnacle.base.command.GoQuote;
-import io.binnacle.base.command.Invocation;
+import io.binnacle.base.text.GoQuote;
 import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Rpc;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.FlagValues;
+import io.binnacle.command.Invocation;
 import java.util.List;
 
 /** {@code del}. */

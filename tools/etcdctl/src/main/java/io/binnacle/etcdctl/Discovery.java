@@ -1,11 +1,11 @@
 package io.binnacle.etcdctl;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Invocation;
 import io.binnacle.client.dns.ClientRecord;
 import io.binnacle.client.dns.LookupFailure;
 import io.binnacle.client.dns.SrvRecords;
 import io.binnacle.client.dns.SrvResolver;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,9 +3,9 @@ package io.binnacle.etcdctl;
 import io.binnacle.api.etcdserverpb.DowngradeRequest;
 import io.binnacle.api.etcdserverpb.DowngradeRequest.DowngradeAction;
 import io.binnacle.api.etcdserverpb.DowngradeResponse;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Invocation;
 import io.binnacle.client.etcd.Rpc;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
 
 /** {@code downgrade}. */
 final class DowngradeCommands {

@@ -3,10 +3,10 @@ package io.binnacle.etcdctl;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.ResponseHeader;
 import io.binnacle.api.mvccpb.KeyValue;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Invocation;
 import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
 import java.util.List;
 
 /** {@code elect}: campaigns in a named election, or observes its leader. */

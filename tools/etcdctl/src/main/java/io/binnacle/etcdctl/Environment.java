@@ -1,10 +1,10 @@
 package io.binnacle.etcdctl;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagValues;
-import io.binnacle.base.command.GoNumbers;
-import io.binnacle.base.command.Invocation;
+import io.binnacle.base.text.GoNumbers;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagValues;
+import io.binnacle.command.Invocation;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package io.binnacle.etcdctl;
 
 import io.binnacle.base.Release;
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.Completion;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.command.NativeLine;
-import io.binnacle.base.command.Program;
 import io.binnacle.client.dns.NameCache;
 import io.binnacle.client.etcd.Client;
+import io.binnacle.command.Command;
+import io.binnacle.command.Completion;
+import io.binnacle.command.Console;
+import io.binnacle.command.Invocation;
+import io.binnacle.command.NativeLine;
+import io.binnacle.command.Program;
 import java.util.List;
 
 /** The etcdctl entry point. */

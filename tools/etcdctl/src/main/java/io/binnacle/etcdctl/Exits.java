@@ -1,6 +1,6 @@
 package io.binnacle.etcdctl;
 
-import io.binnacle.base.command.CommandFailure;
+import io.binnacle.command.CommandFailure;
 
 /** Exit codes, and factories for the corresponding failures. */
 final class Exits {

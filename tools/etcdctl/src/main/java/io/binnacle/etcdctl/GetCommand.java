@@ -6,14 +6,14 @@ import io.binnacle.api.etcdserverpb.RangeRequest.SortOrder;
 import io.binnacle.api.etcdserverpb.RangeRequest.SortTarget;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.RangeStreamResponse;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.FlagValues;
-import io.binnacle.base.command.GoQuote;
-import io.binnacle.base.command.Invocation;
+import io.binnacle.base.text.GoQuote;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.FlagValues;
+import io.binnacle.command.Invocation;
 import java.util.List;
 import java.util.Locale;
 

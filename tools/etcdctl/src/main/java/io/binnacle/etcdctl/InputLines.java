@@ -1,6 +1,6 @@
 package io.binnacle.etcdctl;
 
-import io.binnacle.base.command.RawText;
+import io.binnacle.base.text.RawText;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.binnacle.etcdctl;
 
-import io.binnacle.base.command.Output;
 import io.binnacle.base.json.JsonWriter;
+import io.binnacle.command.Output;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;

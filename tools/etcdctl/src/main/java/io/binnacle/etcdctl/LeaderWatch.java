@@ -8,11 +8,11 @@ import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
-import io.binnacle.base.command.CommandFailure;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.command.CommandFailure;
 import org.jspecify.annotations.Nullable;
 
 /** Watches a named election's leaders and their proposals. */

@@ -2,10 +2,10 @@ package io.binnacle.etcdctl;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.command.RawText;
+import io.binnacle.base.text.RawText;
 import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

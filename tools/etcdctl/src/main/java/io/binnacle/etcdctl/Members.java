@@ -2,10 +2,10 @@ package io.binnacle.etcdctl;
 
 import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.api.etcdserverpb.MemberListRequest;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Invocation;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
 import java.util.ArrayList;
 import java.util.List;
 

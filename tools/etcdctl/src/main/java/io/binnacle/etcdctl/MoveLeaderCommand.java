@@ -4,12 +4,12 @@ import io.binnacle.api.etcdserverpb.MoveLeaderRequest;
 import io.binnacle.api.etcdserverpb.MoveLeaderResponse;
 import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.GoNumbers;
-import io.binnacle.base.command.Invocation;
+import io.binnacle.base.text.GoNumbers;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
 
 /** {@code move-leader}: finds the leader among the endpoints and sends it the request. */
 final class MoveLeaderCommand {

@@ -1,7 +1,7 @@
 package io.binnacle.etcdctl;
 
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.RawText;
+import io.binnacle.base.text.RawText;
+import io.binnacle.command.Console;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

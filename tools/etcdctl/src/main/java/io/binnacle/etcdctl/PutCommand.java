@@ -2,12 +2,12 @@ package io.binnacle.etcdctl;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.FlagValues;
-import io.binnacle.base.command.GoNumbers;
-import io.binnacle.base.command.Invocation;
+import io.binnacle.base.text.GoNumbers;
 import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Rpc;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.FlagValues;
+import io.binnacle.command.Invocation;
 import java.io.IOException;
 import java.util.List;
 

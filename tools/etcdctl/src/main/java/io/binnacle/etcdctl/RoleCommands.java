@@ -10,13 +10,13 @@ import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleListRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleListResponse;
 import io.binnacle.api.etcdserverpb.AuthRoleRevokePermissionRequest;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.GoQuote;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.command.Output;
+import io.binnacle.base.text.GoQuote;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Rpc;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
+import io.binnacle.command.Output;
 import java.util.List;
 import java.util.Locale;
 
@@ -167,7 +167,7 @@ final class RoleCommands {
                     .build();
             var reply = session.ask(Rpc.roleRevoke(), request, Client.FOREVER);
             String typed = arguments.get(1);
-            String end = io.binnacle.base.command.RawText.of(range.end().toByteArray());
+            String end = io.binnacle.base.text.RawText.of(range.end().toByteArray());
             String what = range.end().isEmpty()
                     ? "key " + typed
                     : "range [" + typed + ", " + (range.end().equals(KeyRanges.ZERO) ? "<open ended>" : end + ")");

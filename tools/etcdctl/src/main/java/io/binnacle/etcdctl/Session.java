@@ -1,15 +1,15 @@
 package io.binnacle.etcdctl;
 
 import com.google.protobuf.MessageLite;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.FlagValues;
-import io.binnacle.base.command.Invocation;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.client.etcd.Credentials;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.client.etcd.TlsSettings;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.FlagValues;
+import io.binnacle.command.Invocation;
 import java.util.List;
 
 /** A command's context: its settings from flags and environment, its printer and its connection. Not thread-safe. */

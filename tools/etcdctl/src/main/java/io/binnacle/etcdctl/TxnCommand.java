@@ -2,13 +2,13 @@ package io.binnacle.etcdctl;
 
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.command.Program;
-import io.binnacle.base.command.ProgramStyle;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.Rpc;
+import io.binnacle.command.Command;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
+import io.binnacle.command.Program;
+import io.binnacle.command.ProgramStyle;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -11,11 +11,11 @@ import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.binnacle.api.etcdserverpb.AuthUserListRequest;
 import io.binnacle.api.etcdserverpb.AuthUserListResponse;
 import io.binnacle.api.etcdserverpb.AuthUserRevokeRoleRequest;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.FlagValues;
-import io.binnacle.base.command.Invocation;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.Rpc;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.FlagValues;
+import io.binnacle.command.Invocation;
 import java.io.IOException;
 import java.util.List;
 

@@ -2,12 +2,12 @@ package io.binnacle.etcdctl;
 
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.GoQuote;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.command.Program;
+import io.binnacle.base.text.GoQuote;
 import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
+import io.binnacle.command.Program;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,10 +2,10 @@ package io.binnacle.etcdctl;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.FlagValues;
-import io.binnacle.base.command.Invocation;
 import io.binnacle.client.etcd.KeyRanges;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.FlagValues;
+import io.binnacle.command.Invocation;
 import java.util.List;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package io.binnacle.etcdctl;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.RawText;
+import io.binnacle.base.text.RawText;
+import io.binnacle.command.CommandFailure;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.api.etcdserverpb.Compare;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Output;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Output;
 import java.io.OutputStream;
 import org.junit.jupiter.api.Test;
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.LongTest;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.Output;
+import io.binnacle.command.Console;
+import io.binnacle.command.Output;
 import io.binnacle.rpc.CallKind;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.mvccpb.KeyValue;
-import io.binnacle.base.command.Output;
+import io.binnacle.command.Output;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package io.binnacle.etcdctl;
 
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.FlagParser;
-import io.binnacle.base.command.NativeLine;
-import io.binnacle.base.command.Output;
 import io.binnacle.client.dns.NameCache;
+import io.binnacle.command.Console;
+import io.binnacle.command.FlagParser;
+import io.binnacle.command.NativeLine;
+import io.binnacle.command.Output;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

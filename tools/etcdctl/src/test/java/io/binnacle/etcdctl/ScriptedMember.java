@@ -3,12 +3,12 @@ package io.binnacle.etcdctl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.Output;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.client.etcd.Credentials;
 import io.binnacle.client.etcd.TlsSettings;
+import io.binnacle.command.Console;
+import io.binnacle.command.Output;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;

@@ -3,9 +3,9 @@ package io.binnacle.etcdctl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.Output;
 import io.binnacle.client.etcd.TlsSettings;
+import io.binnacle.command.Console;
+import io.binnacle.command.Output;
 import io.binnacle.rpc.CertificateMaker;
 import io.binnacle.rpc.CertificateMaker.Made;
 import io.binnacle.rpc.CertificateMaker.Subject;

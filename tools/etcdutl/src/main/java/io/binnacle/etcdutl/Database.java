@@ -1,10 +1,10 @@
 package io.binnacle.etcdutl;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Invocation;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
 import io.binnacle.io.Disk;
 import io.binnacle.io.SystemDisk;
 import java.nio.file.Files;

@@ -1,11 +1,8 @@
 package io.binnacle.etcdutl;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.GoDuration;
-import io.binnacle.base.command.HumanBytes;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.command.ProgressBar;
+import io.binnacle.base.text.GoDuration;
+import io.binnacle.base.text.HumanBytes;
 import io.binnacle.bolt.BoltBucket;
 import io.binnacle.bolt.BoltCursor;
 import io.binnacle.bolt.BoltException;
@@ -13,6 +10,9 @@ import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
 import io.binnacle.bolt.BoltSnapshot;
 import io.binnacle.bolt.BoltWriter;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
+import io.binnacle.command.ProgressBar;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.SystemDisk;
 import java.io.IOException;

@@ -1,14 +1,14 @@
 package io.binnacle.etcdutl;
 
 import io.binnacle.base.Release;
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.Completion;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
-import io.binnacle.base.command.NativeLine;
-import io.binnacle.base.command.Program;
-import io.binnacle.base.command.ProgramStyle;
+import io.binnacle.command.Command;
+import io.binnacle.command.Completion;
+import io.binnacle.command.Console;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.NativeLine;
+import io.binnacle.command.Program;
+import io.binnacle.command.ProgramStyle;
 import java.util.List;
 
 /** The etcdutl entry point and command table. */

@@ -2,12 +2,12 @@ package io.binnacle.etcdutl;
 
 import io.binnacle.backend.BackendConfig;
 import io.binnacle.backend.BoltBackend;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.command.Output;
-import io.binnacle.base.command.TextTable;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.bolt.BoltException;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
+import io.binnacle.command.Output;
+import io.binnacle.command.TextTable;
 import io.binnacle.io.SystemClock;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.mvcc.HashAnswer;

@@ -2,13 +2,13 @@ package io.binnacle.etcdutl;
 
 import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.GoNumbers;
-import io.binnacle.base.command.Invocation;
+import io.binnacle.base.text.GoNumbers;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltSnapshot;
 import io.binnacle.bolt.BoltWriter;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
 import io.binnacle.io.DataLayout;
 import java.io.IOException;
 import java.nio.file.Path;

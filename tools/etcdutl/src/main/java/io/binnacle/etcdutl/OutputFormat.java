@@ -1,7 +1,7 @@
 package io.binnacle.etcdutl;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Invocation;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
 
 /** The output formats for results. */
 enum OutputFormat {

@@ -2,13 +2,13 @@ package io.binnacle.etcdutl;
 
 import io.binnacle.backend.Bucket;
 import io.binnacle.backend.RevisionKey;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Invocation;
 import io.binnacle.bolt.BoltBucket;
 import io.binnacle.bolt.BoltCursor;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltSnapshot;
 import io.binnacle.bolt.BoltWriter;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
 import io.binnacle.io.Disk;
 import io.binnacle.restore.InitialCluster;
 import io.binnacle.restore.RestoredMember;

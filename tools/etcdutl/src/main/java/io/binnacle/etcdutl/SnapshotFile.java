@@ -1,8 +1,8 @@
 package io.binnacle.etcdutl;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.command.ProgressBar;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
+import io.binnacle.command.ProgressBar;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import java.io.IOException;

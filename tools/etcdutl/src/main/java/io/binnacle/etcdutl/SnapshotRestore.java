@@ -2,12 +2,12 @@ package io.binnacle.etcdutl;
 
 import io.binnacle.base.FileFault;
 import io.binnacle.base.Volumes;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.FlagValues;
-import io.binnacle.base.command.GoQuote;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.command.ProgressBar;
+import io.binnacle.base.text.GoQuote;
 import io.binnacle.bolt.BoltException;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.FlagValues;
+import io.binnacle.command.Invocation;
+import io.binnacle.command.ProgressBar;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.restore.InitialCluster;

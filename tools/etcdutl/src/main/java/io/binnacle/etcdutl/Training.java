@@ -1,8 +1,8 @@
 package io.binnacle.etcdutl;
 
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.NativeLine;
-import io.binnacle.base.command.Output;
+import io.binnacle.command.Console;
+import io.binnacle.command.NativeLine;
+import io.binnacle.command.Output;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;

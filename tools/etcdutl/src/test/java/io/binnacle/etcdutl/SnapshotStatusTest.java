@@ -3,11 +3,11 @@ package io.binnacle.etcdutl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.Output;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
 import io.binnacle.bolt.BoltWriter;
+import io.binnacle.command.Console;
+import io.binnacle.command.Output;
 import io.binnacle.io.SystemDisk;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;

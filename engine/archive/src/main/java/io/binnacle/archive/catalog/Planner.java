@@ -5,7 +5,7 @@ import io.binnacle.archive.format.DeltaReader;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.LiveHash;
-import io.binnacle.base.command.GoQuote;
+import io.binnacle.base.text.GoQuote;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

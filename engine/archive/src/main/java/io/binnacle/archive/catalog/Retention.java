@@ -1,7 +1,7 @@
 package io.binnacle.archive.catalog;
 
 import io.binnacle.archive.journal.Item;
-import io.binnacle.base.command.GoDuration;
+import io.binnacle.base.text.GoDuration;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package io.binnacle.archive.history;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import io.binnacle.base.command.RawText;
+import io.binnacle.base.text.RawText;
 import io.binnacle.kubernetes.KubernetesKey;
 import java.util.Comparator;
 import java.util.HashMap;

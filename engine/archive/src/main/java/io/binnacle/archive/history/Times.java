@@ -1,6 +1,6 @@
 package io.binnacle.archive.history;
 
-import io.binnacle.base.command.GoQuote;
+import io.binnacle.base.text.GoQuote;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;

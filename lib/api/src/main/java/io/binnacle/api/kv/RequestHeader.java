@@ -4,7 +4,7 @@ import io.binnacle.api.wire.ProtoReader;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.RawText;
+import io.binnacle.base.text.RawText;
 
 /**
  * Identifies the request and caller that produced a log entry: etcdserverpb.RequestHeader.

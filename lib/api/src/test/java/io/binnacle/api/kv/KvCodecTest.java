@@ -24,7 +24,7 @@ import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
-import io.binnacle.base.command.RawText;
+import io.binnacle.base.text.RawText;
 import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;

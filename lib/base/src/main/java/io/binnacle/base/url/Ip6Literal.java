@@ -1,6 +1,6 @@
 package io.binnacle.base.url;
 
-import io.binnacle.base.command.GoQuote;
+import io.binnacle.base.text.GoQuote;
 import io.binnacle.base.url.MemberUrl.Invalid;
 
 /** IPv6 literals as written between brackets, with an optional zone. */

@@ -1,6 +1,6 @@
 package io.binnacle.base.url;
 
-import io.binnacle.base.command.RawText;
+import io.binnacle.base.text.RawText;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,7 +2,6 @@ package io.binnacle.base.url;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.binnacle.base.pem.HostNames;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -128,6 +127,6 @@ public final class ProxyRules {
 
     private static @Nullable InetAddress literal(String host) {
         boolean bracketed = host.startsWith("[") && host.endsWith("]");
-        return HostNames.literal(bracketed ? host.substring(1, host.length() - 1) : host);
+        return IpLiterals.parseOrNull(bracketed ? host.substring(1, host.length() - 1) : host);
     }
 }

@@ -1,7 +1,7 @@
 package io.binnacle.base.url;
 
-import io.binnacle.base.command.GoQuote;
-import io.binnacle.base.command.RawText;
+import io.binnacle.base.text.GoQuote;
+import io.binnacle.base.text.RawText;
 import io.binnacle.base.url.MemberUrl.Invalid;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;

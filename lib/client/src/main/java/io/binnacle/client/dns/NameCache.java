@@ -1,6 +1,6 @@
 package io.binnacle.client.dns;
 
-import io.binnacle.base.pem.HostNames;
+import io.binnacle.base.url.IpLiterals;
 import io.binnacle.base.url.Lookups;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -37,7 +37,7 @@ public final class NameCache {
      * name server does not hold up the other threads of its carrier.
      */
     public static InetAddress[] lookUp(String host) throws UnknownHostException {
-        if (HostNames.literal(host) != null) return InetAddress.getAllByName(host);
+        if (IpLiterals.parseOrNull(host) != null) return InetAddress.getAllByName(host);
         if (postponed) {
             disable();
             postponed = false;

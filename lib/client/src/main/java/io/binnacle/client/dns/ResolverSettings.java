@@ -1,6 +1,6 @@
 package io.binnacle.client.dns;
 
-import io.binnacle.base.pem.HostNames;
+import io.binnacle.base.url.IpLiterals;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -109,7 +109,7 @@ public record ResolverSettings(
     private static void addServer(String address, List<InetSocketAddress> servers) {
         if (servers.size() == SERVERS_MAX) return;
         try {
-            servers.add(new InetSocketAddress(HostNames.address(address), PORT));
+            servers.add(new InetSocketAddress(IpLiterals.parse(address), PORT));
         } catch (IllegalArgumentException invalid) {
             // Ignore a host name: there is no server to resolve it with.
         }

@@ -1,6 +1,6 @@
 package io.binnacle.client.dns;
 
-import io.binnacle.base.pem.HostNames;
+import io.binnacle.base.url.IpLiterals;
 import io.binnacle.base.url.Lookups.Found;
 import java.net.InetAddress;
 import java.security.SecureRandom;
@@ -41,8 +41,8 @@ public final class ReverseResolver {
                 .lookUp(address);
         if (!found.values().isEmpty()) return found;
         // a fresh object, since each one remembers its name
-        String name = HostNames.address(HostNames.text(address)).getCanonicalHostName();
-        return HostNames.literal(name) == null ? Found.of(List.of(relative(name))) : found;
+        String name = IpLiterals.parse(IpLiterals.format(address)).getCanonicalHostName();
+        return IpLiterals.parseOrNull(name) == null ? Found.of(List.of(relative(name))) : found;
     }
 
     Found<String> lookUp(InetAddress address) {
@@ -68,7 +68,7 @@ public final class ReverseResolver {
         for (String line : hosts) {
             int comment = line.indexOf('#');
             List<String> words = ResolverSettings.words(comment < 0 ? line : line.substring(0, comment));
-            if (words.isEmpty() || !address.equals(HostNames.literal(words.getFirst()))) continue;
+            if (words.isEmpty() || !address.equals(IpLiterals.parseOrNull(words.getFirst()))) continue;
             for (String name : words.subList(1, words.size())) names.add(relative(name));
         }
         return names;

@@ -3,7 +3,7 @@ package io.binnacle.client.etcd;
 import com.google.protobuf.ByteString;
 import io.binnacle.api.kv.Range;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.RawText;
+import io.binnacle.base.text.RawText;
 
 /** Key range bounds in the form the API expects. */
 public final class KeyRanges {

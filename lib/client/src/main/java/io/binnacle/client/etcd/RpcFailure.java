@@ -1,8 +1,8 @@
 package io.binnacle.client.etcd;
 
-import io.binnacle.base.command.CommandFailure;
 import io.binnacle.client.Code;
 import io.binnacle.client.Status;
+import io.binnacle.command.CommandFailure;
 
 /** A failed call, with the same error text as in Go's client. */
 public final class RpcFailure extends Exception {

@@ -1,12 +1,11 @@
 package io.binnacle.client.etcd;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.pem.Authorities;
-import io.binnacle.base.pem.LenientCertificateFactory;
-import io.binnacle.base.pem.OwnKey;
-import io.binnacle.base.pem.RotatingKey;
-import io.binnacle.base.pem.Trust;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Console;
+import io.binnacle.tls.Authorities;
+import io.binnacle.tls.OwnKey;
+import io.binnacle.tls.RotatingKey;
+import io.binnacle.tls.Trust;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
@@ -59,7 +58,6 @@ public record TlsSettings(boolean configured, String certificate, String key, St
      * @param warn receives a log message and the reason when a rotated file is not taken
      */
     public SSLContext context(Console console, BiConsumer<String, String> warn) throws Unusable {
-        LenientCertificateFactory.install();
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(certificate.isEmpty() ? null : keys(console, warn), trust(console, warn), null);

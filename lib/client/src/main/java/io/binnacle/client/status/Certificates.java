@@ -1,12 +1,12 @@
 package io.binnacle.client.status;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.pem.Authorities;
-import io.binnacle.base.pem.CertifiedKey;
-import io.binnacle.base.pem.PemFile;
-import io.binnacle.base.status.Certificate;
+import io.binnacle.api.status.Certificate;
 import io.binnacle.client.etcd.TlsSettings;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Console;
+import io.binnacle.tls.Authorities;
+import io.binnacle.tls.CertifiedKey;
+import io.binnacle.tls.PemFile;
 import java.io.IOException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;

@@ -3,7 +3,7 @@ package io.binnacle.client.status;
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.base.status.Space.Prefix;
+import io.binnacle.api.status.Space.Prefix;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Rpc;

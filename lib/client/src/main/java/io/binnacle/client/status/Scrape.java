@@ -1,10 +1,10 @@
 package io.binnacle.client.status;
 
-import io.binnacle.base.status.Backup;
-import io.binnacle.base.status.Certificate;
-import io.binnacle.base.status.Sample;
-import io.binnacle.base.status.Sample.Server;
-import io.binnacle.base.status.Vitals;
+import io.binnacle.api.status.Certificate;
+import io.binnacle.client.diagnosis.Backup;
+import io.binnacle.client.diagnosis.Sample;
+import io.binnacle.client.diagnosis.Sample.Server;
+import io.binnacle.client.diagnosis.Vitals;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

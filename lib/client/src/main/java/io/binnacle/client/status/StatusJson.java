@@ -1,16 +1,16 @@
 package io.binnacle.client.status;
 
+import io.binnacle.api.status.Certificate;
 import io.binnacle.base.json.JsonWriter;
-import io.binnacle.base.status.Backup;
-import io.binnacle.base.status.Certificate;
-import io.binnacle.base.status.Checkup;
-import io.binnacle.base.status.ClusterStatus;
-import io.binnacle.base.status.Finding;
-import io.binnacle.base.status.MemberStatus;
-import io.binnacle.base.status.Sample;
-import io.binnacle.base.status.Trend;
-import io.binnacle.base.status.Verdict;
-import io.binnacle.base.status.Words;
+import io.binnacle.base.text.Words;
+import io.binnacle.client.diagnosis.Backup;
+import io.binnacle.client.diagnosis.Checkup;
+import io.binnacle.client.diagnosis.ClusterStatus;
+import io.binnacle.client.diagnosis.Finding;
+import io.binnacle.client.diagnosis.MemberStatus;
+import io.binnacle.client.diagnosis.Sample;
+import io.binnacle.client.diagnosis.Trend;
+import io.binnacle.client.diagnosis.Verdict;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,15 +1,15 @@
 package io.binnacle.client.status;
 
 import io.binnacle.api.etcdserverpb.Member;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.status.ClusterStatus;
-import io.binnacle.base.status.Finding;
-import io.binnacle.base.status.MemberStatus;
-import io.binnacle.base.status.MemberStatus.State;
-import io.binnacle.base.status.Sample;
-import io.binnacle.base.status.Verdict;
 import io.binnacle.client.Endpoint;
+import io.binnacle.client.diagnosis.ClusterStatus;
+import io.binnacle.client.diagnosis.Finding;
+import io.binnacle.client.diagnosis.MemberStatus;
+import io.binnacle.client.diagnosis.MemberStatus.State;
+import io.binnacle.client.diagnosis.Sample;
+import io.binnacle.client.diagnosis.Verdict;
 import io.binnacle.client.etcd.ClientConfig;
+import io.binnacle.command.CommandFailure;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

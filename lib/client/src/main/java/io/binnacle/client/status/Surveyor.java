@@ -1,19 +1,19 @@
 package io.binnacle.client.status;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.status.Backup;
-import io.binnacle.base.status.Checkup;
-import io.binnacle.base.status.ClusterStatus;
-import io.binnacle.base.status.MemberStatus;
-import io.binnacle.base.status.Sample;
-import io.binnacle.base.status.Space;
+import io.binnacle.api.status.Space;
 import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.Endpoint;
 import io.binnacle.client.HttpPage;
+import io.binnacle.client.diagnosis.Backup;
+import io.binnacle.client.diagnosis.Checkup;
+import io.binnacle.client.diagnosis.ClusterStatus;
+import io.binnacle.client.diagnosis.MemberStatus;
+import io.binnacle.client.diagnosis.Sample;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Console;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;

@@ -2,7 +2,7 @@ package io.binnacle.client.dns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.base.pem.HostNames;
+import io.binnacle.base.url.IpLiterals;
 import java.net.InetSocketAddress;
 import java.util.Collections;
 import java.util.List;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ResolverSettingsTest {
 
     private static InetSocketAddress server(String address) {
-        return new InetSocketAddress(HostNames.address(address), 53);
+        return new InetSocketAddress(IpLiterals.parse(address), 53);
     }
 
     private static ResolverSettings of(String... lines) {

@@ -2,7 +2,7 @@ package io.binnacle.client.dns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.base.pem.HostNames;
+import io.binnacle.base.url.IpLiterals;
 import io.binnacle.base.url.Lookups.Found;
 import java.io.IOException;
 import java.util.List;
@@ -18,7 +18,7 @@ class ReverseResolverTest {
         ResolverSettings settings =
                 new ResolverSettings(List.of(server.address()), List.of(), 1, 10_000, 1, false, false);
         return new ReverseResolver(HOSTS, List.of(sources), settings, new SplittableRandom(1))
-                .lookUp(HostNames.address(address));
+                .lookUp(IpLiterals.parse(address));
     }
 
     @Test

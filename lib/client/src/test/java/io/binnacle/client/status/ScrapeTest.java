@@ -2,9 +2,9 @@ package io.binnacle.client.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.base.status.Certificate;
-import io.binnacle.base.status.Sample;
-import io.binnacle.base.status.Vitals;
+import io.binnacle.api.status.Certificate;
+import io.binnacle.client.diagnosis.Sample;
+import io.binnacle.client.diagnosis.Vitals;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.binnacle.cloud.bucket;
 
-import io.binnacle.base.command.GoNumbers;
+import io.binnacle.base.text.GoNumbers;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.binnacle.cloud.http;
 
 import io.binnacle.base.Check;
-import io.binnacle.base.command.GoDuration;
+import io.binnacle.base.text.GoDuration;
 import io.binnacle.objects.BulkInput;
 import io.binnacle.objects.Pause;
 import java.io.IOException;

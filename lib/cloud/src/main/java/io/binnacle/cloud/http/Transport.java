@@ -1,6 +1,6 @@
 package io.binnacle.cloud.http;
 
-import io.binnacle.base.command.GoDuration;
+import io.binnacle.base.text.GoDuration;
 import io.binnacle.objects.BulkInput;
 import io.binnacle.objects.Pause;
 import java.io.Closeable;

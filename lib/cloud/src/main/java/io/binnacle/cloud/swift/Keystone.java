@@ -1,9 +1,9 @@
 package io.binnacle.cloud.swift;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.json.Json;
 import io.binnacle.base.json.JsonObject;
+import io.binnacle.base.text.GoQuote;
 import io.binnacle.cloud.bucket.Access;
 import io.binnacle.cloud.bucket.Credentials;
 import io.binnacle.cloud.bucket.Login;

@@ -1,7 +1,8 @@
 package io.binnacle.rpc.netty;
 
-import io.binnacle.base.pem.HostNames;
+import io.binnacle.base.url.IpLiterals;
 import io.binnacle.base.url.Lookups;
+import io.binnacle.tls.HostNames;
 import java.net.InetAddress;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ record AddressCheck(Lookups<String, InetAddress> addresses, Lookups<InetAddress,
      * decides. The future never fails, and may complete on any thread.
      */
     CompletableFuture<String> flaw(X509Certificate own, InetAddress address) {
-        String host = HostNames.text(address);
+        String host = IpLiterals.format(address);
         List<String> claimed = HostNames.dnsNames(own);
         List<String> listed = HostNames.addresses(own);
         if (listed.contains(host)) return CompletableFuture.completedFuture("");

@@ -1,7 +1,7 @@
 package io.binnacle.rpc.netty;
 
-import io.binnacle.base.pem.ChainCheck;
-import io.binnacle.base.pem.HostNames;
+import io.binnacle.tls.ChainCheck;
+import io.binnacle.tls.HostNames;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.binnacle.rpc.netty;
 
-import io.binnacle.base.pem.ChainCheck;
+import io.binnacle.tls.ChainCheck;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslCertificateException;
 import io.netty.internal.tcnative.CertificateVerifier;
@@ -58,7 +58,7 @@ final class PeerTrustManager extends X509ExtendedTrustManager {
     }
 
     private void decide(X509Certificate[] chain, @Nullable String host) throws CertificateException {
-        List<X509Certificate> presented = List.of(chain);
+        List<X509Certificate> presented = Peer.parsed(chain);
         ChainCheck.Flaw flaw = verifier.flaw(presented, host);
         if (flaw == null) return;
         // As in Go, certificates that fail verification are not logged.

@@ -1,8 +1,8 @@
 package io.binnacle.rpc.netty;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.pem.Authorities;
-import io.binnacle.base.pem.CertifiedKey;
+import io.binnacle.tls.Authorities;
+import io.binnacle.tls.CertifiedKey;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
@@ -58,7 +58,7 @@ final class ReloadedContext {
     /**
      * Returns the context for the files' current contents.
      *
-     * @param preferred the library to use, unless the certificate calls for the JDK
+     * @param preferred the library to use, unless the certificates call for the JDK
      * @throws GeneralSecurityException if the files are unusable; the message gives the reason, worded as in Go's TLS
      * @throws IOException if a file cannot be read; the message is worded likewise
      */
@@ -72,7 +72,7 @@ final class ReloadedContext {
             built = known;
         }
         SslProvider library =
-                own == null || TlsLibraries.canPresent(own.chain().getFirst()) ? preferred : SslProvider.JDK;
+                TlsLibraries.suitBoringSsl(own == null ? List.of() : own.chain(), named) ? preferred : SslProvider.JDK;
         SslContext context = known.contexts.get(library);
         if (context == null) {
             context = maker.make(own, library);

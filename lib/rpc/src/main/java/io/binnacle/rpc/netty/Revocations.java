@@ -1,9 +1,9 @@
 package io.binnacle.rpc.netty;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.pem.CertifiedKey;
-import io.binnacle.base.pem.Der;
-import io.binnacle.base.pem.PemFile;
+import io.binnacle.tls.CertifiedKey;
+import io.binnacle.tls.Der;
+import io.binnacle.tls.PemFile;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;

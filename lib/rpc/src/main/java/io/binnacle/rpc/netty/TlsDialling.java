@@ -1,10 +1,10 @@
 package io.binnacle.rpc.netty;
 
-import io.binnacle.base.pem.CertifiedKey;
-import io.binnacle.base.pem.ChainCheck;
-import io.binnacle.base.pem.OwnKey;
 import io.binnacle.rpc.HttpTarget;
 import io.binnacle.rpc.TlsDialSettings;
+import io.binnacle.tls.CertifiedKey;
+import io.binnacle.tls.ChainCheck;
+import io.binnacle.tls.OwnKey;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -24,7 +24,7 @@ public final class TlsDialling implements NettyHttpClient.Encryption {
 
     private final TlsDialSettings settings;
     private final AllowedNames names;
-    private final TlsLibraries libraries = new TlsLibraries(true);
+    private final TlsLibraries libraries = new TlsLibraries();
     private final ReloadedContext context;
 
     /**
@@ -50,7 +50,8 @@ public final class TlsDialling implements NettyHttpClient.Encryption {
             throws GeneralSecurityException, IOException {
         String name = target.socketFile() ? "localhost" : target.host();
         String host = settings.serverName().isEmpty() ? name : settings.serverName();
-        return libraries.prepared(context.now(library(target.toString())).newHandler(allocator, host, target.port()));
+        return libraries.observed(
+                target.toString(), context.now(library(target.toString())).newHandler(allocator, host, target.port()));
     }
 
     @Override
@@ -79,7 +80,7 @@ public final class TlsDialling implements NettyHttpClient.Encryption {
         if (flaw != null) { // Go's only alert here
             return new ChainCheck.Flaw("tls: failed to verify certificate: " + flaw.text(), ChainCheck.Kind.REJECTED);
         }
-        libraries.verified(certificates.getFirst());
+
         return names.flaw(certificates.getFirst());
     }
 }

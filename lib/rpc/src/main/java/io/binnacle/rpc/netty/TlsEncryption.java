@@ -1,11 +1,11 @@
 package io.binnacle.rpc.netty;
 
 import io.binnacle.base.Check;
-import io.binnacle.base.pem.Authorities;
-import io.binnacle.base.pem.CertifiedKey;
-import io.binnacle.base.pem.ChainCheck;
 import io.binnacle.base.url.Lookups;
 import io.binnacle.rpc.TlsSettings;
+import io.binnacle.tls.Authorities;
+import io.binnacle.tls.CertifiedKey;
+import io.binnacle.tls.ChainCheck;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
@@ -66,7 +66,7 @@ public final class TlsEncryption implements RpcServer.Encryption {
     private final AddressCheck addresses;
     private final Refusals refusals;
     private final AllowedNames names;
-    private final TlsLibraries libraries;
+    private final TlsLibraries libraries = new TlsLibraries();
     private final ReloadedContext context;
 
     /**
@@ -82,7 +82,7 @@ public final class TlsEncryption implements RpcServer.Encryption {
         this.settings = settings;
         this.addresses = new AddressCheck(Lookups.ADDRESSES, lookups);
         this.refusals = refusals;
-        this.libraries = new TlsLibraries(settings.requireClientCertificate());
+
         this.names = new AllowedNames(settings.allowedHostnames(), settings.allowedCommonNames());
         this.context = new ReloadedContext(settings.certificate(), settings.key(), settings.authorities(), this::make);
         context.now(libraries.choose(""));
@@ -112,8 +112,10 @@ public final class TlsEncryption implements RpcServer.Encryption {
                 : "";
         BooleanSupplier keepsPartialRecords = () -> true;
         try {
-            SslHandler handler = libraries.prepared(context.now(libraries.choose(host))
-                    .newHandler(pipeline.channel().alloc()));
+            SslHandler handler = libraries.observed(
+                    host,
+                    context.now(libraries.choose(host))
+                            .newHandler(pipeline.channel().alloc()));
             handler.handshakeFuture().addListener(handshake -> {
                 if (settings.requireClientCertificate() && !handshake.isSuccess()) {
                     libraries.failed(host, handler, handshake.cause());
@@ -134,9 +136,7 @@ public final class TlsEncryption implements RpcServer.Encryption {
 
     private ChainCheck.@Nullable Flaw verify(ChainCheck chains, List<X509Certificate> presented) {
         ChainCheck.Flaw flaw = chains.flaw(presented, null);
-        if (flaw == null) flaw = names.flaw(presented.getFirst());
-        if (flaw == null) libraries.verified(presented.getFirst());
-        return flaw;
+        return flaw == null ? names.flaw(presented.getFirst()) : flaw;
     }
 
     private SslContext make(@Nullable CertifiedKey pair, SslProvider library)

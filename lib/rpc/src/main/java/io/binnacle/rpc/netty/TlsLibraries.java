@@ -8,18 +8,25 @@ import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
- * Chooses BoringSSL or the JDK for each connection of one endpoint. Unlike etcd, BoringSSL refuses a certificate whose
- * key usage lacks digitalSignature, and it cannot be configured otherwise.
+ * Chooses BoringSSL or the JDK for each connection of one endpoint. Unlike etcd, BoringSSL refuses keys on P-521 and
+ * Ed25519, and a key usage without digitalSignature. The choice precedes the handshake, so it rests on hints.
  *
- * <p>The choice precedes the handshake, so the other side's certificate is not yet known. Mostly our own tells. Failing
- * that, a host whose handshake fails in a way that the JDK may avoid gets the JDK for its next attempts. Once such a
- * certificate has been verified, everybody does. Thread-safe.
+ * <ol>
+ *   <li>If our own certificate or a trusted CA is of that kind, everybody gets the JDK.
+ *   <li>A host whose handshake fails as it would with such a certificate gets the JDK on trial.
+ *   <li>If it then shows such a certificate, it keeps the JDK. No host changes what another gets.
+ * </ol>
+ *
+ * <p>Thread-safe.
  */
 final class TlsLibraries {
 
@@ -28,27 +35,30 @@ final class TlsLibraries {
     private static final int HOSTS_MAX = 1024;
     /** Longer than gRPC's longest pause between two attempts. */
     private static final long TRIAL_NANOS = TimeUnit.MINUTES.toNanos(3);
-    /** Parts of BoringSSL's errors. The last two come from dialling a server on P-521 with TLS 1.2. */
-    private static final List<String> SYMPTOMS =
-            List.of("key_usage_bit_incorrect", "alert_handshake_failure", "bad_ecc_cert");
+    /** Parts of BoringSSL's errors. A side that is not offered its kind of key sends an alert, or no certificate. */
+    private static final List<String> SYMPTOMS = List.of(
+            "key_usage_bit_incorrect",
+            "alert_handshake_failure",
+            "alert_internal_error",
+            "peer_did_not_return_a_certificate",
+            "bad_ecc_cert");
 
-    private final boolean verifies;
-    private final SequencedMap<String, Long> trialsSinceNanos = new LinkedHashMap<>(); // guarded by this
-    private volatile boolean jdkNeeded;
+    // Both are guarded by this, and have the oldest host first.
+    private final SequencedMap<String, Long> trialsSinceNanos = new LinkedHashMap<>();
+    private final SequencedSet<String> needJdk = new LinkedHashSet<>();
 
-    /** {@code verifies} tells whether the other side presents a certificate. */
-    TlsLibraries(boolean verifies) {
-        this.verifies = verifies;
+    /** Whether a chain and these CAs give no hint. A CA with an unusual key has probably issued more of them. */
+    static boolean suitBoringSsl(List<X509Certificate> chain, List<X509Certificate> authorities) {
+        return (chain.isEmpty() || maySign(chain.getFirst()))
+                && Stream.concat(chain.stream(), authorities.stream()).allMatch(TlsLibraries::hasUsualKey);
     }
 
-    /** Whether BoringSSL can present this certificate as ours. */
-    static boolean canPresent(X509Certificate leaf) {
-        return maySign(leaf)
-                && switch (leaf.getPublicKey()) {
-                    case ECPublicKey curve -> curve.getParams().getOrder().bitLength() <= CURVE_BITS_MAX;
-                    case RSAPublicKey unused -> true;
-                    default -> false;
-                };
+    private static boolean hasUsualKey(X509Certificate certificate) {
+        return switch (certificate.getPublicKey()) {
+            case ECPublicKey curve -> curve.getParams().getOrder().bitLength() <= CURVE_BITS_MAX;
+            case RSAPublicKey unused -> true;
+            default -> false;
+        };
     }
 
     private static boolean maySign(X509Certificate leaf) {
@@ -56,29 +66,26 @@ final class TlsLibraries {
         return usages == null || usages[DIGITAL_SIGNATURE];
     }
 
-    /** The library for the next connection with a host, unless our own certificate calls for the JDK. */
+    /** The library for the next connection with a host, unless our own files call for the JDK. */
     synchronized SslProvider choose(String host) {
         Long since = trialsSinceNanos.get(host);
         boolean onTrial = since != null && System.nanoTime() - since < TRIAL_NANOS;
-        boolean usable = OpenSsl.isAvailable() && (!verifies || canSetSchemes());
-        return jdkNeeded || onTrial || !usable ? SslProvider.JDK : SslProvider.OPENSSL;
+        return onTrial || needJdk.contains(host) || !OpenSsl.isAvailable() ? SslProvider.JDK : SslProvider.OPENSSL;
     }
 
-    /** That class is compiled for Java 25. */
-    private static boolean canSetSchemes() {
-        return Runtime.version().feature() >= 25 && HandshakeSignatures.areSettable();
-    }
-
-    /** Lets a new handler accept every kind of key, and returns it. */
-    SslHandler prepared(SslHandler handler) {
-        if (verifies && handler.engine() instanceof ReferenceCountedOpenSslEngine engine)
-            HandshakeSignatures.set(engine);
+    /** Has a new handler report the certificate with which it completes its handshake, and returns it. */
+    SslHandler observed(String host, SslHandler handler) {
+        if (handler.engine() instanceof ReferenceCountedOpenSslEngine) return handler;
+        handler.handshakeFuture().addListener(handshake -> {
+            if (handshake.isSuccess()) verified(host, Peer.chain(handler));
+        });
         return handler;
     }
 
-    /** Notes a certificate that has passed verification. */
-    void verified(X509Certificate leaf) {
-        if (!maySign(leaf)) jdkNeeded = true;
+    private synchronized void verified(String host, List<X509Certificate> chain) {
+        if (suitBoringSsl(chain, List.of())) return;
+        needJdk.addLast(host);
+        if (needJdk.size() > HOSTS_MAX) needJdk.removeFirst();
     }
 
     /** Notes a failed handshake, and returns whether the other library might complete it. */

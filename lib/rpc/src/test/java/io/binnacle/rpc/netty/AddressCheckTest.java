@@ -2,7 +2,7 @@ package io.binnacle.rpc.netty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.base.pem.HostNames;
+import io.binnacle.base.url.IpLiterals;
 import io.binnacle.base.url.Lookups;
 import io.binnacle.base.url.Lookups.Found;
 import io.binnacle.rpc.CertificateMaker;
@@ -19,12 +19,12 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class AddressCheckTest {
 
-    private static final InetAddress PEER = HostNames.address("10.0.0.1");
+    private static final InetAddress PEER = IpLiterals.parse("10.0.0.1");
 
     private static Found<InetAddress> addresses(String name) {
         return switch (name) {
-            case "here.test" -> Found.of(List.of(HostNames.address("10.0.0.2"), PEER));
-            case "elsewhere.test" -> Found.of(List.of(HostNames.address("10.0.0.2")));
+            case "here.test" -> Found.of(List.of(IpLiterals.parse("10.0.0.2"), PEER));
+            case "elsewhere.test" -> Found.of(List.of(IpLiterals.parse("10.0.0.2")));
             default -> Found.none("lookup " + name + ": no such host");
         };
     }

@@ -3,12 +3,12 @@ package io.binnacle.rpc.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.pem.Authorities;
 import io.binnacle.base.url.Lookups;
 import io.binnacle.rpc.HttpClientReceiver;
 import io.binnacle.rpc.HttpTarget;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.TlsDialSettings;
+import io.binnacle.tls.Authorities;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslHandler;
 import java.util.List;

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.pem.Authorities;
-import io.binnacle.base.pem.CertifiedKey;
-import io.binnacle.base.pem.HostNames;
+import io.binnacle.base.url.IpLiterals;
 import io.binnacle.rpc.CertificateMaker;
 import io.binnacle.rpc.CertificateMaker.Made;
 import io.binnacle.rpc.CertificateMaker.Subject;
@@ -15,6 +13,8 @@ import io.binnacle.rpc.HttpTarget;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.TlsDialSettings;
 import io.binnacle.rpc.TlsSettings;
+import io.binnacle.tls.Authorities;
+import io.binnacle.tls.CertifiedKey;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -296,7 +296,7 @@ class TlsDiallingTest {
     void addressesAreWrittenAsGoDoes() throws Exception {
         for (String text : List.of(
                 "::1", "fd00::5", "2001:db8::1:0:0:1", "1:2:3:4:5:6:7:8", "::", "10.0.0.5", "2001:db8:0:1:1:1:1:1")) {
-            assertThat(HostNames.text(HostNames.address(text))).isEqualTo(text);
+            assertThat(IpLiterals.format(IpLiterals.parse(text))).isEqualTo(text);
         }
     }
 }

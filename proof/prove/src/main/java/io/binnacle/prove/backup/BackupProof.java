@@ -3,7 +3,7 @@ package io.binnacle.prove.backup;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.base.Check;
-import io.binnacle.base.command.CommandFailure;
+import io.binnacle.command.CommandFailure;
 import io.binnacle.prove.client.Facts;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.ServerCommand;

@@ -2,7 +2,7 @@ package io.binnacle.prove.backup;
 
 import io.binnacle.archive.Archive;
 import io.binnacle.base.Check;
-import io.binnacle.base.command.CommandFailure;
+import io.binnacle.command.CommandFailure;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.objects.sim.FaultyStore;
 import io.binnacle.prove.client.Facts;

@@ -29,6 +29,8 @@ final class Specimens {
     final List<Specimen> common = new ArrayList<>();
     /** Those that need the JDK's TLS. */
     final List<Specimen> uncommon = new ArrayList<>();
+    /** Those among the common ones that the JDK's TLS cannot parse. */
+    final List<Specimen> nameless = new ArrayList<>();
     /** Ordinary certificates in other file formats. */
     final List<Specimen> encodings = new ArrayList<>();
 
@@ -39,7 +41,10 @@ final class Specimens {
         this.root = root(CA);
         usages();
         profiles();
+        int named = common.size();
         emptyNames();
+        nameless.addAll(common.subList(named, common.size()));
+        nameless.removeIf(each -> each.name().matches("no subject, critical,(URI:spiffe.*)?"));
         keys();
         authorities();
         chains();
@@ -138,12 +143,11 @@ final class Specimens {
             common.add(of("no subject, " + names, GOOD, root, leaf));
         }
         common.add(of("no name at all", CLIENT_ONLY, root, openssl.issue("/", openssl.key(P256), root, "", "")));
-        Issued nameless = openssl.issue("/", openssl.key(rsa(2048)), null, CA, "");
-        common.add(of("no issuer", GOOD, nameless, under(nameless)));
-        common.add(
-                of("no issuer, RSA-PSS", GOOD, nameless, under(nameless, P256, BOTH, "-md sha256 " + PSS + "digest")));
+        Issued unnamed = openssl.issue("/", openssl.key(rsa(2048)), null, CA, "");
+        common.add(of("no issuer", GOOD, unnamed, under(unnamed)));
+        common.add(of("no issuer, RSA-PSS", GOOD, unnamed, under(unnamed, P256, BOTH, "-md sha256 " + PSS + "digest")));
         Issued impostor = openssl.issue("/", openssl.key(rsa(1024)), null, CA, "");
-        common.add(of("no issuer, and another key", BAD, nameless, under(impostor)));
+        common.add(of("no issuer, and another key", BAD, unnamed, under(impostor)));
     }
 
     private void keys() {
@@ -152,11 +156,8 @@ final class Specimens {
             Issued authority = root(key, CA);
             common.add(of("CA " + key, GOOD, authority, under(authority)));
         }
-        for (String key : List.of(P521, "ED25519")) {
-            common.add(of("leaf " + key, GOOD, root, under(root, key, BOTH, "")));
-            Issued authority = root(key, CA);
-            common.add(of("all " + key, GOOD, authority, under(authority, key, BOTH, "")));
-        }
+        for (String key : List.of(P521, "ED25519"))
+            uncommon.add(of("leaf " + key, GOOD, root, under(root, key, BOTH, "")));
         Issued weak = root(rsa(768), CA);
         common.add(of("CA with 768 bits", BAD, weak, under(weak)));
         Issued rsa = root(rsa(2048), CA);

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.LongTest;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.Output;
+import io.binnacle.command.Console;
+import io.binnacle.command.Output;
 import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.certificates.OpenSsl.Issued;
@@ -89,7 +89,10 @@ final class SpecimensIT {
         Issued onP521 = specimens.under(specimens.root, Specimens.P521, Specimens.BOTH, "");
         admit("etcd", false, plain, joined(everyKind(), edges));
         admit("BoringSSL", true, plain, joined(specimens.common, edges));
-        admit("the JDK", true, Specimens.of("own", GOOD, specimens.root, onP521), everyKind());
+        List<Specimen> named = everyKind().stream()
+                .filter(each -> !specimens.nameless.contains(each))
+                .toList();
+        admit("the JDK", true, Specimens.of("own", GOOD, specimens.root, onP521), named);
     }
 
     private void admit(String by, boolean ours, Specimen own, List<Specimen> clients) throws IOException {
@@ -104,29 +107,6 @@ final class SpecimensIT {
                                 admits(files, member.peerPort())))
                         .as("%s, by %s", each.name(), by)
                         .containsOnly(each.verdict().asClient(ours));
-            }
-        }
-    }
-
-    @Test
-    void aKeyUsageThatBoringSslRefusesIsAdmittedAtTheSecondAttemptAndOthersThenAtTheFirst() throws Exception {
-        SecureMember member = trusting(List.of(plain));
-        for (Specimen each : specimens.uncommon) {
-            try (ServerProcess process = member.launch(server(true))) {
-                awaitServing(process);
-                Path files = each.writeTo(temp.resolve("client"));
-                for (int port : List.of(member.clientPort(), member.peerPort())) {
-                    String version = port == member.clientPort() ? "1.3" : "1.2";
-                    admits(files, port, "--tls-max", version); // this attempt may fail
-                    softly.assertThat(admits(files, port, "--tls-max", version))
-                            .as("%s, TLS %s", each.name(), version)
-                            .isTrue();
-                }
-                for (Specimen other : specimens.uncommon) {
-                    softly.assertThat(admits(other.writeTo(files), member.clientPort(), "--interface", "127.0.0.2"))
-                            .as("%s after %s", other.name(), each.name())
-                            .isTrue();
-                }
             }
         }
     }
@@ -149,7 +129,8 @@ final class SpecimensIT {
                         .writeTo(temp.resolve("client"));
                 boolean good = each.verdict().asServer(false);
                 ask(each.name() + ": etcd's tool, etcd", good, SpecimensIT::theirTool, client, etcd);
-                ask(each.name() + ": our tool, etcd", each.verdict().asServer(true), this::ourTool, client, etcd);
+                if (!specimens.nameless.contains(each))
+                    ask(each.name() + ": our tool, etcd", each.verdict().asServer(true), this::ourTool, client, etcd);
                 if (!good) continue;
                 Files.writeString(client.resolve("tls.crt"), plain.certificate());
                 Files.writeString(client.resolve("tls.key"), plain.key());

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.LongTest;
-import io.binnacle.base.pem.Authorities;
-import io.binnacle.base.pem.CertifiedKey;
-import io.binnacle.base.pem.ChainCheck;
-import io.binnacle.base.pem.HostNames;
-import io.binnacle.base.pem.PemFile;
 import io.binnacle.prove.certificates.OpenSsl.Issued;
+import io.binnacle.tls.Authorities;
+import io.binnacle.tls.CertifiedKey;
+import io.binnacle.tls.ChainCheck;
+import io.binnacle.tls.HostNames;
+import io.binnacle.tls.PemFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;

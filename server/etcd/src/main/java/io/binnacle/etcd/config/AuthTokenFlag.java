@@ -2,14 +2,14 @@ package io.binnacle.etcd.config;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import io.binnacle.base.command.GoDuration;
-import io.binnacle.base.command.GoNumbers.Malformed;
-import io.binnacle.base.pem.CertifiedKey;
-import io.binnacle.base.pem.PemFile;
+import io.binnacle.base.text.GoDuration;
+import io.binnacle.base.text.GoNumbers.Malformed;
 import io.binnacle.member.auth.JwtKey;
 import io.binnacle.member.auth.JwtTokens;
 import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.start.StartError;
+import io.binnacle.tls.CertifiedKey;
+import io.binnacle.tls.PemFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.InvalidKeyException;

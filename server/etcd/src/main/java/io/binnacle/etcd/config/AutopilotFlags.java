@@ -1,7 +1,7 @@
 package io.binnacle.etcd.config;
 
-import io.binnacle.base.command.GoDuration;
-import io.binnacle.base.command.GoQuote;
+import io.binnacle.base.text.GoDuration;
+import io.binnacle.base.text.GoQuote;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.member.autopilot.Action;

@@ -1,6 +1,6 @@
 package io.binnacle.etcd.config;
 
-import io.binnacle.base.command.GoDuration;
+import io.binnacle.base.text.GoDuration;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.Flags;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,6 @@
 package io.binnacle.etcd.config;
 
-import io.binnacle.base.command.GoNumbers.Malformed;
+import io.binnacle.base.text.GoNumbers.Malformed;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.member.cluster.CompactionPolicy;

@@ -1,8 +1,8 @@
 package io.binnacle.etcd.flags;
 
-import io.binnacle.base.command.GoDuration;
-import io.binnacle.base.command.GoNumbers;
-import io.binnacle.base.command.GoNumbers.Malformed;
+import io.binnacle.base.text.GoDuration;
+import io.binnacle.base.text.GoNumbers;
+import io.binnacle.base.text.GoNumbers.Malformed;
 import io.binnacle.base.url.MemberUrl;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.binnacle.etcd.flags;
 
-import io.binnacle.base.command.ShownLine;
+import io.binnacle.command.ShownLine;
 import io.binnacle.etcd.flags.FlagValue.Invalid;
 import java.util.ArrayList;
 import java.util.HashSet;

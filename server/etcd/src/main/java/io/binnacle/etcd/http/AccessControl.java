@@ -1,11 +1,11 @@
 package io.binnacle.etcd.http;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.pem.HostNames;
 import io.binnacle.etcd.config.HttpFlags;
 import io.binnacle.jsonapi.JsonApi;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.Metadata;
+import io.binnacle.tls.HostNames;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;

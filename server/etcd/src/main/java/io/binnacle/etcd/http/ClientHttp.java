@@ -1,8 +1,8 @@
 package io.binnacle.etcd.http;
 
+import io.binnacle.api.status.AutopilotStatus;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.JsonWriter;
-import io.binnacle.base.status.AutopilotStatus;
 import io.binnacle.etcd.metrics.Metrics;
 import io.binnacle.etcd.metrics.MetricsHttp;
 import io.binnacle.io.Offload;

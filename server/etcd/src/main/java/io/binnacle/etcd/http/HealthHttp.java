@@ -2,7 +2,7 @@ package io.binnacle.etcd.http;
 
 import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.AlarmType;
-import io.binnacle.base.status.Space;
+import io.binnacle.api.status.Space;
 import io.binnacle.etcd.metrics.Metrics;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Refusal;

@@ -1,7 +1,7 @@
 package io.binnacle.etcd.metrics;
 
+import io.binnacle.api.status.Space.Prefix;
 import io.binnacle.base.metrics.Series;
-import io.binnacle.base.status.Space.Prefix;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.autopilot.Autopilot;

@@ -1,8 +1,8 @@
 package io.binnacle.etcd.metrics;
 
 import io.binnacle.base.Histogram;
-import io.binnacle.base.command.GoDuration;
 import io.binnacle.base.metrics.Series;
+import io.binnacle.base.text.GoDuration;
 import io.binnacle.io.Clock;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;

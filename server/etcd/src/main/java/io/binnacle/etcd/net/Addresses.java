@@ -1,6 +1,6 @@
 package io.binnacle.etcd.net;
 
-import io.binnacle.base.pem.HostNames;
+import io.binnacle.base.url.IpLiterals;
 import io.binnacle.base.url.MemberUrl;
 import io.binnacle.member.start.StartError;
 import java.net.InetAddress;
@@ -68,7 +68,7 @@ public final class Addresses {
     /** Formats an address for logs: {@code host:port} or the path of a Unix socket. */
     public static String text(@Nullable SocketAddress address) {
         if (!(address instanceof InetSocketAddress inet)) return String.valueOf(address);
-        String host = HostNames.text(inet.getAddress());
+        String host = IpLiterals.format(inet.getAddress());
         return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + inet.getPort();
     }
 }

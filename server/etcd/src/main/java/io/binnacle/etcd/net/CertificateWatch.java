@@ -1,12 +1,12 @@
 package io.binnacle.etcd.net;
 
+import io.binnacle.api.status.Certificate;
+import io.binnacle.api.status.Certificate.Age;
 import io.binnacle.base.Threads;
 import io.binnacle.base.metrics.Series;
-import io.binnacle.base.pem.Authorities;
-import io.binnacle.base.pem.CertifiedKey;
-import io.binnacle.base.pem.PemFile;
-import io.binnacle.base.status.Certificate;
-import io.binnacle.base.status.Certificate.Age;
+import io.binnacle.tls.Authorities;
+import io.binnacle.tls.CertifiedKey;
+import io.binnacle.tls.PemFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;

@@ -1,10 +1,10 @@
 package io.binnacle.etcd.net;
 
-import io.binnacle.base.pem.Authorities;
-import io.binnacle.base.pem.OwnKey;
-import io.binnacle.base.pem.RotatingKey;
-import io.binnacle.base.pem.Trust;
 import io.binnacle.rpc.TlsDialSettings;
+import io.binnacle.tls.Authorities;
+import io.binnacle.tls.OwnKey;
+import io.binnacle.tls.RotatingKey;
+import io.binnacle.tls.Trust;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

@@ -1,6 +1,6 @@
 package io.binnacle.etcd.net;
 
-import io.binnacle.base.pem.HostNames;
+import io.binnacle.base.url.IpLiterals;
 import io.binnacle.base.url.MemberUrl;
 import io.binnacle.etcd.config.ServerConfig;
 import java.net.InetAddress;
@@ -40,7 +40,7 @@ public final class LocalAddress {
 
     private static @Nullable InetAddress literal(String host) {
         try {
-            return HostNames.address(host);
+            return IpLiterals.parse(host);
         } catch (IllegalArgumentException invalid) {
             return null; // a host name
         }

@@ -1,7 +1,5 @@
 package io.binnacle.etcd.net;
 
-import io.binnacle.base.pem.CertifiedKey;
-import io.binnacle.base.pem.HostNames;
 import io.binnacle.base.url.Lookups;
 import io.binnacle.client.dns.ReverseResolver;
 import io.binnacle.etcd.config.TlsFlags;
@@ -15,6 +13,8 @@ import io.binnacle.rpc.TlsSettings;
 import io.binnacle.rpc.netty.Revocations;
 import io.binnacle.rpc.netty.TlsDialling;
 import io.binnacle.rpc.netty.TlsEncryption;
+import io.binnacle.tls.CertifiedKey;
+import io.binnacle.tls.HostNames;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

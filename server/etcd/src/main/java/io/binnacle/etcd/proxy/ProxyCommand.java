@@ -1,11 +1,11 @@
 package io.binnacle.etcd.proxy;
 
 import io.binnacle.base.Threads;
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.FlagValues;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.command.ShownLine;
+import io.binnacle.command.Command;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.FlagValues;
+import io.binnacle.command.Invocation;
+import io.binnacle.command.ShownLine;
 import io.binnacle.etcd.config.TlsFlags;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.log.JournalSocket;

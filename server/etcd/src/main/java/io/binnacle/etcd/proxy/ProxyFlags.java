@@ -1,7 +1,7 @@
 package io.binnacle.etcd.proxy;
 
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -2,14 +2,12 @@ package io.binnacle.etcd.proxy;
 
 import io.binnacle.base.Release;
 import io.binnacle.base.Threads;
-import io.binnacle.base.command.FlagValues;
-import io.binnacle.base.pem.HostNames;
-import io.binnacle.base.pem.LenientCertificateFactory;
 import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.Endpoint;
 import io.binnacle.client.dns.ClientRecord;
 import io.binnacle.client.dns.LookupFailure;
 import io.binnacle.client.dns.SrvResolver;
+import io.binnacle.command.FlagValues;
 import io.binnacle.etcd.config.TlsFlags;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.http.ClientHttp;
@@ -38,6 +36,7 @@ import io.binnacle.rpc.netty.RpcConfig;
 import io.binnacle.rpc.netty.RpcLoops;
 import io.binnacle.rpc.netty.RpcServer;
 import io.binnacle.rpc.netty.TlsDialling;
+import io.binnacle.tls.HostNames;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -102,7 +101,6 @@ final class ProxyProcess implements AutoCloseable {
      */
     static ProxyProcess start(FlagValues flags, List<String> commandLine)
             throws StartError, IOException, GeneralSecurityException, ConfigError, InterruptedException {
-        LenientCertificateFactory.install();
         ProxyProcess proxy = new ProxyProcess(flags);
         boolean done = false;
         try {

@@ -25,7 +25,7 @@ import io.binnacle.api.etcdserverpb.AuthenticateResponse;
 import io.binnacle.api.etcdserverpb.InternalAuthenticateRequest;
 import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.RawText;
+import io.binnacle.base.text.RawText;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

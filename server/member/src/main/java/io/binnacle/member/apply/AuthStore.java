@@ -14,7 +14,7 @@ import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.backend.Backend;
 import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.RawText;
+import io.binnacle.base.text.RawText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

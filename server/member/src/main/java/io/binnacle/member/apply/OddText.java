@@ -12,7 +12,7 @@ import io.binnacle.api.wire.ProtoReader;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.RawText;
+import io.binnacle.base.text.RawText;
 import java.util.HashMap;
 import java.util.Map;
 import org.slf4j.Logger;

@@ -1,6 +1,6 @@
 package io.binnacle.member.auth;
 
-import io.binnacle.base.pem.HostNames;
+import io.binnacle.base.url.IpLiterals;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.function.BooleanSupplier;
@@ -26,7 +26,7 @@ public record PasswordAsker(String host, BooleanSupplier waits, Runnable refused
         String host = address.substring(1, address.indexOf(']'));
         int zone = host.indexOf('%');
         byte[] bytes =
-                HostNames.address(zone < 0 ? host : host.substring(0, zone)).getAddress();
+                IpLiterals.parse(zone < 0 ? host : host.substring(0, zone)).getAddress();
         return HexFormat.of().formatHex(Arrays.copyOf(bytes, NETWORK_BYTES));
     }
 }

@@ -1,8 +1,8 @@
 package io.binnacle.member.autopilot;
 
-import io.binnacle.base.status.AutopilotStatus;
-import io.binnacle.base.status.AutopilotStatus.Taken;
-import io.binnacle.base.status.Space;
+import io.binnacle.api.status.AutopilotStatus;
+import io.binnacle.api.status.AutopilotStatus.Taken;
+import io.binnacle.api.status.Space;
 import io.binnacle.io.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package io.binnacle.member.cluster;
 
 import io.binnacle.api.kv.Compaction;
 import io.binnacle.api.kv.RaftRequest.Kind;
-import io.binnacle.base.command.GoDuration;
+import io.binnacle.base.text.GoDuration;
 import io.binnacle.io.Agent;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;

@@ -1,7 +1,7 @@
 package io.binnacle.member.cluster;
 
-import io.binnacle.base.command.GoDuration;
-import io.binnacle.base.command.GoNumbers;
+import io.binnacle.base.text.GoDuration;
+import io.binnacle.base.text.GoNumbers;
 import java.util.concurrent.TimeUnit;
 
 /** The history retention policy for auto-compaction. */

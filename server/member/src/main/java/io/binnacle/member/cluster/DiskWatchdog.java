@@ -1,6 +1,6 @@
 package io.binnacle.member.cluster;
 
-import io.binnacle.base.command.GoDuration;
+import io.binnacle.base.text.GoDuration;
 import io.binnacle.io.Agent;
 import io.binnacle.io.WatchedDisk;
 import io.binnacle.member.apply.Member;

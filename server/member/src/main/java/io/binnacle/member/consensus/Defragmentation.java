@@ -2,8 +2,8 @@ package io.binnacle.member.consensus;
 
 import io.binnacle.backend.Backend;
 import io.binnacle.backend.DefragmentJob;
-import io.binnacle.base.command.GoDuration;
-import io.binnacle.base.command.HumanBytes;
+import io.binnacle.base.text.GoDuration;
+import io.binnacle.base.text.HumanBytes;
 import io.binnacle.io.Clock;
 import java.nio.file.Path;
 import org.slf4j.Logger;

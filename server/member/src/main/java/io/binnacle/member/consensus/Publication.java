@@ -4,7 +4,7 @@ import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.membershippb.Attributes;
 import io.binnacle.api.membershippb.ClusterMemberAttrSetRequest;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.GoDuration;
+import io.binnacle.base.text.GoDuration;
 import io.binnacle.io.Agent;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Member;

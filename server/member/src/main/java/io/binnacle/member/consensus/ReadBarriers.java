@@ -1,7 +1,7 @@
 package io.binnacle.member.consensus;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.GoDuration;
+import io.binnacle.base.text.GoDuration;
 import io.binnacle.io.Clock;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.apply.Refusal;

@@ -1,6 +1,6 @@
 package io.binnacle.member.consensus;
 
-import io.binnacle.base.command.GoDuration;
+import io.binnacle.base.text.GoDuration;
 import io.binnacle.io.Clock;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.MemberCounts;

@@ -1,6 +1,6 @@
 package io.binnacle.member.guard;
 
-import io.binnacle.base.status.Words;
+import io.binnacle.base.text.Words;
 import io.binnacle.io.Disk;
 import io.binnacle.member.consensus.LocalMember;
 import java.io.IOException;

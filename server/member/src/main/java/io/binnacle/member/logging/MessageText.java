@@ -19,7 +19,7 @@ import io.binnacle.api.kv.Txn;
 import io.binnacle.api.wire.ApiDescriptors;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.LineText;
-import io.binnacle.base.command.RawText;
+import io.binnacle.base.text.RawText;
 import io.binnacle.member.apply.OddText;
 import java.util.Collection;
 import java.util.HexFormat;

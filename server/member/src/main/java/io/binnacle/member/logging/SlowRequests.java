@@ -9,7 +9,7 @@ import io.binnacle.api.wire.ProtoFields;
 import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.LineText;
-import io.binnacle.base.command.GoDuration;
+import io.binnacle.base.text.GoDuration;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;

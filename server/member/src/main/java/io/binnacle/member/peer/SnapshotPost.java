@@ -1,7 +1,7 @@
 package io.binnacle.member.peer;
 
 import io.binnacle.base.Check;
-import io.binnacle.base.command.HumanBytes;
+import io.binnacle.base.text.HumanBytes;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.transport.SnapshotSource;
 import io.binnacle.raft.Message;

@@ -2,7 +2,7 @@ package io.binnacle.member.peer;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import io.binnacle.base.command.HumanBytes;
+import io.binnacle.base.text.HumanBytes;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
 import io.binnacle.rpc.HttpBody;

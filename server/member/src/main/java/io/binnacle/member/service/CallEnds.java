@@ -7,7 +7,7 @@ import io.binnacle.api.kv.Txn;
 import io.binnacle.api.wire.ProtoFields;
 import io.binnacle.api.wire.ProtoFormatException;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.GoDuration;
+import io.binnacle.base.text.GoDuration;
 import io.binnacle.io.Clock;
 import io.binnacle.member.logging.MessageText;
 import io.binnacle.rpc.Code;

@@ -16,7 +16,7 @@ import io.binnacle.api.etcdserverpb.MemberUpdateResponse;
 import io.binnacle.api.kv.ResponseHeader;
 import io.binnacle.api.wire.StrictWalk;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.RawText;
+import io.binnacle.base.text.RawText;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.cluster.Reconfiguration;

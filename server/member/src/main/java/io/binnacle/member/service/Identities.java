@@ -1,6 +1,5 @@
 package io.binnacle.member.service;
 
-import io.binnacle.base.pem.HostNames;
 import io.binnacle.member.apply.AuthView;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.applyloop.Published;
@@ -8,6 +7,7 @@ import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.Metadata;
+import io.binnacle.tls.HostNames;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,8 +1,8 @@
 package io.binnacle.member.snapshots;
 
 import io.binnacle.backend.Backend;
-import io.binnacle.base.command.GoDuration;
-import io.binnacle.base.command.HumanBytes;
+import io.binnacle.base.text.GoDuration;
+import io.binnacle.base.text.HumanBytes;
 import io.binnacle.member.apply.Alarms;
 import io.binnacle.member.apply.AuthStore;
 import io.binnacle.member.apply.Leases;

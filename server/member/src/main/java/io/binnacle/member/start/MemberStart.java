@@ -7,7 +7,7 @@ import io.binnacle.backend.Backend;
 import io.binnacle.backend.BoltBackend;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import io.binnacle.base.command.HumanBytes;
+import io.binnacle.base.text.HumanBytes;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.io.Clock;
 import io.binnacle.io.DataLayout;

@@ -1,6 +1,6 @@
 package io.binnacle.member.start;
 
-import io.binnacle.base.status.Words;
+import io.binnacle.base.text.Words;
 import io.binnacle.io.DataLayout;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.setup.MemberSetup;

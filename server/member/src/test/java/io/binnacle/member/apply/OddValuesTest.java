@@ -18,7 +18,7 @@ import io.binnacle.backend.Backend;
 import io.binnacle.backend.Bucket;
 import io.binnacle.backend.ModelBackend;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.RawText;
+import io.binnacle.base.text.RawText;
 import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeType;
 import java.nio.charset.StandardCharsets;

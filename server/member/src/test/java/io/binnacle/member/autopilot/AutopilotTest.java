@@ -3,11 +3,11 @@ package io.binnacle.member.autopilot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.binnacle.api.status.AutopilotStatus;
+import io.binnacle.api.status.AutopilotStatus.Taken;
+import io.binnacle.api.status.Space;
 import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.JsonWriter;
-import io.binnacle.base.status.AutopilotStatus;
-import io.binnacle.base.status.AutopilotStatus.Taken;
-import io.binnacle.base.status.Space;
 import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimTime;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.binnacle.member.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.base.command.GoNumbers.Malformed;
+import io.binnacle.base.text.GoNumbers.Malformed;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 

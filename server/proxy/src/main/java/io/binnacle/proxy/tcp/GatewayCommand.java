@@ -1,15 +1,15 @@
 package io.binnacle.proxy.tcp;
 
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.command.ShownLine;
 import io.binnacle.base.metrics.Descriptors;
 import io.binnacle.client.dns.ClientRecord;
 import io.binnacle.client.dns.LookupFailure;
 import io.binnacle.client.dns.SrvResolver;
+import io.binnacle.command.Command;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.Invocation;
+import io.binnacle.command.ShownLine;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

@@ -1,10 +1,10 @@
 package io.binnacle.proxy.tcp;
 
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.Output;
-import io.binnacle.base.command.Program;
-import io.binnacle.base.command.ProgramStyle;
+import io.binnacle.command.Command;
+import io.binnacle.command.Console;
+import io.binnacle.command.Output;
+import io.binnacle.command.Program;
+import io.binnacle.command.ProgramStyle;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;

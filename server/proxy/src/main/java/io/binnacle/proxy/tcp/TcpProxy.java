@@ -1,7 +1,7 @@
 package io.binnacle.proxy.tcp;
 
 import io.binnacle.base.Threads;
-import io.binnacle.base.command.GoDuration;
+import io.binnacle.base.text.GoDuration;
 import io.binnacle.client.TcpDialer;
 import java.io.IOException;
 import java.io.InputStream;

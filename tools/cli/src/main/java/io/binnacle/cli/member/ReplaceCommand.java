@@ -1,26 +1,26 @@
 package io.binnacle.cli.member;
 
-import static io.binnacle.base.status.Words.forShell;
-import static io.binnacle.base.status.Words.printable;
+import static io.binnacle.base.text.Words.forShell;
+import static io.binnacle.base.text.Words.printable;
 
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.api.etcdserverpb.MemberPromoteRequest;
 import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.status.ClusterStatus;
-import io.binnacle.base.status.MemberStatus;
-import io.binnacle.base.url.UrlCheck;
 import io.binnacle.cli.status.Examination;
 import io.binnacle.cli.status.PastedFlags;
 import io.binnacle.client.Code;
+import io.binnacle.client.diagnosis.ClusterStatus;
+import io.binnacle.client.diagnosis.MemberStatus;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.client.status.Surveyor;
+import io.binnacle.command.Command;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.Invocation;
+import io.binnacle.command.UrlCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

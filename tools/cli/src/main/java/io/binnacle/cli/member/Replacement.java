@@ -1,13 +1,13 @@
 package io.binnacle.cli.member;
 
-import static io.binnacle.base.status.Words.forShell;
+import static io.binnacle.base.text.Words.forShell;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.status.ClusterStatus;
-import io.binnacle.base.status.Finding;
-import io.binnacle.base.status.MemberStatus;
-import io.binnacle.base.status.MemberStatus.State;
-import io.binnacle.base.status.Verdict;
+import io.binnacle.client.diagnosis.ClusterStatus;
+import io.binnacle.client.diagnosis.Finding;
+import io.binnacle.client.diagnosis.MemberStatus;
+import io.binnacle.client.diagnosis.MemberStatus.State;
+import io.binnacle.client.diagnosis.Verdict;
+import io.binnacle.command.CommandFailure;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;

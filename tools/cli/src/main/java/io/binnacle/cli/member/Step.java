@@ -1,6 +1,6 @@
 package io.binnacle.cli.member;
 
-import io.binnacle.base.status.MemberStatus;
+import io.binnacle.client.diagnosis.MemberStatus;
 
 /** What a {@link Replacement} needs next. */
 sealed interface Step {

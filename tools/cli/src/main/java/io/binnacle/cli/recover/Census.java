@@ -1,11 +1,11 @@
 package io.binnacle.cli.recover;
 
-import static io.binnacle.base.status.Words.forShell;
-import static io.binnacle.base.status.Words.printable;
+import static io.binnacle.base.text.Words.forShell;
+import static io.binnacle.base.text.Words.printable;
 import static io.binnacle.cli.recover.Survivor.label;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.TextTable;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.TextTable;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.health.LogEnd;
 import java.util.Comparator;

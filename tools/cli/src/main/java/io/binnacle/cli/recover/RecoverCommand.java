@@ -1,21 +1,21 @@
 package io.binnacle.cli.recover;
 
-import static io.binnacle.base.status.Words.forShell;
-import static io.binnacle.base.status.Words.printable;
+import static io.binnacle.base.text.Words.forShell;
+import static io.binnacle.base.text.Words.printable;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.FileFault;
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
-import io.binnacle.base.command.FlagValues;
-import io.binnacle.base.command.Invocation;
 import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.Json;
-import io.binnacle.base.url.UrlCheck;
 import io.binnacle.cli.status.Examination;
 import io.binnacle.client.status.Surveyor;
+import io.binnacle.command.Command;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.FlagValues;
+import io.binnacle.command.Invocation;
+import io.binnacle.command.UrlCheck;
 import io.binnacle.io.DataLayout;
 import io.binnacle.member.apply.Member;
 import io.binnacle.restore.DataDirectory;

@@ -1,6 +1,6 @@
 package io.binnacle.cli.recover;
 
-import io.binnacle.base.command.CommandFailure;
+import io.binnacle.command.CommandFailure;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.io.SystemDisk;

@@ -1,9 +1,9 @@
 package io.binnacle.cli.recover;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.status.ClusterStatus;
-import io.binnacle.base.status.MemberStatus;
+import io.binnacle.client.diagnosis.ClusterStatus;
+import io.binnacle.client.diagnosis.MemberStatus;
 import io.binnacle.client.status.Surveyor;
+import io.binnacle.command.CommandFailure;
 import io.binnacle.member.apply.Member;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,14 +1,14 @@
 package io.binnacle.cli.status;
 
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.status.Checkup;
-import io.binnacle.base.status.Finding;
+import io.binnacle.client.diagnosis.Checkup;
+import io.binnacle.client.diagnosis.Finding;
 import io.binnacle.client.status.StatusJson;
 import io.binnacle.client.status.Surveyor;
+import io.binnacle.command.Command;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.Invocation;
 import io.binnacle.etcdctl.ConnectionFlags;
 import java.time.Duration;
 import java.util.List;

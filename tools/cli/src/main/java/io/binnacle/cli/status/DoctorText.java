@@ -1,17 +1,17 @@
 package io.binnacle.cli.status;
 
-import static io.binnacle.base.status.Words.printable;
+import static io.binnacle.base.text.Words.printable;
 
-import io.binnacle.base.command.HumanBytes;
-import io.binnacle.base.status.Backup;
-import io.binnacle.base.status.Checkup;
-import io.binnacle.base.status.ClusterStatus;
-import io.binnacle.base.status.Finding;
-import io.binnacle.base.status.MemberStatus;
-import io.binnacle.base.status.Sample;
-import io.binnacle.base.status.Trend;
-import io.binnacle.base.status.Verdict;
-import io.binnacle.base.status.Words;
+import io.binnacle.base.text.HumanBytes;
+import io.binnacle.base.text.Words;
+import io.binnacle.client.diagnosis.Backup;
+import io.binnacle.client.diagnosis.Checkup;
+import io.binnacle.client.diagnosis.ClusterStatus;
+import io.binnacle.client.diagnosis.Finding;
+import io.binnacle.client.diagnosis.MemberStatus;
+import io.binnacle.client.diagnosis.Sample;
+import io.binnacle.client.diagnosis.Trend;
+import io.binnacle.client.diagnosis.Verdict;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

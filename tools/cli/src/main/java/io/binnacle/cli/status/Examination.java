@@ -1,10 +1,10 @@
 package io.binnacle.cli.status;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.status.Verdict;
+import io.binnacle.client.diagnosis.Verdict;
 import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.client.status.Surveyor;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
 import io.binnacle.etcdctl.ConnectionFlags;
 
 /** What the commands that look at a cluster share: their flags, and the exit code of each verdict. */

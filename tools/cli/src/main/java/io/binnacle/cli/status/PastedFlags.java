@@ -1,9 +1,9 @@
 package io.binnacle.cli.status;
 
-import static io.binnacle.base.status.Words.forShell;
+import static io.binnacle.base.text.Words.forShell;
 
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.status.Finding;
+import io.binnacle.client.diagnosis.Finding;
+import io.binnacle.command.Invocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,11 +1,11 @@
 package io.binnacle.cli.status;
 
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.status.ClusterStatus;
-import io.binnacle.base.status.Finding;
+import io.binnacle.client.diagnosis.ClusterStatus;
+import io.binnacle.client.diagnosis.Finding;
 import io.binnacle.client.status.StatusJson;
+import io.binnacle.command.Command;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
 import io.binnacle.etcdctl.ConnectionFlags;
 import java.util.List;
 

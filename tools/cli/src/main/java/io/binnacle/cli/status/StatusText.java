@@ -1,17 +1,17 @@
 package io.binnacle.cli.status;
 
-import static io.binnacle.base.status.Words.printable;
+import static io.binnacle.base.text.Words.printable;
 
-import io.binnacle.base.command.HumanBytes;
-import io.binnacle.base.command.TextTable;
-import io.binnacle.base.status.AutopilotStatus;
-import io.binnacle.base.status.Certificate;
-import io.binnacle.base.status.ClusterStatus;
-import io.binnacle.base.status.Finding;
-import io.binnacle.base.status.MemberStatus;
-import io.binnacle.base.status.Sample;
-import io.binnacle.base.status.Verdict;
-import io.binnacle.base.status.Words;
+import io.binnacle.api.status.AutopilotStatus;
+import io.binnacle.api.status.Certificate;
+import io.binnacle.base.text.HumanBytes;
+import io.binnacle.base.text.Words;
+import io.binnacle.client.diagnosis.ClusterStatus;
+import io.binnacle.client.diagnosis.Finding;
+import io.binnacle.client.diagnosis.MemberStatus;
+import io.binnacle.client.diagnosis.Sample;
+import io.binnacle.client.diagnosis.Verdict;
+import io.binnacle.command.TextTable;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

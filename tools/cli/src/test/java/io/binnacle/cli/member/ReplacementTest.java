@@ -2,12 +2,12 @@ package io.binnacle.cli.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.status.ClusterStatus;
-import io.binnacle.base.status.MemberStatus;
-import io.binnacle.base.status.MemberStatus.State;
-import io.binnacle.base.status.Sample;
-import io.binnacle.base.status.Vitals;
+import io.binnacle.client.diagnosis.ClusterStatus;
+import io.binnacle.client.diagnosis.MemberStatus;
+import io.binnacle.client.diagnosis.MemberStatus.State;
+import io.binnacle.client.diagnosis.Sample;
+import io.binnacle.client.diagnosis.Vitals;
+import io.binnacle.command.CommandFailure;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

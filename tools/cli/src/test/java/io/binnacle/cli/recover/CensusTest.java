@@ -2,7 +2,7 @@ package io.binnacle.cli.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.base.command.CommandFailure;
+import io.binnacle.command.CommandFailure;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.health.LogEnd;
 import java.nio.file.Path;

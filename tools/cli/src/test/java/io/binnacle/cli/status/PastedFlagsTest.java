@@ -2,11 +2,11 @@ package io.binnacle.cli.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.Output;
-import io.binnacle.base.command.Program;
+import io.binnacle.command.Command;
+import io.binnacle.command.Console;
+import io.binnacle.command.Flag;
+import io.binnacle.command.Output;
+import io.binnacle.command.Program;
 import io.binnacle.etcdctl.ConnectionFlags;
 import java.io.InputStream;
 import java.io.OutputStream;

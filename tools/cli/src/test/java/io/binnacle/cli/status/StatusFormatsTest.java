@@ -2,17 +2,17 @@ package io.binnacle.cli.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.base.status.AutopilotStatus;
-import io.binnacle.base.status.Backup;
-import io.binnacle.base.status.Certificate;
-import io.binnacle.base.status.Checkup;
-import io.binnacle.base.status.ClusterStatus;
-import io.binnacle.base.status.Finding;
-import io.binnacle.base.status.MemberStatus;
-import io.binnacle.base.status.MemberStatus.State;
-import io.binnacle.base.status.Sample;
-import io.binnacle.base.status.Space;
-import io.binnacle.base.status.Verdict;
+import io.binnacle.api.status.AutopilotStatus;
+import io.binnacle.api.status.Certificate;
+import io.binnacle.api.status.Space;
+import io.binnacle.client.diagnosis.Backup;
+import io.binnacle.client.diagnosis.Checkup;
+import io.binnacle.client.diagnosis.ClusterStatus;
+import io.binnacle.client.diagnosis.Finding;
+import io.binnacle.client.diagnosis.MemberStatus;
+import io.binnacle.client.diagnosis.MemberStatus.State;
+import io.binnacle.client.diagnosis.Sample;
+import io.binnacle.client.diagnosis.Verdict;
 import io.binnacle.client.status.StatusJson;
 import java.time.Duration;
 import java.time.Instant;

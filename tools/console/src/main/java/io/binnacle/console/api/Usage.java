@@ -2,8 +2,8 @@ package io.binnacle.console.api;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import io.binnacle.base.command.RawText;
 import io.binnacle.base.json.JsonWriter;
+import io.binnacle.base.text.RawText;
 import io.binnacle.console.source.Edit;
 import io.binnacle.console.source.Keys;
 import io.binnacle.console.source.Moment;

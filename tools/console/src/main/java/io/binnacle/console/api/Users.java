@@ -4,7 +4,7 @@ import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.kv.Range;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.JsonWriter;
-import io.binnacle.base.status.Words;
+import io.binnacle.base.text.Words;
 import io.binnacle.console.source.Access;
 import io.binnacle.console.source.Keys;
 import io.binnacle.console.source.Source;

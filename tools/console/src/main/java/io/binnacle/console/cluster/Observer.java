@@ -1,19 +1,19 @@
 package io.binnacle.console.cluster;
 
 import io.binnacle.base.Threads;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.status.ClusterStatus;
-import io.binnacle.base.status.MemberStatus;
 import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.HttpPage;
+import io.binnacle.client.diagnosis.ClusterStatus;
+import io.binnacle.client.diagnosis.MemberStatus;
 import io.binnacle.client.status.Scrape;
 import io.binnacle.client.status.Surveyor;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Console;
 import io.binnacle.console.source.Connection;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.Source;
-import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdctl.ConnectionFlags;
+import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.binnacle.console.kubernetes;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.RawText;
 import io.binnacle.base.json.JsonWriter;
+import io.binnacle.base.text.RawText;
 import io.binnacle.console.source.Keys;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.KubernetesKey;

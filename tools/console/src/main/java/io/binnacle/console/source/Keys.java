@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.binnacle.api.kv.Range;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.RawText;
+import io.binnacle.base.text.RawText;
 import io.binnacle.mvcc.index.KeyRange;
 import java.io.ByteArrayOutputStream;
 import java.util.HexFormat;

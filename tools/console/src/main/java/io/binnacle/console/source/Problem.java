@@ -1,7 +1,7 @@
 package io.binnacle.console.source;
 
 import io.binnacle.base.json.JsonObject;
-import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
 import java.util.Locale;
 

@@ -3,9 +3,10 @@ package io.binnacle.console.web;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.Headers;
-import io.binnacle.base.pem.CertifiedKey;
-import io.binnacle.base.pem.HostNames;
+import io.binnacle.base.url.IpLiterals;
 import io.binnacle.console.source.Problem;
+import io.binnacle.tls.CertifiedKey;
+import io.binnacle.tls.HostNames;
 import java.net.InetAddress;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -57,7 +58,7 @@ final class Gate {
         Matcher host = HOST.matcher(hosts.size() == 1 ? hosts.getFirst() : "");
         if (host.matches()) {
             String name = host.group(1) == null ? host.group(2) : host.group(1);
-            InetAddress address = HostNames.literal(name);
+            InetAddress address = IpLiterals.parseOrNull(name);
             if (name.equalsIgnoreCase("localhost") || (address != null && address.isLoopbackAddress())) return;
             if (key != null && HostNames.covers(key.get().chain().getFirst(), name)) return;
         }

@@ -6,13 +6,14 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.Threads;
 import io.binnacle.base.json.JsonObject;
-import io.binnacle.base.pem.CertifiedKey;
-import io.binnacle.base.pem.HostNames;
+import io.binnacle.base.url.IpLiterals;
 import io.binnacle.console.source.Preparing;
 import io.binnacle.console.source.Problem;
-import io.binnacle.etcdbrctl.cli.Log;
-import io.binnacle.etcdbrctl.http.Tls;
-import io.binnacle.etcdbrctl.http.WebServer;
+import io.binnacle.tls.CertifiedKey;
+import io.binnacle.tls.HostNames;
+import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.web.Tls;
+import io.binnacle.toolkit.web.WebServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -91,7 +92,7 @@ public final class Site implements AutoCloseable {
     /** Where to begin. The token is in the fragment, which a browser sends to nobody. */
     public String url() {
         InetAddress address = server.getAddress().getAddress();
-        String host = address.isAnyLocalAddress() ? "localhost" : HostNames.text(address);
+        String host = address.isAnyLocalAddress() ? "localhost" : IpLiterals.format(address);
         if (key != null && !HostNames.covers(key.get().chain().getFirst(), host)) {
             X509Certificate certificate = key.get().chain().getFirst();
             host = Stream.concat(HostNames.dnsNames(certificate).stream(), HostNames.addresses(certificate).stream())

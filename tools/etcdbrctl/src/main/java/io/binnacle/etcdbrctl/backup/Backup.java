@@ -44,7 +44,7 @@ public final class Backup implements AutoCloseable {
         taking = new Routine(context, BackupEvent.Duty.BASE, signals.bases(), bases);
         verifying = new Routine(
                 context, BackupEvent.Duty.VERIFY, signals.verifier(), new Verifier(context, signals, audit));
-        auditing = new Routine(context, BackupEvent.Duty.AUDIT, new Bell(context.scheduler()), audit);
+        auditing = new Routine(context, BackupEvent.Duty.AUDIT, new Signal(context.scheduler()), audit);
         upkeep = new Upkeep(context, secondary).routines();
         following = context.settings().takesDeltas() ? context.start("session", follower::run) : null;
     }

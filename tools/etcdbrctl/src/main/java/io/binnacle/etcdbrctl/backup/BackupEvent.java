@@ -1,6 +1,6 @@
 package io.binnacle.etcdbrctl.backup;
 
-import io.binnacle.base.command.HumanBytes;
+import io.binnacle.base.text.HumanBytes;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

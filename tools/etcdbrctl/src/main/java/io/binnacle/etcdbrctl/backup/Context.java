@@ -2,9 +2,9 @@ package io.binnacle.etcdbrctl.backup;
 
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.journal.Item;
-import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.schedule.Scheduler;
 import io.binnacle.etcdbrctl.source.Source;
+import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

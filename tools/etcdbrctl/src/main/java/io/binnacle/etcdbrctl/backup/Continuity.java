@@ -7,10 +7,10 @@ import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Tip;
 import io.binnacle.base.Bytes;
-import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.source.Changes;
 import io.binnacle.etcdbrctl.source.MemberConnection;
 import io.binnacle.restore.Database;
+import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.binnacle.etcdbrctl.backup;
 
 import io.binnacle.archive.journal.Tip;
-import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.source.Changes;
 import io.binnacle.etcdbrctl.source.MemberConnection;
+import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

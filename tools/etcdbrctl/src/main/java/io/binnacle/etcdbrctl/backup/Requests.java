@@ -1,6 +1,6 @@
 package io.binnacle.etcdbrctl.backup;
 
-import io.binnacle.base.command.GoDuration;
+import io.binnacle.base.text.GoDuration;
 import io.binnacle.etcdbrctl.schedule.Scheduler;
 import java.io.IOException;
 import java.time.Duration;

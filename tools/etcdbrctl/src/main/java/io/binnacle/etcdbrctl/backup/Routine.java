@@ -8,7 +8,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Repeats a duty whenever it is due or its bell rings, and retries it with growing pauses. */
-record Routine(Context context, BackupEvent.Duty duty, Bell bell, Step step) {
+record Routine(Context context, BackupEvent.Duty duty, Signal bell, Step step) {
     /** The wall clock can step, so it is read at least this often. */
     private static final Duration NAP_MAX = Duration.ofMinutes(1);
 

@@ -16,19 +16,20 @@ import org.jspecify.annotations.Nullable;
  * @param hash a hash of the cluster for the next mark to record
  */
 record Signals(
-        Bell session,
-        Bell retry,
-        Bell bases,
-        Bell verifier,
+        Signal session,
+        Signal retry,
+        Signal bases,
+        Signal verifier,
         Requests flushes,
         AtomicReference<@Nullable LiveHash> hash) {
     static Signals create(Scheduler scheduler) {
-        Bell session = new Bell(scheduler);
-        Bell retry = new Bell(scheduler);
+        Signal session = new Signal(scheduler);
+        Signal retry = new Signal(scheduler);
         Requests flushes = new Requests(scheduler, () -> {
             session.ring();
             retry.ring();
         });
-        return new Signals(session, retry, new Bell(scheduler), new Bell(scheduler), flushes, new AtomicReference<>());
+        return new Signals(
+                session, retry, new Signal(scheduler), new Signal(scheduler), flushes, new AtomicReference<>());
     }
 }

@@ -37,7 +37,7 @@ record Upkeep(Context context, @Nullable Archive secondary) {
         return new Routine(
                 context,
                 duty,
-                new Bell(context.scheduler()),
+                new Signal(context.scheduler()),
                 () -> context.admitted().get() ? step.run() : context.now().plus(ADMISSION_POLL));
     }
 

@@ -4,7 +4,7 @@ import io.binnacle.archive.format.DeltaWriter;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Tip;
 import io.binnacle.base.Check;
-import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.binnacle.etcdbrctl.backup;
 
-import io.binnacle.etcdbrctl.store.Scratch;
+import io.binnacle.toolkit.store.Scratch;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

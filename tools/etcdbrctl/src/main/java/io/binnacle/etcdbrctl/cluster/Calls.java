@@ -10,6 +10,7 @@ import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.toolkit.cluster.Cluster;
 import java.io.IOException;
 import java.util.List;
 

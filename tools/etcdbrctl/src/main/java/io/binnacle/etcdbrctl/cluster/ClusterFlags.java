@@ -1,13 +1,15 @@
 package io.binnacle.etcdbrctl.cluster;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
-import io.binnacle.base.command.FlagValues;
-import io.binnacle.base.command.GoQuote;
-import io.binnacle.base.command.Invocation;
+import io.binnacle.base.text.GoQuote;
 import io.binnacle.client.Endpoint;
 import io.binnacle.client.etcd.TlsSettings;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.FlagValues;
+import io.binnacle.command.Invocation;
+import io.binnacle.toolkit.cluster.Cluster;
+import io.binnacle.toolkit.cluster.Identity;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 

@@ -1,5 +1,5 @@
 /**
- * Small HTTP exchanges on the JDK's server and client: {@link io.binnacle.etcdbrctl.http.WebServer} and {@link
+ * Small HTTP exchanges on the JDK's server and client: {@link io.binnacle.toolkit.web.WebServer} and {@link
  * io.binnacle.etcdbrctl.http.WebClient}. Each request is handled on a virtual thread. Knows nothing of backups.
  */
 @NullMarked

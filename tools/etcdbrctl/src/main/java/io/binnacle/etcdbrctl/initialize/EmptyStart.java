@@ -1,10 +1,10 @@
 package io.binnacle.etcdbrctl.initialize;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.etcdbrctl.cli.Options;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.Invocation;
+import io.binnacle.toolkit.cli.Options;
 import java.util.Locale;
 
 /** When a member may start without data, if neither the cluster nor a backup can supply any. */

@@ -1,9 +1,9 @@
 package io.binnacle.etcdbrctl.initialize;
 
 import io.binnacle.base.TextFile;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.GoQuote;
-import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.base.text.GoQuote;
+import io.binnacle.command.Console;
+import io.binnacle.toolkit.cli.Log;
 import io.binnacle.yaml.YamlValue;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,18 +1,18 @@
 package io.binnacle.etcdbrctl.initialize;
 
 import io.binnacle.archive.Archive;
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.etcdbrctl.cli.Log;
-import io.binnacle.etcdbrctl.cluster.Cluster;
+import io.binnacle.command.Command;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.Invocation;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
-import io.binnacle.etcdbrctl.inspect.ArchiveFlags;
 import io.binnacle.etcdbrctl.report.Failure;
 import io.binnacle.etcdbrctl.report.Monitor;
-import io.binnacle.etcdbrctl.store.StoreFlags;
+import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.cluster.Cluster;
+import io.binnacle.toolkit.store.ArchiveFlags;
+import io.binnacle.toolkit.store.StoreFlags;
 import java.io.IOException;
 
 /** {@code etcdbrctl initialize}: prepares a member's data directory once. */

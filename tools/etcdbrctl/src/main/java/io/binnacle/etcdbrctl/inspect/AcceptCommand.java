@@ -2,12 +2,13 @@ package io.binnacle.etcdbrctl.inspect;
 
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.catalog.Timeline;
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.etcdbrctl.cli.Options;
+import io.binnacle.command.Command;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.Invocation;
+import io.binnacle.toolkit.cli.Options;
+import io.binnacle.toolkit.store.ArchiveFlags;
 import java.io.IOException;
 
 /** {@code accept}: an operator's word for a change that the archive would otherwise refuse. */

@@ -2,11 +2,11 @@ package io.binnacle.etcdbrctl.inspect;
 
 import io.binnacle.archive.RetentionRequest;
 import io.binnacle.archive.catalog.Retention;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
-import io.binnacle.base.command.FlagValues;
-import io.binnacle.etcdbrctl.cli.Options;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.FlagValues;
+import io.binnacle.toolkit.cli.Options;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;

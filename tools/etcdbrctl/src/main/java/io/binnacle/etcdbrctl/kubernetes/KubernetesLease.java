@@ -1,15 +1,15 @@
 package io.binnacle.etcdbrctl.kubernetes;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.GoQuote;
 import io.binnacle.base.json.Json;
 import io.binnacle.base.json.JsonObject;
-import io.binnacle.etcdbrctl.cli.Log;
-import io.binnacle.etcdbrctl.cli.Options;
-import io.binnacle.etcdbrctl.http.Response;
+import io.binnacle.base.text.GoQuote;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Console;
 import io.binnacle.etcdbrctl.http.WebClient;
+import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.cli.Options;
+import io.binnacle.toolkit.web.Response;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

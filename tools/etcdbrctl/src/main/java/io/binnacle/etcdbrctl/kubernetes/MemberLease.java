@@ -1,9 +1,9 @@
 package io.binnacle.etcdbrctl.kubernetes;
 
 import io.binnacle.api.etcdserverpb.StatusResponse;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Console;
 import io.binnacle.base.json.JsonObject;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Console;
 import java.io.IOException;
 import java.time.Instant;
 

@@ -1,10 +1,10 @@
 package io.binnacle.etcdbrctl.kubernetes;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
-import io.binnacle.base.command.Invocation;
 import io.binnacle.base.json.JsonObject;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.Invocation;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.binnacle.etcdbrctl.report;
 import io.binnacle.base.Histogram;
 import io.binnacle.base.metrics.ProcessSeries;
 import io.binnacle.base.metrics.Series;
-import io.binnacle.etcdbrctl.http.Response;
+import io.binnacle.toolkit.web.Response;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,14 +1,14 @@
 package io.binnacle.etcdbrctl.report;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.etcdbrctl.cli.Log;
-import io.binnacle.etcdbrctl.cli.Options;
-import io.binnacle.etcdbrctl.http.Tls;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.Invocation;
 import io.binnacle.etcdbrctl.http.WebClient;
-import io.binnacle.etcdbrctl.http.WebServer;
+import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.cli.Options;
+import io.binnacle.toolkit.web.Tls;
+import io.binnacle.toolkit.web.WebServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.binnacle.etcdbrctl.report;
 
 import io.binnacle.base.Threads;
-import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.toolkit.cli.Log;
 import java.time.Duration;
 
 /** A thread that works until it is closed. If a bug ends it, the command ends too. */

@@ -2,13 +2,13 @@ package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.catalog.Unrestorable;
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.etcdbrctl.cli.Log;
-import io.binnacle.etcdbrctl.inspect.ArchiveFlags;
-import io.binnacle.etcdbrctl.store.StoreFlags;
+import io.binnacle.command.Command;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.Invocation;
+import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.store.ArchiveFlags;
+import io.binnacle.toolkit.store.StoreFlags;
 import java.io.IOException;
 import java.nio.file.Path;
 

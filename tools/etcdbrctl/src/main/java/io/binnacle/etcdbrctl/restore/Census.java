@@ -1,10 +1,13 @@
 package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.api.kv.KeyValue;
-import io.binnacle.base.command.RawText;
 import io.binnacle.base.json.JsonObject;
+import io.binnacle.base.text.RawText;
 import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.restore.OrderedPairs;
+import io.binnacle.toolkit.restore.Difference;
+import io.binnacle.toolkit.restore.Summary;
+import io.binnacle.toolkit.restore.Tally;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,10 @@
 package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.RawText;
+import io.binnacle.base.text.RawText;
 import io.binnacle.kubernetes.KubernetesKey;
+import io.binnacle.toolkit.restore.Replayed;
+import io.binnacle.toolkit.restore.Summary;
 import java.io.IOException;
 import java.util.SortedSet;
 import java.util.TreeSet;

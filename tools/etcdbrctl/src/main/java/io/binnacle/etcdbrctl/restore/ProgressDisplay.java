@@ -1,12 +1,13 @@
 package io.binnacle.etcdbrctl.restore;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.command.ProgressBar;
-import io.binnacle.etcdbrctl.cli.Options;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Console;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.Invocation;
+import io.binnacle.command.ProgressBar;
+import io.binnacle.toolkit.cli.Options;
+import io.binnacle.toolkit.restore.RestoreProgress;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

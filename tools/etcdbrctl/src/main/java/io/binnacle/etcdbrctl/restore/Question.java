@@ -1,8 +1,8 @@
 package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.base.Threads;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.command.Invocation;
+import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Locale;

@@ -1,19 +1,20 @@
 package io.binnacle.etcdbrctl.restore;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
-import io.binnacle.base.command.FlagValues;
-import io.binnacle.base.url.UrlCheck;
-import io.binnacle.etcdbrctl.cli.Options;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Console;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.FlagValues;
+import io.binnacle.command.UrlCheck;
 import io.binnacle.restore.InitialCluster;
+import io.binnacle.toolkit.cli.Options;
+import io.binnacle.toolkit.restore.LeasePolicy;
+import io.binnacle.toolkit.restore.Replayer;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** The flags of every command that may restore a data directory. */
 public final class RestoreFlags {
-    static final int FETCHERS = 6;
     static final String UNUSED = "has no effect, as changes are replayed without a server";
 
     private static final int FETCHERS_MAX = 32;
@@ -59,7 +60,11 @@ public final class RestoreFlags {
                                 "default.restoration.tmp",
                                 "if given, replay here instead of inside the data directory")
                         .offeringDirectories(),
-                Flag.of(FlagType.UINT, "max-fetchers", Integer.toString(FETCHERS), "deltas to download at once"),
+                Flag.of(
+                        FlagType.UINT,
+                        "max-fetchers",
+                        Integer.toString(Replayer.FETCHERS),
+                        "deltas to download at once"),
                 Flag.bool("skip-hash-check", "accept a full snapshot whose checksum is missing or wrong"),
                 Flag.of(
                         FlagType.INT,

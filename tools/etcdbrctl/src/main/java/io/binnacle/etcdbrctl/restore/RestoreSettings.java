@@ -1,5 +1,6 @@
 package io.binnacle.etcdbrctl.restore;
 
+import io.binnacle.toolkit.restore.LeasePolicy;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 

@@ -5,6 +5,7 @@ import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.kubernetes.KubernetesKey;
+import io.binnacle.toolkit.restore.Replayed;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package io.binnacle.etcdbrctl.schedule;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
-import io.binnacle.base.command.FlagValues;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.FlagValues;
 
 /**
  * The pauses between retries, which start at one second.

@@ -1,6 +1,6 @@
 package io.binnacle.etcdbrctl.schedule;
 
-import io.binnacle.base.command.CommandFailure;
+import io.binnacle.command.CommandFailure;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;

@@ -1,8 +1,8 @@
 package io.binnacle.etcdbrctl.schedule;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.GoDuration;
-import io.binnacle.base.command.GoNumbers;
+import io.binnacle.base.text.GoDuration;
+import io.binnacle.base.text.GoNumbers;
+import io.binnacle.command.CommandFailure;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.TimeUnit;

@@ -1,8 +1,8 @@
 package io.binnacle.etcdbrctl.schedule;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.GoQuote;
-import io.binnacle.base.command.Invocation;
+import io.binnacle.base.text.GoQuote;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;

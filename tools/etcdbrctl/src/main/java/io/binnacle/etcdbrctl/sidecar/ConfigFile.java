@@ -1,13 +1,13 @@
 package io.binnacle.etcdbrctl.sidecar;
 
 import io.binnacle.base.TextFile;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
-import io.binnacle.base.command.FlagValues;
-import io.binnacle.base.command.GoNumbers;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.base.text.GoNumbers;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.FlagValues;
+import io.binnacle.command.Invocation;
+import io.binnacle.toolkit.cli.Log;
 import io.binnacle.yaml.YamlValue;
 import java.io.IOException;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.binnacle.etcdbrctl.sidecar;
 
-import io.binnacle.etcdbrctl.cli.Log;
-import io.binnacle.etcdbrctl.http.Request;
-import io.binnacle.etcdbrctl.http.Response;
 import io.binnacle.etcdbrctl.initialize.Initializer;
 import io.binnacle.etcdbrctl.report.Failure;
 import io.binnacle.etcdbrctl.report.Monitor;
+import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.web.Request;
+import io.binnacle.toolkit.web.Response;
 import java.io.IOException;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;

@@ -1,20 +1,20 @@
 package io.binnacle.etcdbrctl.sidecar;
 
 import io.binnacle.api.etcdserverpb.StatusResponse;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
-import io.binnacle.base.command.Invocation;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.Invocation;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.etcdbrctl.backup.BackupListener;
 import io.binnacle.etcdbrctl.backup.Stored;
-import io.binnacle.etcdbrctl.cli.Log;
-import io.binnacle.etcdbrctl.cli.Options;
 import io.binnacle.etcdbrctl.initialize.EtcdConfig;
 import io.binnacle.etcdbrctl.kubernetes.MemberLease;
 import io.binnacle.etcdbrctl.kubernetes.SnapshotLeases;
 import io.binnacle.etcdbrctl.report.Failure;
 import io.binnacle.etcdbrctl.report.Monitor;
+import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.cli.Options;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,15 +1,15 @@
 package io.binnacle.etcdbrctl.sidecar;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.Console;
-import io.binnacle.etcdbrctl.cli.Log;
-import io.binnacle.etcdbrctl.cluster.Cluster;
-import io.binnacle.etcdbrctl.http.Response;
+import io.binnacle.command.Console;
 import io.binnacle.etcdbrctl.http.WebClient;
 import io.binnacle.etcdbrctl.initialize.EtcdConfig;
 import io.binnacle.etcdbrctl.initialize.OwnMembership;
 import io.binnacle.etcdbrctl.report.Metric;
 import io.binnacle.etcdbrctl.report.Monitor;
+import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.cluster.Cluster;
+import io.binnacle.toolkit.web.Response;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.binnacle.etcdbrctl.sidecar;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.ShownLine;
 import io.binnacle.base.metrics.Profiler;
-import io.binnacle.etcdbrctl.http.Request;
-import io.binnacle.etcdbrctl.http.Response;
-import io.binnacle.etcdbrctl.http.WebServer;
+import io.binnacle.command.ShownLine;
+import io.binnacle.toolkit.web.Request;
+import io.binnacle.toolkit.web.Response;
+import io.binnacle.toolkit.web.WebServer;
 import java.io.IOException;
 import java.text.ParseException;
 import java.time.Duration;

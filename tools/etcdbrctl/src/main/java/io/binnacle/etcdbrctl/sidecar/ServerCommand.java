@@ -1,16 +1,16 @@
 package io.binnacle.etcdbrctl.sidecar;
 
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Invocation;
+import io.binnacle.command.Command;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
 import io.binnacle.etcdbrctl.backup.Backups;
-import io.binnacle.etcdbrctl.cli.Log;
 import io.binnacle.etcdbrctl.defrag.Defragmenter;
 import io.binnacle.etcdbrctl.initialize.Initializer;
 import io.binnacle.etcdbrctl.kubernetes.SnapshotLeases;
 import io.binnacle.etcdbrctl.report.Monitor;
 import io.binnacle.etcdbrctl.snapshot.BackupFlags;
-import io.binnacle.etcdbrctl.store.StoreFlags;
+import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.store.StoreFlags;
 import java.io.IOException;
 
 /** {@code etcdbrctl server}: prepares a member's starts, and takes the backups while that member leads. */

@@ -1,15 +1,15 @@
 package io.binnacle.etcdbrctl.sidecar;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.FlagType;
-import io.binnacle.base.command.FlagValues;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.pem.RotatingKey;
-import io.binnacle.etcdbrctl.cli.Log;
-import io.binnacle.etcdbrctl.cli.Options;
-import io.binnacle.etcdbrctl.http.Tls;
-import io.binnacle.etcdbrctl.http.WebServer;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.FlagValues;
+import io.binnacle.command.Invocation;
+import io.binnacle.tls.RotatingKey;
+import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.cli.Options;
+import io.binnacle.toolkit.web.Tls;
+import io.binnacle.toolkit.web.WebServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;

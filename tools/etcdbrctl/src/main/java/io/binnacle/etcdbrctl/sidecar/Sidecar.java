@@ -1,22 +1,22 @@
 package io.binnacle.etcdbrctl.sidecar;
 
 import io.binnacle.archive.Archive;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Invocation;
 import io.binnacle.base.json.JsonObject;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Invocation;
 import io.binnacle.etcdbrctl.backup.Backups;
 import io.binnacle.etcdbrctl.cluster.Calls;
-import io.binnacle.etcdbrctl.cluster.Cluster;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.etcdbrctl.defrag.Defragmenter;
-import io.binnacle.etcdbrctl.http.Response;
-import io.binnacle.etcdbrctl.http.WebServer;
 import io.binnacle.etcdbrctl.initialize.EtcdConfig;
 import io.binnacle.etcdbrctl.initialize.Initializer;
 import io.binnacle.etcdbrctl.initialize.OwnMembership;
 import io.binnacle.etcdbrctl.report.Monitor;
 import io.binnacle.etcdbrctl.report.Worker;
 import io.binnacle.etcdbrctl.sidecar.Access.Purpose;
+import io.binnacle.toolkit.cluster.Cluster;
+import io.binnacle.toolkit.web.Response;
+import io.binnacle.toolkit.web.WebServer;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,25 +1,25 @@
 package io.binnacle.etcdbrctl.snapshot;
 
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.Invocation;
 import io.binnacle.base.json.JsonObject;
+import io.binnacle.command.Command;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.Invocation;
 import io.binnacle.etcdbrctl.backup.Backup;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.etcdbrctl.backup.BackupListener;
 import io.binnacle.etcdbrctl.backup.BackupSettings;
 import io.binnacle.etcdbrctl.backup.Backups;
 import io.binnacle.etcdbrctl.backup.Stored;
-import io.binnacle.etcdbrctl.cli.Log;
-import io.binnacle.etcdbrctl.cli.Options;
-import io.binnacle.etcdbrctl.cli.OutputFormat;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.etcdbrctl.defrag.Defragmenter;
 import io.binnacle.etcdbrctl.report.BackupReport;
 import io.binnacle.etcdbrctl.report.Failure;
 import io.binnacle.etcdbrctl.report.Monitor;
 import io.binnacle.etcdbrctl.report.Worker;
+import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.cli.Options;
+import io.binnacle.toolkit.cli.OutputFormat;
 import java.io.IOException;
 import java.time.Instant;
 

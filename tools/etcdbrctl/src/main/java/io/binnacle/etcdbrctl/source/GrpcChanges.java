@@ -14,7 +14,7 @@ import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
-import io.binnacle.etcdbrctl.cluster.Cluster;
+import io.binnacle.toolkit.cluster.Cluster;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

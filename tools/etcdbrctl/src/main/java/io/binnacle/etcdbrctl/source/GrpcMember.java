@@ -22,7 +22,7 @@ import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
-import io.binnacle.etcdbrctl.cluster.Cluster;
+import io.binnacle.toolkit.cluster.Cluster;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

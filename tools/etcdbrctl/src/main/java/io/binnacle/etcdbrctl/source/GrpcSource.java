@@ -2,7 +2,7 @@ package io.binnacle.etcdbrctl.source;
 
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.etcdbrctl.cluster.Calls;
-import io.binnacle.etcdbrctl.cluster.Cluster;
+import io.binnacle.toolkit.cluster.Cluster;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

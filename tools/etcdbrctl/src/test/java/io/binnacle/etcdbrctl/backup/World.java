@@ -10,7 +10,7 @@ import io.binnacle.archive.format.DeltaReader;
 import io.binnacle.archive.format.Keyring;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.base.Check;
-import io.binnacle.base.command.CommandFailure;
+import io.binnacle.command.CommandFailure;
 import io.binnacle.etcdbrctl.schedule.Backoff;
 import io.binnacle.etcdbrctl.schedule.Schedule;
 import io.binnacle.io.SystemDisk;

@@ -1,12 +1,13 @@
 package io.binnacle.etcdbrctl.cli;
 
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.Flag;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.command.Output;
-import io.binnacle.base.command.Program;
+import io.binnacle.command.Command;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Console;
+import io.binnacle.command.Flag;
+import io.binnacle.command.Invocation;
+import io.binnacle.command.Output;
+import io.binnacle.command.Program;
+import io.binnacle.toolkit.cli.Log;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;

@@ -3,11 +3,12 @@ package io.binnacle.etcdbrctl.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.base.command.CommandFailure;
 import io.binnacle.client.Code;
 import io.binnacle.client.etcd.Credentials;
 import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.command.CommandFailure;
 import io.binnacle.etcdbrctl.cli.Invocations;
+import io.binnacle.toolkit.cluster.Cluster;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

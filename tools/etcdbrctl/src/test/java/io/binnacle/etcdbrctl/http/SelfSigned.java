@@ -1,8 +1,9 @@
 package io.binnacle.etcdbrctl.http;
 
-import io.binnacle.base.pem.RotatingKey;
 import io.binnacle.rpc.CertificateMaker;
 import io.binnacle.rpc.CertificateMaker.Subject;
+import io.binnacle.tls.RotatingKey;
+import io.binnacle.toolkit.web.Tls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,13 +3,13 @@ package io.binnacle.etcdbrctl.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.base.command.CommandFailure;
 import io.binnacle.base.json.JsonObject;
+import io.binnacle.command.CommandFailure;
 import io.binnacle.etcdbrctl.cli.Invocations;
-import io.binnacle.etcdbrctl.http.Request;
-import io.binnacle.etcdbrctl.http.Response;
 import io.binnacle.etcdbrctl.http.SelfSigned;
-import io.binnacle.etcdbrctl.http.WebServer;
+import io.binnacle.toolkit.web.Request;
+import io.binnacle.toolkit.web.Response;
+import io.binnacle.toolkit.web.WebServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

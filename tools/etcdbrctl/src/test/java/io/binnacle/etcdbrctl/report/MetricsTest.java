@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.SharedFolder;
-import io.binnacle.base.command.CommandFailure;
+import io.binnacle.command.CommandFailure;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.etcdbrctl.backup.Stored;
 import io.binnacle.etcdbrctl.cli.Invocations;

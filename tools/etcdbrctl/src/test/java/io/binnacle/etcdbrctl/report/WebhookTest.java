@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.json.Json;
 import io.binnacle.etcdbrctl.cli.Invocations;
-import io.binnacle.etcdbrctl.http.Response;
-import io.binnacle.etcdbrctl.http.Tls;
 import io.binnacle.etcdbrctl.http.WebClient;
-import io.binnacle.etcdbrctl.http.WebServer;
+import io.binnacle.toolkit.web.Response;
+import io.binnacle.toolkit.web.Tls;
+import io.binnacle.toolkit.web.WebServer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -11,6 +11,7 @@ import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.objects.sim.FaultyStore;
+import io.binnacle.toolkit.restore.Moment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.binnacle.etcdbrctl.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.base.command.CommandFailure;
+import io.binnacle.command.CommandFailure;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.stream.IntStream;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.CommandFailure;
+import io.binnacle.command.CommandFailure;
 import io.binnacle.etcdbrctl.cli.Invocations;
-import io.binnacle.etcdbrctl.http.Request;
-import io.binnacle.etcdbrctl.http.Response;
+import io.binnacle.toolkit.web.Request;
+import io.binnacle.toolkit.web.Response;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -3,10 +3,10 @@ package io.binnacle.etcdbrctl.sidecar;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.FlagValues;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.command.Program;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.FlagValues;
+import io.binnacle.command.Invocation;
+import io.binnacle.command.Program;
 import io.binnacle.etcdbrctl.cli.Invocations;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,13 +2,13 @@ package io.binnacle.etcdbrctl.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.base.command.Command;
-import io.binnacle.base.command.CommandFailure;
-import io.binnacle.base.command.Console;
-import io.binnacle.base.command.Invocation;
-import io.binnacle.base.command.Output;
-import io.binnacle.base.command.Program;
-import io.binnacle.etcdbrctl.cli.Log;
+import io.binnacle.command.Command;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Console;
+import io.binnacle.command.Invocation;
+import io.binnacle.command.Output;
+import io.binnacle.command.Program;
+import io.binnacle.toolkit.cli.Log;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;

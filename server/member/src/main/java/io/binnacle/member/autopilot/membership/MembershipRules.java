@@ -1,7 +1,7 @@
 package io.binnacle.member.autopilot.membership;
 
 import io.binnacle.base.MemberIds;
-import io.binnacle.base.command.GoDuration;
+import io.binnacle.base.text.GoDuration;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.SemVer;

@@ -3,7 +3,7 @@ package io.binnacle.member.autopilot.repair;
 import io.binnacle.backend.Backend;
 import io.binnacle.backend.BoltBackend;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.HumanBytes;
+import io.binnacle.base.text.HumanBytes;
 import io.binnacle.bolt.BoltFile;
 import io.binnacle.bolt.BoltOptions;
 import io.binnacle.bolt.BoltSnapshot;

@@ -2,7 +2,7 @@ package io.binnacle.member.autopilot.space;
 
 import io.binnacle.api.kv.Range;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.GoQuote;
+import io.binnacle.base.text.GoQuote;
 import io.binnacle.mvcc.index.IndexView;
 import io.binnacle.mvcc.index.KeyRange;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.binnacle.api.kv.Op;
 import io.binnacle.api.kv.Put;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.command.HumanBytes;
+import io.binnacle.base.text.HumanBytes;
 import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.mvcc.index.KeyRevision;

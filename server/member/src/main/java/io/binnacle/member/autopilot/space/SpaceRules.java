@@ -1,6 +1,6 @@
 package io.binnacle.member.autopilot.space;
 
-import static io.binnacle.base.command.HumanBytes.format;
+import static io.binnacle.base.text.HumanBytes.format;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.member.apply.Member;

@@ -1,0 +1,77 @@
+package io.binnacle.base.text;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+
+/** Go's string quoting ({@code %q}), used in output and messages. */
+public final class GoQuote {
+    private GoQuote() {}
+
+    /** Double-quotes a string, escaping it as Go does. */
+    public static String quote(String text) {
+        return quote(RawText.bytes(text));
+    }
+
+    /**
+     * Double-quotes bytes, escaping everything except printable characters. Invalid UTF-8 bytes are written in the form
+     * {@code \xff}.
+     */
+    public static String quote(byte[] bytes) {
+        StringBuilder out = new StringBuilder(bytes.length + 2).append('"');
+        int at = 0;
+        while (at < bytes.length) {
+            byte first = bytes[at];
+            if (first >= ' ' && first <= '~' && first != '"' && first != '\\') { // the common case
+                out.append((char) first);
+                at++;
+                continue;
+            }
+            int length = RawText.runeBytes(bytes, at);
+            if (length == 0) {
+                out.append(String.format(Locale.ROOT, "\\x%02x", bytes[at++] & 0xff));
+                continue;
+            }
+            appendRune(out, new String(bytes, at, length, StandardCharsets.UTF_8).codePointAt(0));
+            at += length;
+        }
+        return out.append('"').toString();
+    }
+
+    private static void appendRune(StringBuilder out, int rune) {
+        switch (rune) {
+            case 7 -> out.append("\\a");
+            case '\b' -> out.append("\\b");
+            case '\f' -> out.append("\\f");
+            case '\n' -> out.append("\\n");
+            case '\r' -> out.append("\\r");
+            case '\t' -> out.append("\\t");
+            case 11 -> out.append("\\v");
+            case '\\' -> out.append("\\\\");
+            case '"' -> out.append("\\\"");
+            default -> {
+                if (printable(rune)) {
+                    out.appendCodePoint(rune);
+                } else if (rune < 0x80) {
+                    out.append(String.format(Locale.ROOT, "\\x%02x", rune));
+                } else {
+                    out.append(String.format(Locale.ROOT, rune < 0x10000 ? "\\u%04x" : "\\U%08x", rune));
+                }
+            }
+        }
+    }
+
+    /** Go's definition of printable: letters, marks, numbers, punctuation, symbols and the ASCII space. */
+    private static boolean printable(int rune) {
+        return switch (Character.getType(rune)) {
+            case Character.CONTROL,
+                    Character.FORMAT,
+                    Character.SURROGATE,
+                    Character.PRIVATE_USE,
+                    Character.UNASSIGNED,
+                    Character.LINE_SEPARATOR,
+                    Character.PARAGRAPH_SEPARATOR -> false;
+            case Character.SPACE_SEPARATOR -> rune == ' ';
+            default -> true;
+        };
+    }
+}

@@ -1,0 +1,13 @@
+package io.binnacle.client.diagnosis;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of a cluster's backups.
+ *
+ * @param source who was asked
+ * @param age how much time a restore would lose; null if that is unknown
+ * @param problem empty if there is none
+ */
+public record Backup(String source, @Nullable Duration age, String problem) {}

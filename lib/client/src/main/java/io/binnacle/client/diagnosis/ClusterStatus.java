@@ -1,0 +1,115 @@
+package io.binnacle.client.diagnosis;
+
+import io.binnacle.api.status.Certificate;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+
+/**
+ * A cluster as one observer saw it.
+ *
+ * @param time when, by the observer's clock
+ * @param clusterId 0 if unknown
+ * @param complete whether the members are those of the member list, rather than just those that answered
+ * @param gaps what kept the observer from seeing more
+ */
+public record ClusterStatus(
+        Instant time,
+        long clusterId,
+        boolean complete,
+        List<MemberStatus> members,
+        List<Alarm> alarms,
+        List<Certificate> certificates,
+        List<Finding> gaps) {
+    /** What a busy cluster commits while its members are being asked. */
+    private static final long CAUGHT_UP_ENTRIES_MAX = 1_000;
+
+    /** An active alarm, such as {@code NOSPACE}. The member may have been removed since, or be 0. */
+    public record Alarm(long memberId, String type) {}
+
+    /** Copies the lists. */
+    public ClusterStatus {
+        members = List.copyOf(members);
+        alarms = List.copyOf(alarms);
+        certificates = List.copyOf(certificates);
+        gaps = List.copyOf(gaps);
+    }
+
+    /** The number of members with a vote. */
+    public int voters() {
+        return (int) members.stream().filter(member -> !member.learner()).count();
+    }
+
+    /** The number of voters through which an entry was committed. Even one proves that there is a quorum. */
+    public int healthyVoters() {
+        return (int) members.stream().filter(MemberStatus::commits).count();
+    }
+
+    /** How many more voters may fail, at least, before the quorum is lost; empty if the members are not all known. */
+    public OptionalInt tolerance() {
+        return complete ? OptionalInt.of(Math.max(0, healthyVoters() - (voters() / 2 + 1))) : OptionalInt.empty();
+    }
+
+    /** The leader's id, or 0. A member that is cut off may name an earlier one, so the longest log decides. */
+    public long leader() {
+        return samples().stream()
+                .filter(sample -> sample.leader() != 0)
+                .max(Comparator.comparingLong(Sample::committedIndex))
+                .map(Sample::leader)
+                .orElse(0L);
+    }
+
+    /** How many committed entries a member has yet to apply; empty if it did not answer. */
+    public OptionalLong lag(MemberStatus member) {
+        Sample own = member.sample();
+        if (own == null) return OptionalLong.empty();
+        long committed =
+                samples().stream().mapToLong(Sample::committedIndex).max().orElse(0);
+        return OptionalLong.of(Math.max(0, committed - own.appliedIndex()));
+    }
+
+    /** Whether a member has applied about all that is committed. */
+    public boolean isCaughtUp(MemberStatus member) {
+        return lag(member).orElse(Long.MAX_VALUE) <= CAUGHT_UP_ENTRIES_MAX;
+    }
+
+    /** Whether a healthy member is connected to this one, which then runs although the observer may not reach it. */
+    public boolean isConnected(MemberStatus member) {
+        return members.stream()
+                .anyMatch(each -> each.commits()
+                        && each.vitals() != null
+                        && each.vitals().connectedPeers().contains(member.id()));
+    }
+
+    /** The member with this id. */
+    public Optional<MemberStatus> member(long id) {
+        return members.stream().filter(member -> member.id() == id).findFirst();
+    }
+
+    /** What a person calls the member with this id. */
+    public String label(long memberId) {
+        return member(memberId).map(MemberStatus::label).orElse(Long.toHexString(memberId));
+    }
+
+    /** What is wrong, worst first. */
+    public List<Finding> findings() {
+        return Diagnosis.of(this);
+    }
+
+    /** The worst finding's verdict. */
+    public Verdict verdict() {
+        return Verdict.of(findings());
+    }
+
+    private List<Sample> samples() {
+        return members.stream()
+                .<Sample>mapMulti((member, samples) -> {
+                    Sample sample = member.sample();
+                    if (sample != null) samples.accept(sample);
+                })
+                .toList();
+    }
+}

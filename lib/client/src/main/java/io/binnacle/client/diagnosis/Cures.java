@@ -1,0 +1,38 @@
+package io.binnacle.client.diagnosis;
+
+import static io.binnacle.base.text.Words.forShell;
+
+import io.binnacle.api.status.Space;
+import io.binnacle.client.diagnosis.MemberStatus.State;
+import java.util.List;
+
+/** The commands that several rules name. */
+final class Cures {
+    private Cures() {}
+
+    /** A learner that is given by name would count as its own successor. */
+    static String replace(MemberStatus member) {
+        return "binnacle member replace "
+                + (member.learner() ? Long.toHexString(member.id()) : forShell(member.label()));
+    }
+
+    static String at(MemberStatus member, String command) {
+        return "etcdctl --endpoints=" + forShell(member.endpoint()) + " " + command;
+    }
+
+    /** Compacts at a revision that every healthy member has, and gives the space back. */
+    static List<String> reclaim(ClusterStatus status) {
+        long revision = Long.MAX_VALUE;
+        for (MemberStatus member : status.members()) {
+            long own = member.sample() == null ? 0 : member.sample().revision();
+            if (own > 0 && member.state() == State.HEALTHY) revision = Math.min(revision, own);
+        }
+        return List.of(
+                "etcdctl compaction --physical " + (revision == Long.MAX_VALUE ? "REVISION" : Long.toString(revision)),
+                "etcdctl defrag --cluster");
+    }
+
+    static String list(Space.Prefix prefix) {
+        return "etcdctl get --prefix --keys-only --limit=20 -- " + forShell(prefix.name());
+    }
+}

@@ -1,0 +1,187 @@
+package io.binnacle.client.diagnosis;
+
+import io.binnacle.api.status.Certificate;
+import io.binnacle.api.status.Space;
+import io.binnacle.base.text.HumanBytes;
+import io.binnacle.client.diagnosis.ClusterStatus.Alarm;
+import io.binnacle.client.diagnosis.MemberStatus.State;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The rules that turn a {@link ClusterStatus} into findings. */
+final class Diagnosis {
+    /** A member whose own commits are this far ahead of it rejects writes. */
+    private static final long LAG_ENTRIES_MAX = 5_000;
+    /** As in the alert {@code EtcdQuotaLow}. */
+    static final long QUOTA_PERCENT_FULL = 90;
+
+    private static final String DISARM = "etcdctl alarm disarm";
+
+    private final ClusterStatus status;
+    private final List<Finding> findings = new ArrayList<>();
+
+    private Diagnosis(ClusterStatus status) {
+        this.status = status;
+    }
+
+    /** The findings, worst first. */
+    static List<Finding> of(ClusterStatus status) {
+        Diagnosis diagnosis = new Diagnosis(status);
+        diagnosis.quorum();
+        diagnosis.leaders();
+        status.alarms().forEach(diagnosis::alarm);
+        diagnosis.findings.addAll(status.gaps());
+        status.members().forEach(diagnosis::state);
+        status.members().forEach(diagnosis::figures);
+        diagnosis.refusals();
+        status.certificates().forEach(diagnosis::certificate);
+        return diagnosis.findings.stream().sorted(Finding.WORST_FIRST).toList();
+    }
+
+    private void quorum() {
+        if (status.healthyVoters() > 0) return;
+        if (!any(State.UNCHECKED) && (any(State.LEADERLESS) || any(State.STALLED))) {
+            add(
+                    Verdict.CRITICAL,
+                    "quorum",
+                    "no quorum: no member that answers can commit a write. Bring back a majority of the voters."
+                            + " Only if they are lost for good, recover from a survivor's directory",
+                    "binnacle recover --data-dir=DIRECTORY");
+        } else if (status.gaps().stream().noneMatch(gap -> gap.check().equals("quorum"))) {
+            add(Verdict.UNKNOWN, "quorum", "no voter could be checked");
+        }
+    }
+
+    private boolean any(State state) {
+        return status.members().stream().anyMatch(member -> member.state() == state);
+    }
+
+    /** A member that lost its data can found a second cluster with the ids of the first. */
+    private void leaders() {
+        List<String> leaders = status.members().stream()
+                .filter(member -> member.state() == State.HEALTHY
+                        && member.sample() != null
+                        && member.sample().leader() == member.id())
+                .map(MemberStatus::label)
+                .toList();
+        if (leaders.size() < 2) return;
+        add(
+                Verdict.CRITICAL,
+                "leaders",
+                String.join(" and ", leaders) + " each lead and commit writes. If that lasts, the cluster has split:"
+                        + " stop the member that has lost its data",
+                "binnacle member replace NAME");
+    }
+
+    private void alarm(Alarm alarm) {
+        String text = "alarm " + alarm.type() + (alarm.memberId() == 0 ? "" : " on " + status.label(alarm.memberId()));
+        switch (alarm.type()) {
+            case "NOSPACE" -> {
+                List<String> cure = new ArrayList<>(Cures.reclaim(status));
+                cure.add(DISARM);
+                String advice = ": writes are refused. Delete keys, compact, defragment, then run " + DISARM;
+                findings.add(new Finding(Verdict.CRITICAL, "alarm", text + advice, cure));
+            }
+            case "CORRUPT" ->
+                add(
+                        Verdict.CRITICAL,
+                        "alarm",
+                        text + ": writes are refused. Compare the hashes, then stop and replace the member that differs"
+                                + " from the majority. The alarm may name another",
+                        "etcdctl endpoint hashkv --cluster",
+                        "binnacle member replace NAME",
+                        DISARM);
+            default -> add(Verdict.DEGRADED, "alarm", text, DISARM);
+        }
+    }
+
+    private void state(MemberStatus member) {
+        Vitals vitals = member.vitals();
+        if (vitals != null && vitals.shedsClients()) {
+            add(
+                    Verdict.DEGRADED,
+                    vitals.damaged() ? "damage" : "disk",
+                    member.label() + (vitals.damaged() ? " has a damaged database" : " has a stalled disk")
+                            + ". If that lasts, stop and replace it",
+                    Cures.replace(member));
+            return;
+        }
+        boolean hidden = status.isConnected(member);
+        String problem = switch (member.state()) {
+            case HEALTHY -> "";
+            case UNCHECKED -> "could not be checked";
+            case STALLED -> "has a leader, but committed nothing in time";
+            case LEADERLESS -> "has no leader";
+            case UNREACHABLE ->
+                (hidden ? "is connected to its peers, but " : "") + "does not answer"
+                        + (member.endpoint().isEmpty() ? "" : " at " + member.endpoint());
+            case UNSTARTED -> "has never started. Start it, or run etcdctl member remove " + member.label();
+        };
+        if (problem.isEmpty()) return;
+        String text = member.label() + " " + problem + (member.error().isEmpty() ? "" : ": " + member.error());
+        List<String> cure = switch (member.state()) {
+            case HEALTHY, UNCHECKED -> List.of();
+            case STALLED, LEADERLESS, UNREACHABLE -> hidden ? List.of() : List.of(Cures.replace(member));
+            case UNSTARTED -> List.of("etcdctl member remove " + member.label());
+        };
+        if (!cure.isEmpty() && status.healthyVoters() > 0 && member.state() == State.UNREACHABLE) {
+            text += ". Start it, and read its log. Replace it only if it is lost";
+        }
+        // Without a quorum, the membership cannot change.
+        findings.add(new Finding(Verdict.DEGRADED, "member", text, status.healthyVoters() > 0 ? cure : List.of()));
+    }
+
+    private void figures(MemberStatus member) {
+        long lag = status.lag(member).orElse(0);
+        if (lag > LAG_ENTRIES_MAX) add(Verdict.DEGRADED, "lag", member.label() + " is " + lag + " entries behind");
+        Sample sample = member.sample();
+        if (sample == null || sample.quotaPercent() < QUOTA_PERCENT_FULL) return;
+        findings.add(new Finding(
+                Verdict.DEGRADED,
+                "quota",
+                member.label() + " has used " + sample.quotaPercent()
+                        + "% of its quota. Compact and defragment, or raise --quota-backend-bytes",
+                Cures.reclaim(status)));
+    }
+
+    /** Members judge prefixes one by one, and no alarm shows their refusals. */
+    private void refusals() {
+        Set<String> named = new HashSet<>();
+        for (MemberStatus member : status.members()) {
+            if (member.sample() == null) continue;
+            for (Space.Prefix prefix : member.sample().space().prefixes()) {
+                if (!prefix.refused() || !named.add(prefix.name())) continue;
+                List<String> cure = new ArrayList<>(List.of(Cures.list(prefix)));
+                if (prefix.limitBytes() == 0) cure.addAll(Cures.reclaim(status));
+                findings.add(new Finding(
+                        Verdict.DEGRADED,
+                        "prefix",
+                        member.label() + " refuses new keys under the prefix \"" + prefix.name()
+                                + "\", which holds about " + HumanBytes.format(prefix.bytes())
+                                + ". Stop what writes there, and delete what is not needed",
+                        cure));
+            }
+        }
+    }
+
+    private void certificate(Certificate certificate) {
+        String problem = switch (certificate.age(status.time())) {
+            case VALID -> "";
+            case EARLY -> "is not valid before " + certificate.notBefore() + ". Check the clocks";
+            case EXPIRING -> "expires at " + certificate.notAfter() + ". Renew it";
+            case EXPIRED -> "expired at " + certificate.notAfter() + ". Renew it";
+        };
+        if (problem.isEmpty()) return;
+        add(
+                Verdict.DEGRADED,
+                "certificate",
+                "certificate " + certificate.subject() + " (" + String.join(", ", certificate.holders()) + ") "
+                        + problem);
+    }
+
+    private void add(Verdict verdict, String check, String text, String... cure) {
+        findings.add(new Finding(verdict, check, text, cure));
+    }
+}

@@ -1,0 +1,57 @@
+package io.binnacle.client.diagnosis;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One member of a {@link ClusterStatus}.
+ *
+ * @param name empty if it has never started, or the member list is unknown
+ * @param peerUrls empty if the member list is unknown
+ * @param endpoint where it was asked; empty if nowhere
+ * @param error what went wrong when it was asked; empty if nothing did
+ * @param sample null if it did not answer
+ * @param vitals null if its metrics could not be read
+ */
+public record MemberStatus(
+        long id,
+        String name,
+        boolean learner,
+        List<String> peerUrls,
+        String endpoint,
+        State state,
+        String error,
+        @Nullable Sample sample,
+        @Nullable Vitals vitals) {
+
+    /** Copies the list. */
+    public MemberStatus {
+        peerUrls = List.copyOf(peerUrls);
+    }
+
+    /** How a member is doing. */
+    public enum State {
+        /** A voter through which an entry was committed, or a learner that has a leader. */
+        HEALTHY,
+        /** It has a leader, but refused the observer's credentials. */
+        UNCHECKED,
+        /** It has a leader, but no entry was committed through it in time. */
+        STALLED,
+        /** It answers, and knows no leader. */
+        LEADERLESS,
+        /** It does not answer the observer. It may still answer its peers. */
+        UNREACHABLE,
+        /** It was added, and has not joined yet. */
+        UNSTARTED
+    }
+
+    /** Whether it is a voter through which an entry was committed. */
+    public boolean commits() {
+        return !learner && state == State.HEALTHY;
+    }
+
+    /** Its name, or else its id. */
+    public String label() {
+        return name.isEmpty() ? Long.toHexString(id) : name;
+    }
+}

@@ -1,0 +1,103 @@
+package io.binnacle.client.diagnosis;
+
+import io.binnacle.api.status.AutopilotStatus;
+import io.binnacle.api.status.Space;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a member says about itself.
+ *
+ * @param version the version of etcd that it is, or stands in for
+ * @param hasLeader whether it knows a leader
+ * @param leader that leader's id; 0 if there is none, or the member did not say which
+ * @param fileBytes the size of the database file
+ * @param inUseBytes the part of it that holds data
+ * @param quotaBytes 0 if there is no quota, or it is unknown
+ * @param revision 0 if it is unknown
+ * @param autopilot null if the member has none, or did not tell
+ */
+public record Sample(
+        Server server,
+        String version,
+        boolean hasLeader,
+        long leader,
+        long committedIndex,
+        long appliedIndex,
+        long fileBytes,
+        long inUseBytes,
+        long quotaBytes,
+        long revision,
+        @Nullable AutopilotStatus autopilot) {
+
+    /** A sample that says nothing of a revision or an autopilot. */
+    public Sample(
+            Server server,
+            String version,
+            boolean hasLeader,
+            long leader,
+            long committedIndex,
+            long appliedIndex,
+            long fileBytes,
+            long inUseBytes,
+            long quotaBytes) {
+        this(
+                server,
+                version,
+                hasLeader,
+                leader,
+                committedIndex,
+                appliedIndex,
+                fileBytes,
+                inUseBytes,
+                quotaBytes,
+                0,
+                null);
+    }
+
+    /** A copy with this status of its autopilot. */
+    public Sample with(@Nullable AutopilotStatus other) {
+        return new Sample(
+                server,
+                version,
+                hasLeader,
+                leader,
+                committedIndex,
+                appliedIndex,
+                fileBytes,
+                inUseBytes,
+                quotaBytes,
+                revision,
+                other);
+    }
+
+    /** Which program a member runs. */
+    public enum Server {
+        BINNACLE,
+        ETCD,
+        UNKNOWN
+    }
+
+    /** The program and its version, for people. */
+    public String release() {
+        return switch (server) {
+            case BINNACLE -> "Binnacle " + version;
+            case ETCD -> "etcd " + version;
+            case UNKNOWN -> version;
+        };
+    }
+
+    /** What fills the database, if the member says. */
+    public Space space() {
+        return autopilot == null ? Space.UNKNOWN : autopilot.space();
+    }
+
+    /** What counts against the quota: the pages in use for Binnacle, the whole file for etcd and in doubt. */
+    public long chargedBytes() {
+        return server == Server.BINNACLE ? inUseBytes : fileBytes;
+    }
+
+    /** How much of the quota is taken, rounded down; 0 without a quota. */
+    public long quotaPercent() {
+        return quotaBytes == 0 ? 0 : chargedBytes() * 100 / quotaBytes;
+    }
+}

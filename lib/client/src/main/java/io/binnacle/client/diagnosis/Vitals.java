@@ -1,0 +1,43 @@
+package io.binnacle.client.diagnosis;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What only a member's metrics tell.
+ *
+ * @param time when they were read, by the observer's clock
+ * @param damagedCopyBytes the size of the old database that a repair has kept; 0 for none
+ * @param logSyncs since the member started
+ * @param damaged whether it knows that its database is damaged
+ * @param hashMismatch whether its last comparison of hashes found a difference that no member will mend
+ * @param descriptorsPercent how many of its file descriptors are in use
+ * @param connectedPeers the ids of the members that it is connected to
+ * @param staleAuthorities the CA files that it cannot read any more
+ */
+public record Vitals(
+        Instant time,
+        long damagedCopyBytes,
+        Timing logSyncs,
+        boolean diskStalled,
+        boolean damaged,
+        boolean hashMismatch,
+        long descriptorsPercent,
+        Set<Long> connectedPeers,
+        List<String> staleAuthorities) {
+
+    /** Whether it takes no gRPC for now. */
+    public boolean shedsClients() {
+        return diskStalled || damaged;
+    }
+
+    /** How often something was done, and how long it took in all. */
+    public record Timing(long count, double seconds) {}
+
+    /** Copies the collections. */
+    public Vitals {
+        connectedPeers = Set.copyOf(connectedPeers);
+        staleAuthorities = List.copyOf(staleAuthorities);
+    }
+}

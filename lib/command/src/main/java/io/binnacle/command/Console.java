@@ -1,0 +1,57 @@
+package io.binnacle.command;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+/**
+ * The environment a program runs in.
+ *
+ * @param environment the environment variables; never modified
+ * @param directory the base directory for relative file names
+ * @param in standard input
+ * @param out standard output
+ * @param err standard error
+ * @param terminal whether standard error is a terminal, where progress may be drawn
+ */
+public record Console(
+        Map<String, String> environment, Path directory, InputStream in, Output out, Output err, boolean terminal) {
+    /** Copies the variables. */
+    public Console {
+        environment = Map.copyOf(environment);
+    }
+
+    /** That of this process. */
+    public static Console ofProcess() {
+        return new Console(
+                System.getenv(),
+                Path.of(""),
+                System.in,
+                new Output(new FileOutputStream(FileDescriptor.out)),
+                new Output(new FileOutputStream(FileDescriptor.err)),
+                onTerminal(2));
+    }
+
+    /**
+     * Whether standard input (0), output (1) or error (2) is known to be a terminal. Queries the OS directly, since the
+     * JDK's console is slow to load.
+     */
+    public static boolean onTerminal(int descriptor) {
+        try {
+            String target = Files.readSymbolicLink(Path.of("/proc/self/fd", Integer.toString(descriptor)))
+                    .toString();
+            return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty") || target.equals("/dev/console");
+        } catch (IOException e) {
+            return false; // not Linux: no progress bars
+        }
+    }
+
+    /** Resolves a file name given on the command line. */
+    public Path file(String name) {
+        return directory.resolve(name);
+    }
+}

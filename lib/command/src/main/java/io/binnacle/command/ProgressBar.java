@@ -1,0 +1,81 @@
+package io.binnacle.command;
+
+import io.binnacle.base.text.HumanBytes;
+import java.util.Locale;
+import java.util.function.LongSupplier;
+
+/** A single-line progress bar on standard error, by default drawn only on a terminal. Not thread-safe. */
+public final class ProgressBar {
+    private static final long REDRAW_NANOS = 100_000_000;
+    private static final int WIDTH = 30;
+
+    private final Output out;
+    private final boolean drawn;
+    private final String what;
+    private final long total;
+    private final LongSupplier clockNanos;
+    private final long began;
+    private long lastDrawn;
+    private long done;
+
+    /**
+     * Creates a bar at zero progress.
+     *
+     * @param mode {@code auto} (on a terminal), {@code always} or {@code never}
+     * @param total the total units of work, or 0 if unknown
+     */
+    public ProgressBar(Console console, String mode, String what, long total, LongSupplier clockNanos) {
+        this.out = console.err();
+        this.drawn = mode.equals("always") || (mode.equals("auto") && console.terminal());
+        this.what = what;
+        this.total = total;
+        this.clockNanos = clockNanos;
+        this.began = clockNanos.getAsLong();
+        this.lastDrawn = began;
+    }
+
+    /** Whether the bar is displayed, so callers can skip work needed only for display. */
+    public boolean drawn() {
+        return drawn;
+    }
+
+    /** Records completed units of work. */
+    public void add(long units) {
+        done += units;
+        long now = clockNanos.getAsLong();
+        if (drawn && now - lastDrawn >= REDRAW_NANOS) {
+            lastDrawn = now;
+            draw(now);
+        }
+    }
+
+    /** Draws immediately, since the next step reports no progress until it finishes. */
+    public void show() {
+        if (drawn) draw(clockNanos.getAsLong());
+    }
+
+    /** Draws the final state and ends the line. */
+    public void end() {
+        if (drawn) {
+            draw(clockNanos.getAsLong());
+            out.print("\n").flush();
+        }
+    }
+
+    private void draw(long now) {
+        StringBuilder line = new StringBuilder("\r").append(what).append("  ").append(HumanBytes.format(done));
+        if (total > 0) {
+            int filled = (int) Math.min(WIDTH, done * WIDTH / total);
+            line.append(" / ")
+                    .append(HumanBytes.format(total))
+                    .append(" [")
+                    .append("#".repeat(filled))
+                    .append(".".repeat(WIDTH - filled))
+                    .append("] ")
+                    .append(String.format(Locale.ROOT, "%3d%%", Math.min(100, done * 100 / total)));
+        }
+        double seconds = Math.max(1, now - began) / 1e9;
+        out.print(line + "  " + HumanBytes.format((long) (done / seconds)) + "/s ")
+                .flush();
+    }
+}

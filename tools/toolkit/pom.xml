@@ -1,0 +1,54 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.binnacle</groupId>
+    <artifactId>binnacle</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>binnacle-toolkit</artifactId>
+  <name>Binnacle toolkit</name>
+  <description>What etcdbrctl and the console share.</description>
+
+  <properties>
+    <java.release>25</java.release>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-client</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-kubernetes</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-cloud</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-archive</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-restore</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-base</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

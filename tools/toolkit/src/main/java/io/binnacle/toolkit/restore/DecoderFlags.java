@@ -1,0 +1,33 @@
+package io.binnacle.toolkit.restore;
+
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.FlagValues;
+import io.binnacle.kubernetes.Decoder;
+import io.binnacle.kubernetes.Keyring;
+import io.binnacle.toolkit.cli.Options;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** The flags that say how to read Kubernetes' values. */
+public final class DecoderFlags {
+    public static final Flag ENCRYPTION_CONFIG = Flag.of(
+            FlagType.STRING,
+            "encryption-config",
+            "",
+            "the API server's --encryption-provider-config, whose keys open encrypted values");
+
+    private DecoderFlags() {}
+
+    /** The command must also have {@code --kubernetes-prefix}. */
+    public static Decoder read(FlagValues flags) throws CommandFailure {
+        String file = flags.string(ENCRYPTION_CONFIG.name());
+        try {
+            return new Decoder(
+                    KeySelection.kubernetesPrefix(flags), file.isEmpty() ? Keyring.EMPTY : Keyring.read(Path.of(file)));
+        } catch (IOException e) {
+            throw Options.invalid("--encryption-config: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.binnacle.toolkit.restore;
+
+import io.binnacle.api.kv.KeyValue;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.restore.OrderedPairs;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One key in two states. It counts as unchanged if value and lease are the same, whatever its revisions.
+ *
+ * @param from the key in the first state, or null
+ * @param to the key in the second state, or null
+ */
+public record Difference(@Nullable KeyValue from, @Nullable KeyValue to) {
+    /** What leads from the first state to the second. */
+    public enum Kind {
+        ADDED,
+        CHANGED,
+        REMOVED,
+        UNCHANGED;
+
+        public static final List<Kind> CHANGES = List.of(ADDED, CHANGED, REMOVED);
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** Receives differences. */
+    @FunctionalInterface
+    public interface Visitor {
+        /** Takes the next one. */
+        void accept(Difference difference) throws IOException;
+    }
+
+    /** Visits every key of either state, in order. */
+    public static void each(OrderedPairs first, OrderedPairs second, Visitor visitor) throws IOException {
+        KeyValue from = first.next();
+        KeyValue to = second.next();
+        while (from != null || to != null) {
+            int order = order(from, to);
+            visitor.accept(new Difference(order <= 0 ? from : null, order >= 0 ? to : null));
+            if (order <= 0) from = first.next();
+            if (order >= 0) to = second.next();
+        }
+    }
+
+    private static int order(@Nullable KeyValue from, @Nullable KeyValue to) {
+        if (from == null) return 1;
+        return to == null ? -1 : from.key().compareTo(to.key());
+    }
+
+    /** The key. */
+    public Bytes key() {
+        return Check.present(from == null ? to : from).key();
+    }
+
+    /** What leads from the first state to the second. */
+    public Kind kind() {
+        if (from == null) return Kind.ADDED;
+        if (to == null) return Kind.REMOVED;
+        return from.value().equals(to.value()) && from.lease() == to.lease() ? Kind.UNCHANGED : Kind.CHANGED;
+    }
+}

@@ -1,0 +1,93 @@
+package io.binnacle.toolkit.restore;
+
+import io.binnacle.api.kv.Range;
+import io.binnacle.archive.history.Scope;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.text.RawText;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.FlagValues;
+import io.binnacle.kubernetes.KubernetesKey;
+import io.binnacle.mvcc.index.KeyRange;
+import io.binnacle.toolkit.cli.Options;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The keys that a command works on.
+ *
+ * @param range encloses them
+ * @param filter picks them from the range
+ * @param shape how they were named
+ */
+public record KeySelection(KeyRange range, Predicate<Bytes> filter, Scope.Shape shape) {
+    public static final KeySelection ALL = new KeySelection(KeyRange.ALL, _ -> true, Scope.Shape.RANGE);
+    public static final Flag KUBERNETES_PREFIX =
+            Flag.of(FlagType.STRING, "kubernetes-prefix", "/registry", "the API server's --etcd-prefix");
+
+    private static final List<String> WAYS = List.of("etcd-key", "prefix", "namespace");
+
+    public static Flag[] flags() {
+        return new Flag[] {
+            Flag.of(FlagType.STRING, "etcd-key", "", "only this key, or the keys from it to --range-end"),
+            Flag.of(FlagType.STRING, "range-end", "", "the first key after the range that begins at --etcd-key"),
+            Flag.of(FlagType.STRING, "prefix", "", "only the keys with this prefix"),
+            Flag.of(FlagType.STRING, "namespace", "", "only this Kubernetes namespace and the objects in it"),
+            KUBERNETES_PREFIX
+        };
+    }
+
+    public static boolean isGiven(FlagValues flags) {
+        return WAYS.stream().anyMatch(flags::given);
+    }
+
+    public static KeySelection read(FlagValues flags) throws CommandFailure {
+        List<String> given = WAYS.stream().filter(flags::given).toList();
+        if (given.size() > 1) throw Options.invalid("give only one of --etcd-key, --prefix and --namespace");
+        if (flags.given("range-end") && !flags.given("etcd-key")) throw Options.invalid("--range-end needs --etcd-key");
+        if (given.isEmpty()) return ALL;
+        String value = flags.string(given.getFirst());
+        // An unset shell variable must not select everything.
+        if (value.isEmpty()) throw Options.invalid("--" + given.getFirst() + " is empty");
+        if (flags.given("prefix")) return prefix(value);
+        if (flags.given("namespace")) return namespace(value, kubernetesPrefix(flags));
+        KeyRange range = KeyRange.of(bytes(value), bytes(flags.string("range-end")));
+        if (range.isEmpty()) throw Options.invalid("--range-end must come after --etcd-key");
+        return new KeySelection(
+                range, _ -> true, flags.string("range-end").isEmpty() ? Scope.Shape.KEY : Scope.Shape.RANGE);
+    }
+
+    /** The flag's value, ending in a slash. */
+    public static String kubernetesPrefix(FlagValues flags) {
+        String prefix = flags.string(KUBERNETES_PREFIX.name());
+        return prefix.endsWith("/") ? prefix : prefix + "/";
+    }
+
+    static KeySelection prefix(String prefix) {
+        return new KeySelection(
+                KeyRange.of(bytes(prefix), Range.prefixEnd(bytes(prefix))), _ -> true, Scope.Shape.RANGE);
+    }
+
+    /** A Kubernetes namespace and its objects. The API server's prefix ends in a slash. */
+    public static KeySelection namespace(String name, String prefix) {
+        Predicate<Bytes> inside = key -> {
+            KubernetesKey parsed = KubernetesKey.parse(key, prefix);
+            return parsed != null && parsed.namespace().equals(name);
+        };
+        return new KeySelection(prefix(prefix).range(), inside, Scope.Shape.NAMESPACE);
+    }
+
+    private static Bytes bytes(String text) {
+        return Bytes.of(RawText.bytes(text));
+    }
+
+    public Scope scope(FlagValues flags) {
+        return new Scope(this::contains, shape, kubernetesPrefix(flags));
+    }
+
+    /** Whether the key is selected. */
+    public boolean contains(Bytes key) {
+        return range.contains(key) && filter.test(key);
+    }
+}

@@ -1,0 +1,88 @@
+package io.binnacle.toolkit.restore;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import io.binnacle.api.etcdserverpb.RangeRequest;
+import io.binnacle.base.Bytes;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.KeyRanges;
+import io.binnacle.client.etcd.Method;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.toolkit.cluster.Cluster;
+import java.io.IOException;
+import java.util.List;
+
+/** A connection to the running cluster, whose failures say where they happened and what to do. */
+public final class LiveCluster implements AutoCloseable {
+    /** A call failed. */
+    public static final class Failed extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private final String description;
+
+        private Failed(List<String> endpoints, RpcFailure cause) {
+            super(Cluster.explain(endpoints, cause), cause);
+            description = cause.description();
+        }
+
+        /** The server's own words. */
+        String description() {
+            return description;
+        }
+    }
+
+    private final Client client;
+    private final List<String> endpoints;
+    private final long callNanos;
+
+    /** Uses a client that is connected. Closing this closes the client. */
+    public LiveCluster(Client client, List<String> endpoints, long callNanos) {
+        this.client = client;
+        this.endpoints = endpoints;
+        this.callNanos = callNanos;
+    }
+
+    public LiveCluster(Cluster cluster) throws Failed {
+        this(connect(cluster), cluster.endpoints(), cluster.callNanos());
+    }
+
+    private static Client connect(Cluster cluster) throws Failed {
+        try {
+            return cluster.connect();
+        } catch (RpcFailure e) {
+            throw new Failed(cluster.endpoints(), e);
+        }
+    }
+
+    <Q extends MessageLite, R extends MessageLite> R call(Method<Q, R> method, Q request) throws Failed {
+        try {
+            return client.unary(method, request, callNanos);
+        } catch (RpcFailure e) {
+            throw new Failed(endpoints, e);
+        }
+    }
+
+    /** The id of the cluster that answers. It asks for a key, which needs no more rights than the work itself. */
+    public long id(Bytes readableKey) throws Failed {
+        RangeRequest request = RangeRequest.newBuilder()
+                .setKey(readableKey.isEmpty() ? KeyRanges.ZERO : wire(readableKey))
+                .setCountOnly(true)
+                .build();
+        return call(Rpc.range(), request).getHeader().getClusterId();
+    }
+
+    public String endpoints() {
+        return String.join(",", endpoints);
+    }
+
+    /** A copy for a request. */
+    public static ByteString wire(Bytes bytes) {
+        return ByteString.copyFrom(bytes.array(), bytes.offset(), bytes.length());
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

@@ -1,0 +1,155 @@
+package io.binnacle.toolkit.restore;
+
+import io.binnacle.api.kv.KeyValue;
+import io.binnacle.archive.history.ObjectMeta;
+import io.binnacle.archive.history.Scope;
+import io.binnacle.archive.history.WriteOrder;
+import io.binnacle.base.Bytes;
+import io.binnacle.kubernetes.KubernetesKey;
+import io.binnacle.restore.OrderedPairs;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The writes that lead some keys back to a moment of the past: first compared and spooled, then written under guards.
+ * Values always return to the key they had. Not thread-safe.
+ */
+public final class PutBack implements Closeable {
+    /** The namespace was already being deleted at the chosen moment. */
+    public static final class Incomplete extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private Incomplete(String name) {
+            super(name + " was already being deleted at that moment, so it is incomplete and Kubernetes would delete"
+                    + " it again");
+        }
+    }
+
+    /** Knows the TTL in seconds that a lease of the past was granted with. */
+    @FunctionalInterface
+    public interface Ttls {
+        /** Asked for each lease that a written key has. */
+        long of(long lease) throws IOException;
+    }
+
+    private final Scope scope;
+    private final boolean deleteNewer;
+    private final boolean dropLeased;
+    private final Consumer<String> warnings;
+    private final WriteOrder writes;
+    private final EncryptionKeys encryption;
+    private final Tally tally = new Tally();
+    private long newerKept;
+    private long leasedOmitted;
+    private long terminating;
+
+    /**
+     * Spools into a file in the scratch directory.
+     *
+     * @param deleteNewer whether to delete the keys that did not exist then
+     * @param dropLeased whether to leave out the keys that had a lease
+     */
+    public PutBack(Scope scope, boolean deleteNewer, boolean dropLeased, Path scratch, Consumer<String> warnings)
+            throws IOException {
+        this.scope = scope;
+        this.deleteNewer = deleteNewer;
+        this.dropLeased = dropLeased;
+        this.warnings = warnings;
+        writes = new WriteOrder(scope.kubernetesPrefix(), scratch);
+        encryption = new EncryptionKeys(scope.kubernetesPrefix());
+    }
+
+    /** Compares the scope's keys now and then, and shows each difference that is to be written. */
+    public void compare(OrderedPairs live, OrderedPairs past, Difference.Visitor planned) throws IOException {
+        Difference.each(live, past, difference -> {
+            checkMarks(difference);
+            KeyValue old = difference.to();
+            Difference.Kind kind = difference.kind();
+            if (kind == Difference.Kind.UNCHANGED) {
+                tally.count(kind);
+            } else if (old == null && !deleteNewer) {
+                newerKept++;
+            } else if (old != null && old.lease() != 0 && dropLeased) {
+                leasedOmitted++;
+            } else {
+                tally.count(kind);
+                if (old != null) encryption.need(old);
+                planned.accept(difference);
+                GuardedWrites.spool(difference, writes);
+            }
+        });
+    }
+
+    /** Kubernetes goes on deleting whatever is marked for it. */
+    private void checkMarks(Difference difference) throws IOException {
+        KubernetesKey object = KubernetesKey.parse(difference.key(), scope.kubernetesPrefix());
+        if (object == null) return;
+        String name = "namespace " + Summary.printable(object.namespace());
+        if (isTerminating(difference.to())) {
+            if (object.isNamespace() && scope.shape() == Scope.Shape.NAMESPACE) throw new Incomplete(name);
+            if (difference.kind() != Difference.Kind.UNCHANGED) terminating++;
+        } else if (object.isNamespace() && difference.to() != null && isTerminating(difference.from())) {
+            warnings.accept(
+                    name + " is still being deleted, which may take written keys too: run this again afterwards");
+        }
+    }
+
+    private static boolean isTerminating(@Nullable KeyValue pair) {
+        return pair != null && ObjectMeta.isTerminating(pair.value());
+    }
+
+    /** Warns if objects are to be written that were marked for deletion. */
+    public void warnOfMarks() {
+        if (terminating == 0) return;
+        warnings.accept(
+                "objects that were marked for deletion then, which Kubernetes will delete again: " + terminating);
+    }
+
+    /** Whether there is nothing to write because none of the keys existed then. */
+    public boolean foundNothing() {
+        return tally.changes() + tally.remaining() + leasedOmitted == 0;
+    }
+
+    /** The number of keys that differ in one way. */
+    public long count(Difference.Kind kind) {
+        return tally.of(kind);
+    }
+
+    /** The number of keys to write. */
+    public long changes() {
+        return tally.changes();
+    }
+
+    /** The number of keys that did not exist then, and stay. */
+    public long newerKept() {
+        return newerKept;
+    }
+
+    public void addTo(Summary summary) {
+        tally.addTo(summary);
+        summary.put("newerKept", newerKept).put("leasedOmitted", leasedOmitted);
+    }
+
+    /** Why the API server may be unable to read what is written; empty if nothing suggests that. */
+    public String danger(LiveCluster cluster) throws IOException {
+        List<String> unused = encryption.unused(cluster);
+        if (unused.isEmpty()) return "";
+        return "no live value is encrypted with " + String.join(" or ", unused)
+                + ", so the API server may be unable to read the old ones";
+    }
+
+    /** Writes once, and returns how many keys were written. {@code skips} is told each other key, and why. */
+    public long write(LiveCluster cluster, Ttls ttls, BiConsumer<Bytes, String> skips) throws IOException {
+        return new GuardedWrites(cluster, ttls, skips).apply(writes);
+    }
+
+    @Override
+    public void close() throws IOException {
+        writes.close();
+    }
+}
