@@ -3,7 +3,6 @@ package io.binnacle.etcd;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -16,11 +15,15 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.binnacle.base.SharedFolder;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Enforces the allowed dependencies between modules, and the APIs that deterministic modules must not use. */
@@ -41,6 +44,10 @@ class ArrowsTest {
 
     private static final String MEMBER = "io.binnacle.member.";
     private static final String MODULE = "<module>(?!packages/relocations/)(.+)</module>";
+    /** A source's own package, and then those that it imports. */
+    private static final Pattern PACKAGE =
+            Pattern.compile("(?m)^(?:package|import|import static) ([a-z0-9.]+)(?:;|\\.[A-Z])");
+
     private static final Pattern NAME = Pattern.compile("`([^`]+)`");
 
     private static final String[] DETERMINISTIC = {
@@ -82,7 +89,7 @@ class ArrowsTest {
     }
 
     @Test
-    void noModuleDependsOnAHigherFloorAndToolsDoNotDependOnTheServer() throws IOException {
+    void noModuleDependsOnAHigherFloorAndOnlyTwoToolsDependOnTheServer() throws IOException {
         Map<String, Set<String>> allowed = Map.of(
                 "lib", Set.of("lib"),
                 "engine", Set.of("lib", "engine"),
@@ -122,12 +129,31 @@ class ArrowsTest {
     }
 
     @Test
-    void thePackagesOfTheProgramFormNoCycle() {
-        hold(slices().matching("io.binnacle.(**)")
-                .that(DescribedPredicate.describe(
-                        "are the program's", slice -> slice.getNamePart(1).startsWith("etcd")))
-                .should()
-                .beFreeOfCycles());
+    void noPackageOfAnyModuleIsInACycle() throws IOException {
+        Map<String, Set<String>> uses = new HashMap<>();
+        for (String module : inPom(".", MODULE)) {
+            Path sources = SharedFolder.repository().resolve(module).resolve("src/main");
+            if (!Files.isDirectory(sources)) continue;
+            try (Stream<Path> files = Files.walk(sources)) {
+                for (Path file :
+                        files.filter(each -> each.toString().endsWith(".java")).toList()) {
+                    List<String> named = PACKAGE.matcher(Files.readString(file))
+                            .results()
+                            .map(match -> match.group(1))
+                            .distinct()
+                            .toList();
+                    uses.computeIfAbsent(named.getFirst(), unused -> new HashSet<>())
+                            .addAll(named.subList(1, named.size()));
+                }
+            }
+        }
+        assertThat(uses.get("io.binnacle.mvcc")).contains("io.binnacle.backend");
+
+        // Takes the packages away from the bottom up. What remains is in a cycle, or stands on one.
+        for (int round = uses.size(); round > 0; round--) {
+            uses.values().removeIf(used -> Collections.disjoint(used, uses.keySet()));
+        }
+        assertThat(uses.keySet()).isEmpty();
     }
 
     @Test
