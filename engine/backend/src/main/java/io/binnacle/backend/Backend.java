@@ -15,7 +15,6 @@ import java.nio.file.Path;
  */
 public interface Backend extends AutoCloseable {
 
-    /** The maximum key length. */
     int KEY_BYTES_MAX = BoltWriter.KEY_BYTES_MAX;
 
     /**
@@ -33,7 +32,6 @@ public interface Backend extends AutoCloseable {
      * before the first entry; index 0 and term 0 are not stored.
      *
      * @param index the entry's index, never below that of the previous call or of the file
-     * @param term the entry's term
      */
     void entryApplied(long index, long term);
 
@@ -90,9 +88,6 @@ public interface Backend extends AutoCloseable {
      * after that.
      */
     Agent committer();
-
-    /** Whether uncommitted bytes exceed half of their limit, in which case new requests should wait. */
-    boolean pressed();
 
     /**
      * Whether uncommitted bytes have reached their limit. The apply thread takes no more entries while this is true.

@@ -33,7 +33,6 @@ public record BackendConfig(
         Waker committed,
         Consumer<Throwable> fatal) {
 
-    /** Checks the ranges. */
     public BackendConfig {
         if (uncommittedBytesMax <= 0) {
             throw new IllegalArgumentException("invalid uncommittedBytesMax: " + uncommittedBytesMax);
@@ -66,7 +65,6 @@ public record BackendConfig(
                 fatal);
     }
 
-    /** Returns a copy with these buffer limits, in bytes. */
     public BackendConfig withBytes(long uncommittedMax, long seal, long commitMax) {
         return new BackendConfig(
                 uncommittedMax,

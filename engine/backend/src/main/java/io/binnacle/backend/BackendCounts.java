@@ -12,7 +12,6 @@ import io.binnacle.base.Histogram;
  */
 public record BackendCounts(Histogram commits, Histogram fills, Histogram writes, Histogram defragmentations) {
 
-    /** Creates empty histograms. */
     public static BackendCounts none() {
         return new BackendCounts(
                 Histogram.doubling(0.001, 14),

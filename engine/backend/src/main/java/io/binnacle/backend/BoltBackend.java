@@ -267,11 +267,6 @@ public final class BoltBackend implements Backend {
     }
 
     @Override
-    public boolean pressed() {
-        return queue.uncommittedBytes() > config.uncommittedBytesMax() / 2;
-    }
-
-    @Override
     public boolean full() {
         return queue.uncommittedBytes() >= config.uncommittedBytesMax();
     }

@@ -5,9 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * The buckets of etcd's file. All are top level, and all but {@link #TEST} exist in every file.
- */
+/** The buckets of etcd's file. All are top level, and all but {@link #TEST} exist in every file. */
 public enum Bucket {
     /** Revision key to encoded {@code mvccpb.KeyValue}. */
     KEY("key"),
@@ -32,7 +30,6 @@ public enum Bucket {
     /** For tests; created in the file on first write. */
     TEST("test");
 
-    /** The number of buckets. */
     static final int COUNT = values().length;
 
     private static final List<Bucket> BY_NAME =

@@ -315,7 +315,6 @@ final class BufferQueue {
         waiting.forEach(BoltCheckpoint::fail); // outside the monitor: their actions may call back
     }
 
-    /** Bytes written and not committed. */
     long uncommittedBytes() {
         return Math.max(0, writtenBytes.getAcquire() - committedBytes.getAcquire());
     }

@@ -36,7 +36,6 @@ public interface Checkpoint extends AutoCloseable {
     /** Term of the entry. */
     long term();
 
-    /** The current state. */
     State state();
 
     /**

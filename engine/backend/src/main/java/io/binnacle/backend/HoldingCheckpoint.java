@@ -36,7 +36,6 @@ abstract class HoldingCheckpoint<H> implements Checkpoint {
         action.settle();
     }
 
-    /** Marks the checkpoint as failed. */
     final void fail() {
         synchronized (this) {
             if (state != State.WAITING) return;

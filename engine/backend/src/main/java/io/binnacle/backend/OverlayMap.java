@@ -119,7 +119,6 @@ final class OverlayMap {
         return root;
     }
 
-    /** The current value for a key. */
     @Nullable
     Bytes get(Bytes key) {
         return find(root, key);

@@ -12,7 +12,6 @@ sealed interface PairSource {
     /** Advances to the next pair; returns false if there are no more. */
     boolean advance();
 
-    /** The current key. */
     Bytes key();
 
     /** The current value, or {@link OverlayMap#TOMBSTONE}. */

@@ -18,14 +18,12 @@ public final class RevisionKey {
 
     private RevisionKey() {}
 
-    /** The key of a put. */
     public static Bytes put(long main, long sub) {
         byte[] key = new byte[BYTES];
         fill(key, main, sub);
         return Bytes.of(key);
     }
 
-    /** The key of a tombstone. */
     public static Bytes tombstone(long main, long sub) {
         byte[] key = new byte[TOMBSTONE_BYTES];
         fill(key, main, sub);
@@ -40,17 +38,14 @@ public final class RevisionKey {
                 && key.at(8) == SEPARATOR;
     }
 
-    /** The main number of a revision key. */
     public static long main(Bytes key) {
         return key.longAt(0);
     }
 
-    /** The sub number of a revision key. */
     public static long sub(Bytes key) {
         return key.longAt(9);
     }
 
-    /** Whether a revision key marks a tombstone. */
     public static boolean isTombstone(Bytes key) {
         return key.length() == TOMBSTONE_BYTES;
     }

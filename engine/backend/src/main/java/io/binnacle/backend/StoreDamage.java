@@ -25,7 +25,6 @@ public final class StoreDamage {
 
         private static final long serialVersionUID = 1L;
 
-        /** Takes the scan's exception. */
         public BadRecord(RuntimeException cause) {
             super("a record of the database cannot be read: " + cause.getMessage(), cause);
         }

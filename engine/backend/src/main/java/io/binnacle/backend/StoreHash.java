@@ -30,7 +30,7 @@ public final class StoreHash {
         return new StoreHash(source, true);
     }
 
-    /** The hash printed by {@code snapshot status}. Covers everything. */
+    /** Covers everything, as the hash of {@code snapshot status} does. */
     public static StoreHash ofSnapshot(Checkpoint source) {
         return new StoreHash(source, false);
     }

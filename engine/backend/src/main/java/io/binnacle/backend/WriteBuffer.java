@@ -61,7 +61,6 @@ final class WriteBuffer {
         return cost;
     }
 
-    /** Marks the end of an entry's writes. */
     void entryEnded(long index, long term) {
         lastIndex = index;
         lastTerm = term;

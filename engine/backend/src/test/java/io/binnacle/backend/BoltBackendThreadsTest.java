@@ -187,7 +187,6 @@ class BoltBackendThreadsTest {
                 if (entry % 100 == 0) assertConsistent(view, random);
                 view.release();
             }
-            assertThat(backend.pressed()).isTrue();
             assertThat(backend.consistentIndex()).isZero();
             assertThat(Duration.ofNanos(slowest)).isLessThan(Duration.ofSeconds(2));
 

@@ -211,11 +211,6 @@ public final class ModelBackend implements Backend {
     }
 
     @Override
-    public synchronized boolean pressed() {
-        return uncommittedBytes > uncommittedBytesMax / 2;
-    }
-
-    @Override
     public void commitUpTo(long index) {
         throw new UnsupportedOperationException("the model has no log");
     }

@@ -42,14 +42,12 @@ public final class BoltCursor {
         this.copies = copies;
     }
 
-    /** Moves to the first key. */
     public boolean first() {
         depth = 0;
         descend(bucket.rootPage(), true);
         return settle(true);
     }
 
-    /** Moves to the last key. */
     public boolean last() {
         depth = 0;
         descend(bucket.rootPage(), false);
@@ -71,14 +69,12 @@ public final class BoltCursor {
         return settle(true);
     }
 
-    /** Moves to the next key. */
     public boolean next() {
         if (leaf == null) return false;
         index++;
         return settle(true);
     }
 
-    /** Moves to the previous key. */
     public boolean prev() {
         if (leaf == null) return false;
         index--;

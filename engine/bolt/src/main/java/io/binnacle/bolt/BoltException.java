@@ -27,7 +27,6 @@ public final class BoltException extends RuntimeException {
         LOCKED("locked"),
         /** The disk failed. After a failed commit, every operation fails with this kind. */
         DISK_FAILED("disk failed"),
-        /** The file was closed. */
         CLOSED("closed");
 
         private final String text;
@@ -61,7 +60,6 @@ public final class BoltException extends RuntimeException {
         return new BoltException(Kind.DISK_FAILED, doing + ": " + cause.getMessage(), cause);
     }
 
-    /** The kind of failure. */
     public Kind kind() {
         return kind;
     }

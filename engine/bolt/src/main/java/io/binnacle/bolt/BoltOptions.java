@@ -19,7 +19,6 @@ public record BoltOptions(
         boolean noSync,
         double fillPercent) {
 
-    /** Checks the ranges. */
     public BoltOptions {
         if (pageSize < 1024 || pageSize > 65536 || Integer.bitCount(pageSize) != 1) {
             throw new IllegalArgumentException("page size " + pageSize);
@@ -40,27 +39,22 @@ public record BoltOptions(
         return new BoltOptions(bytes, freelistSync, initialMapBytes, readOnly, noSync, fillPercent);
     }
 
-    /** Returns a copy with freelist persistence on or off. */
     public BoltOptions withFreelistSync(boolean sync) {
         return new BoltOptions(pageSize, sync, initialMapBytes, readOnly, noSync, fillPercent);
     }
 
-    /** Returns a copy with this minimum mapping size. */
     public BoltOptions withInitialMapBytes(long bytes) {
         return new BoltOptions(pageSize, freelistSync, bytes, readOnly, noSync, fillPercent);
     }
 
-    /** Returns a copy with read-only mode on or off. */
     public BoltOptions withReadOnly(boolean only) {
         return new BoltOptions(pageSize, freelistSync, initialMapBytes, only, noSync, fillPercent);
     }
 
-    /** Returns a copy with no-sync mode on or off. */
     public BoltOptions withNoSync(boolean none) {
         return new BoltOptions(pageSize, freelistSync, initialMapBytes, readOnly, none, fillPercent);
     }
 
-    /** Returns a copy with this default fill percent. */
     public BoltOptions withFillPercent(double percent) {
         return new BoltOptions(pageSize, freelistSync, initialMapBytes, readOnly, noSync, percent);
     }

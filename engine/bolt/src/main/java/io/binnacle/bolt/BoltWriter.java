@@ -81,7 +81,6 @@ public final class BoltWriter {
         lastBucket = null;
     }
 
-    /** Whether the bucket exists. */
     public boolean hasBucket(Bytes name) {
         checkOpen();
         return root.isBucket(name);

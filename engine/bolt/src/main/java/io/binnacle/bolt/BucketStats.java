@@ -5,13 +5,8 @@ package io.binnacle.bolt;
  *
  * @param inline whether it is stored inline in the root bucket
  * @param depth the number of pages from root to leaf, inclusive
- * @param keys the number of keys
  * @param branchPages branch pages, excluding overflow
- * @param branchOverflow branch overflow pages
- * @param branchInuseBytes bytes in use in branch pages
  * @param leafPages leaf pages, excluding overflow
- * @param leafOverflow leaf overflow pages
- * @param leafInuseBytes bytes in use in leaf pages
  */
 public record BucketStats(
         boolean inline,

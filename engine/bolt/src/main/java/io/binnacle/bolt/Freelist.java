@@ -69,10 +69,6 @@ final class Freelist {
         return pendingCount;
     }
 
-    boolean isFree(long id) {
-        return free.get((int) id);
-    }
-
     /** Adds a free page at load. */
     void add(long id) {
         int at = Math.toIntExact(id);

@@ -78,7 +78,6 @@ final class PageSink {
         }
     }
 
-    /** Writes the buffer to the file. */
     void flush() {
         if (buffer.position() == 0) return;
         buffer.flip();

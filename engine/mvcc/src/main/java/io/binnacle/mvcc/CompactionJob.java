@@ -44,7 +44,6 @@ public final class CompactionJob {
         return hashed;
     }
 
-    /** Whether the job has finished. */
     public boolean finished() {
         return finished;
     }

@@ -6,7 +6,6 @@ import io.binnacle.base.Bytes;
  * One change made by a transaction.
  *
  * @param put true if the key was put, false if it was deleted
- * @param key the key
  * @param keyValue the stored record, an encoded {@code KeyValue}; for a deletion it contains only the key
  * @param create whether the put created the key
  */

@@ -9,7 +9,6 @@ import java.util.List;
  */
 public record EventBatch(long revision, List<Event> events) {
 
-    /** Whether nothing was changed and no revision used. */
     public boolean isEmpty() {
         return events.isEmpty();
     }

@@ -35,7 +35,6 @@ public final class KvExecutor {
         this.leases = leases;
     }
 
-    /** Sets a key. */
     public Outcome put(Put request) {
         WriteTxn txn = store.write(leases);
         KvRefusal refusal = TxnPlan.refusal(txn, leases, request);
@@ -49,7 +48,6 @@ public final class KvExecutor {
         return done(txn, execution.body());
     }
 
-    /** Deletes a key or a range. */
     public Outcome deleteRange(DeleteRange request) {
         WriteTxn txn = store.write(leases);
         OpExecution execution = new OpExecution(txn, true, store.answerBytesMax());

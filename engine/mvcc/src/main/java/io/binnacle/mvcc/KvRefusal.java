@@ -2,15 +2,12 @@ package io.binnacle.mvcc;
 
 /** The reason a key-value request was rejected. Nothing was changed. The service layer supplies the error messages. */
 public enum KvRefusal {
-    /** No key was given. */
     EMPTY_KEY,
     /** The request supplies a value but also asks to keep the old one. */
     VALUE_PROVIDED,
     /** The request supplies a lease but also asks to keep the old one. */
     LEASE_PROVIDED,
-    /** The sort order or target is invalid. */
     INVALID_SORT_OPTION,
-    /** The transaction has too many operations or comparisons. */
     TOO_MANY_OPS,
     /** A path of the transaction would put a key twice, or put and delete it. */
     DUPLICATE_KEY,

@@ -9,7 +9,6 @@ import java.util.function.Consumer;
  * @param compactionBatchRevisions the number of stored revisions a compaction scans before pausing
  *     ({@code --compaction-batch-limit})
  * @param compactionPauseNanos the pause after each batch ({@code --compaction-sleep-interval})
- * @param counts the store's metrics
  * @param compacted called on the apply thread when each compaction finishes; must not block
  * @param answerBytesMax the maximum size of a fully buffered write response, and the total memory available to sorted
  *     reads
@@ -60,13 +59,11 @@ public record MvccConfig(
         this(compactionBatchRevisions, compactionPauseNanos, counts, compacted, answerBytesMax, StoreLimits.DEFAULT);
     }
 
-    /** Returns a copy with different limits. */
     public MvccConfig with(StoreLimits others) {
         return new MvccConfig(
                 compactionBatchRevisions, compactionPauseNanos, counts, compacted, answerBytesMax, others);
     }
 
-    /** Checks the bounds. */
     public MvccConfig {
         Check.that(compactionBatchRevisions > 0, "compaction batch size must be positive");
         Check.that(compactionPauseNanos >= 0, "compaction pause must not be negative");

@@ -68,7 +68,6 @@ public final class MvccView {
         return backend.acquire();
     }
 
-    /** Releases one reference. */
     public void release() {
         backend.release();
     }

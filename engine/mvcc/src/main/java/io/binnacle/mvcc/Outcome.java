@@ -6,7 +6,6 @@ public sealed interface Outcome {
     /**
      * The request was executed.
      *
-     * @param headerRevision the revision for the response header
      * @param body the response fields after the header; must be closed
      * @param events the changes, for watchers; empty for reads
      */

@@ -12,7 +12,6 @@ sealed interface Pairs {
     /** Advances to the next pair; returns false at the end. */
     boolean next();
 
-    /** The current key. */
     Bytes key();
 
     /** The current revision; valid until the next advance. */

@@ -9,12 +9,10 @@ import io.binnacle.base.Check;
  */
 public sealed interface ResponseBody extends AutoCloseable permits ResponseBody.Whole, ResponseBody.TooLong, RangeBody {
 
-    /** An empty body. */
     static ResponseBody empty() {
         return new Whole(Bytes.EMPTY);
     }
 
-    /** The size of the whole body in bytes. */
     long lengthBytes();
 
     /** The next chunk, of 1 to {@code maxBytes} bytes; empty once the body is exhausted. */
@@ -49,12 +47,10 @@ public sealed interface ResponseBody extends AutoCloseable permits ResponseBody.
         private final Bytes bytes;
         private int given;
 
-        /** Wraps the given bytes. */
         public Whole(Bytes bytes) {
             this.bytes = bytes;
         }
 
-        /** The entire body. */
         public Bytes bytes() {
             return bytes;
         }

@@ -34,7 +34,6 @@ final class RestoreScan implements ReadAhead.Reading<RestoreScan.Batch> {
             return count;
         }
 
-        /** The record's key. */
         Bytes key(int at) {
             return keys[at];
         }

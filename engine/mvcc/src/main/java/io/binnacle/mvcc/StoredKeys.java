@@ -29,7 +29,6 @@ public final class StoredKeys {
     /**
      * The store's persisted revision and compaction state.
      *
-     * @param revision the store's revision
      * @param scheduled the last requested compaction, or -1 if none
      * @param finished the last finished compaction, or -1 if none
      */
@@ -77,7 +76,6 @@ public final class StoredKeys {
         return limits;
     }
 
-    /** The index. */
     KeyIndex index() {
         return index;
     }

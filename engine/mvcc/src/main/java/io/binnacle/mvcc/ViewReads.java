@@ -66,12 +66,10 @@ final class ViewReads implements ReadState {
         return view.sortMemory();
     }
 
-    /** The view being read. */
     MvccView view() {
         return view;
     }
 
-    /** Switches to another view. */
     void moveTo(MvccView other) {
         view = other;
         values = null;

@@ -20,10 +20,8 @@ public record ConfState(
         boolean autoLeave,
         boolean autoLeaveSet) {
 
-    /** The empty configuration. */
     public static final ConfState EMPTY = new ConfState(List.of(), List.of(), List.of(), List.of(), false, false);
 
-    /** Copies the lists. */
     public ConfState {
         voters = List.copyOf(voters);
         learners = List.copyOf(learners);

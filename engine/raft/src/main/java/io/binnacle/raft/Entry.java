@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A log entry: raftpb.Entry. Field presence is preserved, since a member re-encodes the entries it receives.
  *
- * @param type the type of the data
  * @param typeSet whether the type is present on the wire; false for normal proposals and a new leader's empty entry
  * @param term the term of the leader that created it; 0 while it is only a proposal
  * @param index the log index, starting at 1; 0 while it is only a proposal
@@ -24,17 +23,14 @@ public record Entry(
         return new Entry(EntryType.NORMAL, false, 0, 0, data);
     }
 
-    /** Returns a copy with the given term and index. */
     public Entry at(long placedTerm, long placedIndex) {
         return new Entry(type, typeSet, placedTerm, placedIndex, data);
     }
 
-    /** Whether it changes the membership. */
     public boolean changesMembership() {
         return type != EntryType.NORMAL;
     }
 
-    /** The size of the data, in bytes. */
     public int dataBytes() {
         return data == null ? 0 : data.length();
     }

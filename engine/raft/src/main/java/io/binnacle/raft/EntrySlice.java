@@ -10,7 +10,6 @@ import java.util.RandomAccess;
  */
 public final class EntrySlice extends AbstractList<Entry> implements LogRead, RandomAccess {
 
-    /** The empty slice. */
     public static final EntrySlice EMPTY = new EntrySlice(new Entry[0], 0, 0);
 
     private final Entry[] array;
@@ -36,7 +35,6 @@ public final class EntrySlice extends AbstractList<Entry> implements LogRead, Ra
         return from == to ? EMPTY : new EntrySlice(array, from, to - from);
     }
 
-    /** Copies a list. */
     public static EntrySlice copyOf(List<Entry> entries) {
         return entries instanceof EntrySlice slice ? slice : of(entries.toArray(new Entry[0]));
     }
@@ -77,14 +75,12 @@ public final class EntrySlice extends AbstractList<Entry> implements LogRead, Ra
         return this;
     }
 
-    /** Sum of the encoded sizes. */
     public long encodedBytes() {
         long bytes = 0;
         for (int at = 0; at < size; at++) bytes += array[from + at].encodedBytes();
         return bytes;
     }
 
-    /** Sum of the data sizes. */
     public long dataBytes() {
         long bytes = 0;
         for (int at = 0; at < size; at++) bytes += array[from + at].dataBytes();

@@ -13,7 +13,6 @@ public record HardState(long term, long vote, long commit) {
     /** The state of a brand-new member. */
     public static final HardState EMPTY = new HardState(0, 0, 0);
 
-    /** Whether nothing is set. */
     public boolean isEmpty() {
         return term == 0 && vote == 0 && commit == 0;
     }

@@ -166,7 +166,6 @@ public final class MemoryStorage implements Storage {
         fetching.remove(low);
     }
 
-    /** Records the latest durable hard state. */
     public void setHardState(HardState durable) {
         hardState = durable;
     }
@@ -302,7 +301,6 @@ public final class MemoryStorage implements Storage {
         return memoryFirst;
     }
 
-    /** The number of entries in memory. */
     public int entriesInMemory() {
         return end - start;
     }

@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  * responses: reject if true; HEARTBEAT: commit, context (if any); HEARTBEAT_RESP: context (if any); SNAP: snapshot;
  * PROP, READ_INDEX: entries; READ_INDEX_RESP: index, entries.
  *
- * @param type the message type
- * @param to the receiver
  * @param from the sender; in TRANSFER_LEADER, the transfer target
  * @param term the sender's term; 0 in local messages, PROP and READ_INDEX
  * @param logTerm the term of the entry at {@code index}, or at {@code rejectHint} in a rejecting APP_RESP
@@ -23,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * @param entries the entries to propose, append or apply
  * @param commit the sender's commit index
  * @param snapshot used in SNAP, and in STORAGE_APPEND and its response
- * @param reject whether this is a rejection
  * @param rejectHint the follower's estimate of where the logs may still match
  * @param context marks a vote request as a leadership transfer, or carries the read-index position verbatim through a
  *     heartbeat

@@ -14,15 +14,12 @@ public enum MessageType {
     APP(3, "MsgApp"),
     /** Response to {@link #APP} and {@link #SNAP}. */
     APP_RESP(4, "MsgAppResp"),
-    /** Request for a vote. */
     VOTE(5, "MsgVote"),
-    /** Grants or rejects a vote. */
     VOTE_RESP(6, "MsgVoteResp"),
     /** Install a snapshot. */
     SNAP(7, "MsgSnap"),
     /** The leader is alive. */
     HEARTBEAT(8, "MsgHeartbeat"),
-    /** Response to {@link #HEARTBEAT}. */
     HEARTBEAT_RESP(9, "MsgHeartbeatResp"),
     /** Local: the last message to a member could not be sent. */
     UNREACHABLE(10, "MsgUnreachable"),
@@ -36,11 +33,9 @@ public enum MessageType {
     TIMEOUT_NOW(14, "MsgTimeoutNow"),
     /** Ask for a read index. */
     READ_INDEX(15, "MsgReadIndex"),
-    /** Response to {@link #READ_INDEX}. */
     READ_INDEX_RESP(16, "MsgReadIndexResp"),
     /** Ask whether a vote would be granted. */
     PRE_VOTE(17, "MsgPreVote"),
-    /** Response to {@link #PRE_VOTE}. */
     PRE_VOTE_RESP(18, "MsgPreVoteResp"),
     /** To the log writer: make this durable, then send the responses. */
     STORAGE_APPEND(19, "MsgStorageAppend"),
@@ -109,7 +104,6 @@ public enum MessageType {
         };
     }
 
-    /** The response type for a vote or pre-vote request. */
     public MessageType voteResponse() {
         return switch (this) {
             case VOTE -> VOTE_RESP;

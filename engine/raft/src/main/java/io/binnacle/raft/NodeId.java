@@ -3,7 +3,6 @@ package io.binnacle.raft;
 /** Member IDs are unsigned 64-bit numbers. Three values are reserved and never identify a member. */
 public final class NodeId {
 
-    /** No member. */
     public static final long NONE = 0;
     /** The member's own log writer, in asynchronous mode. */
     public static final long APPEND_THREAD = -1;

@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * An initial member of a group.
  *
- * @param id the member ID
  * @param context the context of its ConfChange entry
  */
 public record Peer(long id, @Nullable Bytes context) {}

@@ -8,13 +8,10 @@ package io.binnacle.raft;
  * @param electionTicks the minimum number of ticks without a leader before a follower campaigns. The actual timeout is
  *     randomized each time, up to twice this value, or 1.5 times with {@link RaftOptions#swiftElections}
  * @param heartbeatTicks the number of ticks between heartbeats
- * @param limits the size limits
- * @param options the behavioural options
  */
 public record RaftConfig(
         long id, long applied, int electionTicks, int heartbeatTicks, RaftLimits limits, RaftOptions options) {
 
-    /** Validates the ID and tick counts. */
     public RaftConfig {
         if (id == NodeId.NONE || NodeId.isLocalAgent(id)) throw new IllegalArgumentException("reserved id " + id);
         if (heartbeatTicks <= 0) throw new IllegalArgumentException("heartbeat tick must be greater than 0");

@@ -16,7 +16,6 @@ public record RaftLimits(
         int inflightMessagesMax,
         long inflightBytesMax) {
 
-    /** No limit. */
     public static final long UNLIMITED = Long.MAX_VALUE;
 
     /** Checks that every limit allows progress. */

@@ -3,7 +3,6 @@ package io.binnacle.raft;
 /** Receives the core's log lines. Called on the consensus thread; must not block. */
 public interface RaftLogger {
 
-    /** A logger that discards everything. */
     RaftLogger SILENT = new RaftLogger() {
         @Override
         public boolean takes(Level level) {

@@ -26,7 +26,6 @@ public record RaftOptions(
         boolean disableConfChangeValidation,
         boolean stepDownOnRemoval) {
 
-    /** Rejects lease-based reads without check-quorum. */
     public RaftOptions {
         if (readOnly == ReadOnlyOption.LEASE_BASED && !checkQuorum) {
             throw new IllegalArgumentException("lease-based reads require check-quorum");

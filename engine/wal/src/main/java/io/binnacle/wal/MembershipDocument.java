@@ -25,7 +25,6 @@ public final class MembershipDocument {
      * @param clientUrls empty until the member has published its attributes
      */
     public record Member(long id, String name, List<String> peerUrls, List<String> clientUrls, boolean learner) {
-        /** Copies the lists. */
         public Member {
             peerUrls = List.copyOf(peerUrls);
             clientUrls = List.copyOf(clientUrls);

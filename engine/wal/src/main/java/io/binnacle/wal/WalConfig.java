@@ -19,7 +19,6 @@ public record WalConfig(
     /** Uses etcd's segment size: 64 million bytes, not 64 MiB. */
     public static final WalConfig DEFAULT = new WalConfig(64_000_000, 1 << 20);
 
-    /** Checks the sizes. */
     public WalConfig {
         if (segmentBytes < 4096) throw new IllegalArgumentException("segmentBytes " + segmentBytes);
         if (bufferBytes < 1) throw new IllegalArgumentException("bufferBytes " + bufferBytes);

@@ -11,7 +11,6 @@ public final class WalException extends IOException {
 
     /** The kind of failure. */
     public enum Kind {
-        /** A record or segment checksum does not match. */
         CRC_MISMATCH,
         /** A segment ends mid-frame, or its last record is torn. Repairable in the last segment. */
         UNEXPECTED_END,
@@ -19,7 +18,6 @@ public final class WalException extends IOException {
         ENTRIES_MISSING,
         /** A frame does not contain a valid record, or a record is inconsistent with its type. */
         MALFORMED,
-        /** A record has an unknown type. */
         UNKNOWN_RECORD,
         /** Entries are missing between two records. */
         GAP,
@@ -46,7 +44,6 @@ public final class WalException extends IOException {
         this.kind = kind;
     }
 
-    /** The kind of failure. */
     public Kind kind() {
         return kind;
     }

@@ -52,7 +52,6 @@ public final class GoldenDirectory {
         return Files.exists(path) || Files.exists(Path.of(path + ".gz"));
     }
 
-    /** Parses a JSON text. */
     public static JsonNode parse(String text) throws IOException {
         return JSON.readTree(text);
     }
@@ -144,7 +143,6 @@ public final class GoldenDirectory {
         }
     }
 
-    /** The elements of a JSON array. */
     public static List<JsonNode> list(JsonNode array) {
         List<JsonNode> nodes = new ArrayList<>();
         array.forEach(nodes::add);

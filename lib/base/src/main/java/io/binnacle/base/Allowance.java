@@ -41,17 +41,14 @@ public final class Allowance {
         if (before >= max && before - amount < max) freed.forEach(Runnable::run);
     }
 
-    /** Whether anything is left. */
     public boolean hasRoom() {
         return used.get() < max;
     }
 
-    /** The amount in use. */
     public long used() {
         return used.get();
     }
 
-    /** The limit. */
     public long max() {
         return max;
     }

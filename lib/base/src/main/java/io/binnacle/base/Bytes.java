@@ -14,7 +14,6 @@ import java.util.HexFormat;
  */
 public final class Bytes implements Comparable<Bytes> {
 
-    /** The empty slice. */
     public static final Bytes EMPTY = new Bytes(new byte[0], 0, 0);
 
     private final byte[] array;
@@ -40,7 +39,6 @@ public final class Bytes implements Comparable<Bytes> {
         return length == 0 ? EMPTY : new Bytes(array, offset, length);
     }
 
-    /** Copies the bytes. */
     public static Bytes copyOf(byte[] source) {
         return of(source.clone());
     }
@@ -52,22 +50,18 @@ public final class Bytes implements Comparable<Bytes> {
         return of(copy);
     }
 
-    /** Encodes a string as UTF-8. */
     public static Bytes utf8(String text) {
         return of(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The number of bytes. */
     public int length() {
         return length;
     }
 
-    /** Whether the length is zero. */
     public boolean isEmpty() {
         return length == 0;
     }
 
-    /** The byte at an index, signed. */
     public byte at(int index) {
         if (index < 0 || index >= length) throw new IndexOutOfBoundsException(index + " of " + length);
         return array[offset + index];
@@ -130,7 +124,6 @@ public final class Bytes implements Comparable<Bytes> {
         return of(longer);
     }
 
-    /** Whether this begins with all bytes of {@code prefix}. */
     public boolean startsWith(Bytes prefix) {
         return prefix.length <= length
                 && Arrays.equals(

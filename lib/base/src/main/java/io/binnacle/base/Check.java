@@ -38,7 +38,6 @@ public final class Check {
     public static final class BrokenInvariant extends IllegalStateException {
         private static final long serialVersionUID = 1L;
 
-        /** Creates the error with a description of the violation. */
         public BrokenInvariant(String message) {
             super(message);
         }

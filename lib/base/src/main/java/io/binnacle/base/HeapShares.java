@@ -1,9 +1,9 @@
 package io.binnacle.base;
 
 /**
- * Divides the heap among all that can pile up in it, so that it suffices when every limit is reached at once. The
- * queues of writes come first. Clients get three quarters of the rest; the last quarter is for the key index and the
- * collector.
+ * Divides the heap among all queues and buffers, so that it suffices when every limit is reached at once. The write
+ * path's queues are sized first. Clients get three quarters of the rest; the last quarter is for the key index and the
+ * garbage collector.
  */
 public record HeapShares(long heapBytes) {
 
@@ -43,22 +43,19 @@ public record HeapShares(long heapBytes) {
         return clientBytes() / 2;
     }
 
-    /** For the connections of all listeners. */
     public long connectionBytes() {
         return clientBytes() / 5;
     }
 
-    /** For open calls. */
     public long callBytes() {
         return clientBytes() / 20 * 3;
     }
 
-    /** For watchers. */
     public long watcherBytes() {
         return clientBytes() / 20 * 3;
     }
 
-    /** For the messages that a proxy relays: the shares of what only a member has. */
+    /** For the messages that a proxy relays. A proxy has no write path or watcher store, so it takes their shares. */
     public long relayBytes() {
         return writeBytes() + watcherBytes();
     }

@@ -54,7 +54,6 @@ public final class Histogram {
         return counts[at].sum();
     }
 
-    /** The sum of all observations. */
     public double sum() {
         return sum.sum();
     }

@@ -16,12 +16,10 @@ public final class Threads {
 
     private Threads() {}
 
-    /** A builder of platform threads. */
     public static Thread.Builder.OfPlatform platform(String name, Report report) {
         return Thread.ofPlatform().name(name).uncaughtExceptionHandler(handler(report));
     }
 
-    /** A builder of virtual threads. */
     public static Thread.Builder.OfVirtual virtual(String name, Report report) {
         return Thread.ofVirtual().name(name).uncaughtExceptionHandler(handler(report));
     }

@@ -1,8 +1,9 @@
 /**
- * Basic types shared by several modules: immutable bytes, invariant checks, the resumable CRC-32C, and etcd-style JSON
- * strings.
+ * Basic types that most modules need: immutable bytes, invariant checks, the resumable CRC-32C, resource limits, thread
+ * builders and a few file helpers.
  *
- * <p>Nothing here uses a thread, a clock or a file, or depends on another module.
+ * <p>Entry points: {@link io.binnacle.base.Bytes} and {@link io.binnacle.base.Check}. No thread owns the package. It
+ * must not depend on another module.
  */
 @NullMarked
 package io.binnacle.base;

@@ -24,7 +24,6 @@ public final class Seed {
         return new Random(value());
     }
 
-    /** The number of cases to try. */
     public static int count(int usual) {
         String given = System.getProperty("test.count");
         return given == null ? usual : Integer.parseInt(given);

@@ -128,7 +128,6 @@ public final class Call {
         return status;
     }
 
-    /** Cancels the call. */
     public void cancel() {
         cancel(Status.CANCELED);
     }

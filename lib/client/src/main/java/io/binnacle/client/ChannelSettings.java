@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param tls the TLS context; null for plaintext
  * @param namesChecked whether the server's certificate must match the expected name
  * @param serverName the expected name; empty for the endpoint's host
- * @param userAgent the program's user agent
  * @param messageBytesMax the maximum response size
  * @param keepaliveMillis the idle time after which a connection with open calls is pinged; 0 disables pings
  * @param keepaliveTimeoutMillis how long to wait for a ping response
@@ -40,7 +39,6 @@ public record ChannelSettings(
     /** Servers treat more frequent pings as an attack. */
     private static final long KEEPALIVE_NANOS_MIN = TimeUnit.SECONDS.toNanos(10);
 
-    /** Copies the list. */
     public ChannelSettings {
         endpoints = List.copyOf(endpoints);
     }
@@ -72,7 +70,6 @@ public record ChannelSettings(
                 new ProxyRules(System.getenv()));
     }
 
-    /** A copy with another {@link #gatherMillis}. */
     public ChannelSettings gathering(int millis) {
         return with(millis, proxies);
     }

@@ -2,39 +2,22 @@ package io.binnacle.client;
 
 /** The gRPC status codes, in numeric order. */
 public enum Code {
-    /** 0. */
     OK("OK"),
-    /** 1. */
     CANCELLED("Canceled"),
-    /** 2. */
     UNKNOWN("Unknown"),
-    /** 3. */
     INVALID_ARGUMENT("InvalidArgument"),
-    /** 4. */
     DEADLINE_EXCEEDED("DeadlineExceeded"),
-    /** 5. */
     NOT_FOUND("NotFound"),
-    /** 6. */
     ALREADY_EXISTS("AlreadyExists"),
-    /** 7. */
     PERMISSION_DENIED("PermissionDenied"),
-    /** 8. */
     RESOURCE_EXHAUSTED("ResourceExhausted"),
-    /** 9. */
     FAILED_PRECONDITION("FailedPrecondition"),
-    /** 10. */
     ABORTED("Aborted"),
-    /** 11. */
     OUT_OF_RANGE("OutOfRange"),
-    /** 12. */
     UNIMPLEMENTED("Unimplemented"),
-    /** 13. */
     INTERNAL("Internal"),
-    /** 14. */
     UNAVAILABLE("Unavailable"),
-    /** 15. */
     DATA_LOSS("DataLoss"),
-    /** 16. */
     UNAUTHENTICATED("Unauthenticated");
 
     private static final Code[] ALL = values();

@@ -12,7 +12,6 @@ import java.util.List;
  * @param certificates what the server presented, its own first; empty without TLS
  */
 public record Peer(String remote, String local, String security, List<X509Certificate> certificates) {
-    /** Copies the list. */
     public Peer {
         certificates = List.copyOf(certificates);
     }

@@ -7,7 +7,6 @@ import java.util.Map;
 /**
  * The final status of a call.
  *
- * @param code the status code
  * @param description the server's message, or Go's wording for errors the client detects; may be empty
  * @param untouched whether the server has definitely not started processing the call
  * @param explanation what a Binnacle member adds where the description must stay etcd's; usually empty
@@ -24,7 +23,6 @@ public record Status(Code code, String description, boolean untouched, String ex
                 "HTTP_1_1_REQUIRED",
     };
 
-    /** Creates a status without an explanation. */
     public Status(Code code, String description, boolean untouched) {
         this(code, description, untouched, "");
     }
@@ -34,7 +32,6 @@ public record Status(Code code, String description, boolean untouched, String ex
         this(code, description, false);
     }
 
-    /** Whether the call succeeded. */
     public boolean ok() {
         return code == Code.OK;
     }

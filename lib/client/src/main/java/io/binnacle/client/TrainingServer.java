@@ -35,7 +35,6 @@ public final class TrainingServer implements AutoCloseable {
         return "127.0.0.1:" + port();
     }
 
-    /** The listening port. */
     public int port() {
         return listener.getLocalPort();
     }

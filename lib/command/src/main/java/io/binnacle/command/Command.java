@@ -49,19 +49,16 @@ public final class Command {
         this.summary = summary;
     }
 
-    /** Sets the action to run. */
     public Command runs(Action what) {
         action = what;
         return this;
     }
 
-    /** Sets the long description. */
     public Command describes(String text) {
         description = text;
         return this;
     }
 
-    /** Sets the examples shown in the help text. */
     public Command example(String text) {
         example = text;
         return this;
@@ -79,7 +76,6 @@ public final class Command {
         return this;
     }
 
-    /** Requires this number of arguments. */
     public Command exactly(int arguments) {
         exactly = arguments;
         return this;
@@ -103,7 +99,6 @@ public final class Command {
         return this;
     }
 
-    /** Marks flags as required. */
     public Command requires(String... flags) {
         required = List.of(flags);
         return this;
@@ -124,7 +119,6 @@ public final class Command {
         return this;
     }
 
-    /** Adds subcommands. */
     public Command children(Command... commands) {
         for (Command command : commands) {
             command.parent = this;
@@ -133,7 +127,6 @@ public final class Command {
         return this;
     }
 
-    /** The command name. */
     public String name() {
         return name;
     }

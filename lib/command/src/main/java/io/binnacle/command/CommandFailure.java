@@ -29,7 +29,6 @@ public final class CommandFailure extends Exception {
         return new CommandFailure(1, message, true);
     }
 
-    /** The exit code. */
     public int exit() {
         return exit;
     }

@@ -13,19 +13,14 @@ import java.util.Map;
  *
  * @param environment the environment variables; never modified
  * @param directory the base directory for relative file names
- * @param in standard input
- * @param out standard output
- * @param err standard error
  * @param terminal whether standard error is a terminal, where progress may be drawn
  */
 public record Console(
         Map<String, String> environment, Path directory, InputStream in, Output out, Output err, boolean terminal) {
-    /** Copies the variables. */
     public Console {
         environment = Map.copyOf(environment);
     }
 
-    /** That of this process. */
     public static Console ofProcess() {
         return new Console(
                 System.getenv(),

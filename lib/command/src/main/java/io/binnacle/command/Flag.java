@@ -8,7 +8,6 @@ import java.util.List;
  *
  * @param name the long name, without dashes
  * @param shorthand the shorthand letter, or 0
- * @param type the value type
  * @param initial the default value, in unparsed form
  * @param usage a one-line description for the help text
  * @param candidates the values offered by completion
@@ -30,7 +29,6 @@ public record Flag(
      */
     static final Comparator<Flag> BY_NAME = (one, other) -> one.name.compareTo(other.name);
 
-    /** Copies the list. */
     public Flag {
         candidates = List.copyOf(candidates);
     }
@@ -40,12 +38,15 @@ public record Flag(
         return of(FlagType.BOOL, name, "false", usage);
     }
 
-    /** A flag of any type. */
+    /** A string flag that is empty by default. */
+    public static Flag string(String name, String usage) {
+        return of(FlagType.STRING, name, "", usage);
+    }
+
     public static Flag of(FlagType type, String name, String initial, String usage) {
         return new Flag(name, (char) 0, type, initial, usage, List.of(), false, false);
     }
 
-    /** Returns a copy with a shorthand letter. */
     public Flag letter(char letter) {
         return new Flag(name, letter, type, initial, usage, candidates, directories, hidden);
     }
@@ -55,7 +56,6 @@ public record Flag(
         return new Flag(name, shorthand, type, initial, usage, List.of(values), directories, hidden);
     }
 
-    /** Returns a copy that completes directory names. */
     public Flag offeringDirectories() {
         return new Flag(name, shorthand, type, initial, usage, candidates, true, hidden);
     }

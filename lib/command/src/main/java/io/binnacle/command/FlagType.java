@@ -11,7 +11,6 @@ import java.util.List;
 public enum FlagType {
     /** A boolean; true if given without a value. */
     BOOL(""),
-    /** Any string. */
     STRING("string"),
     /** Comma-separated strings; repeating the flag appends to the list. */
     STRINGS("strings"),
@@ -19,7 +18,6 @@ public enum FlagType {
     INT("int"),
     /** An unsigned 64-bit number. */
     UINT("uint"),
-    /** An unsigned 32-bit number. */
     UINT32("uint32"),
     /** A duration in Go syntax. */
     DURATION("duration");

@@ -70,7 +70,6 @@ public final class FlagValues {
         return flag;
     }
 
-    /** Whether the command has such a flag. */
     public boolean has(String name) {
         return flags.containsKey(name);
     }
@@ -80,17 +79,14 @@ public final class FlagValues {
         return given.contains(known(name).name());
     }
 
-    /** The value of a boolean flag. */
     public boolean bool(String name) {
         return (Boolean) value(name);
     }
 
-    /** The value of a string flag. */
     public String string(String name) {
         return (String) value(name);
     }
 
-    /** The values of a list flag. */
     public List<String> strings(String name) {
         return FlagType.strings(value(name));
     }
@@ -100,7 +96,6 @@ public final class FlagValues {
         return (Long) value(name);
     }
 
-    /** The value of a duration flag. */
     public long nanos(String name) {
         return (Long) value(name);
     }

@@ -18,22 +18,18 @@ public final class Output {
 
     private final OutputStream stream;
 
-    /** Writes to this stream. */
     public Output(OutputStream stream) {
         this.stream = new BufferedOutputStream(stream, 1 << 14);
     }
 
-    /** Writes a string. */
     public Output print(String text) {
         return write(RawText.bytes(text));
     }
 
-    /** Writes a string followed by a newline. */
     public Output line(String text) {
         return print(text + "\n");
     }
 
-    /** Writes raw bytes. */
     public synchronized Output write(byte[] bytes) {
         try {
             stream.write(bytes);

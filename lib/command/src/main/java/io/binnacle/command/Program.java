@@ -224,12 +224,10 @@ public final class Program {
         return new Invocation(command, parser.values(), parser.positionals(), words, console);
     }
 
-    /** The usage text of a command. */
     public String usage(Command command) {
         return help.usage(command, true);
     }
 
-    /** The help text of a command. */
     public String help(Command command) {
         return help.help(command);
     }

@@ -13,7 +13,6 @@ import java.util.List;
  */
 public record ProgramStyle(
         boolean descriptions, boolean globalsHidden, String hint, List<String> groups, boolean errorsTwice) {
-    /** Copies the list. */
     public ProgramStyle {
         groups = List.copyOf(groups);
     }

@@ -17,7 +17,6 @@ public final class TextTable {
                 .toList());
     }
 
-    /** Adds a row. */
     public TextTable row(String... cells) {
         rows.add(List.of(cells).stream().map(String::strip).toList());
         return this;

@@ -12,7 +12,6 @@ public final class DataLayout {
     /** Holds the database, the snapshot files and the databases received from a leader. */
     public static final String SNAP = MEMBER + "/snap";
 
-    /** The database file. */
     public static final String DATABASE = SNAP + "/db";
 
     /** A peer's database, until it replaces a damaged one. etcd does not read this file or the next two. */
@@ -27,7 +26,7 @@ public final class DataLayout {
     /** Holds the write-ahead log, unless {@code --wal-dir} names another place. */
     public static final String WAL = MEMBER + "/wal";
 
-    /** Is there while {@code binnacle recover} swaps {@link #MEMBER} for a new one. */
+    /** A marker file that exists while {@code binnacle recover} swaps {@link #MEMBER} for a new one. */
     public static final String RECOVERY = "restore.part/recovery";
 
     /** Ends the name of a received database. */

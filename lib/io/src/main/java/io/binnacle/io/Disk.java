@@ -46,10 +46,8 @@ public interface Disk {
         }
     }
 
-    /** Whether a file or directory of that name exists. */
     boolean exists(Path path) throws IOException;
 
-    /** Whether it exists and is a directory. */
     boolean isDirectory(Path path) throws IOException;
 
     /** Length of a file in bytes. */

@@ -9,7 +9,6 @@ public abstract class ForwardingDisk implements Disk {
 
     private final Disk disk;
 
-    /** Wraps the given disk. */
     protected ForwardingDisk(Disk disk) {
         this.disk = disk;
     }

@@ -9,7 +9,6 @@ public abstract class ForwardingFile implements DiskFile {
 
     private final DiskFile file;
 
-    /** Wraps the given file. */
     protected ForwardingFile(DiskFile file) {
         this.file = file;
     }

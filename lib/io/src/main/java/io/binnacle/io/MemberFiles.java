@@ -52,7 +52,10 @@ public final class MemberFiles {
         }
     }
 
-    /** A place of this name on the volume of a separate log, to and from which it can be renamed; else null. */
+    /**
+     * A path with this name on the volume of a separate log directory, so that the log can be renamed to and from it.
+     * Null if the log is in its usual place.
+     */
     public @Nullable Path nearLog(String name) throws IOException {
         if (separateLog == null) return null;
         return Volumes.isFixed(separateLog) ? separateLog.resolve(name) : Path.of(separateLog + "." + name);

@@ -8,7 +8,6 @@ public sealed interface PageAccess {
      * reserved if the system refuses. The file is remapped when it outgrows the mapping.
      */
     record Mapped(long reserveBytes) implements PageAccess {
-        /** Checks the size. */
         public Mapped {
             if (reserveBytes < 0) throw new IllegalArgumentException("reserveBytes " + reserveBytes);
         }

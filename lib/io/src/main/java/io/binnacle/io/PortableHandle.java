@@ -33,10 +33,13 @@ final class PortableHandle implements FileHandle {
 
     /** Windows enforces locks on reads and writes, so ours lie far beyond any content. */
     private static final long LOCK_OFFSET = 1L << 62;
-    /** An exclusive lock covers all. A shared one takes a byte of its own, since Java refuses any overlap in a JVM. */
+    /**
+     * The length of the lock region. An exclusive lock covers all of it, while each shared lock takes a different byte,
+     * since Java refuses overlapping locks within a JVM.
+     */
     private static final long LOCK_BYTES = 1L << 40;
 
-    /** Held for all that depends on which file a name means, or on the locks of this process. */
+    /** Guards opening, renaming, locking and closing, so that a name keeps its file and {@link #LOCKED} stays exact. */
     static final Object MONITOR = new Object();
 
     /** The files on which this process holds a lock, by file key. */
@@ -90,7 +93,10 @@ final class PortableHandle implements FileHandle {
         }
     }
 
-    /** Equal to no other if there is no such file, or on Windows, where a lock belongs to its handle anyway. */
+    /**
+     * The file's identity. It is a unique object if the file does not exist, and on Windows, where closing one handle
+     * leaves the locks of the others alone.
+     */
     private static Object key(Path path) throws IOException {
         try {
             Object key = Files.readAttributes(path, BasicFileAttributes.class).fileKey();

@@ -8,7 +8,15 @@ import java.nio.file.StandardCopyOption;
 
 /**
  * Replaces a file on any system. Windows refuses to replace an open file, but lets it be renamed and deleted. So there
- * the old file steps aside first, and what a crash leaves of that is settled when the name is next used.
+ * it takes three steps:
+ *
+ * <ol>
+ *   <li>Rename the old file to {@code NAME.being-replaced}.
+ *   <li>Rename the new file to {@code NAME}.
+ *   <li>Delete the old file.
+ * </ol>
+ *
+ * <p>After a crash, {@link #settle} completes or undoes the steps when the name is next used.
  */
 final class PortableRename {
 
@@ -32,7 +40,7 @@ final class PortableRename {
         }
     }
 
-    /** Deletes the file that stepped aside if its successor has arrived, and else puts it back. */
+    /** Deletes the renamed old file if the new one is in place, and otherwise renames it back. */
     static void settle(Path path) throws IOException {
         if (FileModes.exist(path) || path.getFileName() == null) return;
         synchronized (PortableHandle.MONITOR) {

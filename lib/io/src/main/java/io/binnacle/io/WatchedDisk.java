@@ -7,12 +7,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * A disk whose unfinished writes and syncs another thread can see. Their age is counted in that thread's looks rather
- * than by a clock, so a pause of the whole process is not taken for a stall. Thread-safe, but only one thread may look.
+ * A disk that lets a watchdog see unfinished writes and syncs. Their age is counted in calls of {@link #look} rather
+ * than by a clock, so a pause of the whole process is not taken for a stall. Thread-safe, but only one thread may call
+ * {@link #look}.
  */
 public final class WatchedDisk extends ForwardingDisk {
 
-    /** An operation that finds no free slot goes unseen, behind this many that are seen. */
+    /** How many concurrent operations are tracked. Further ones are not, since a stall shows in the tracked ones. */
     private static final int SLOTS = 16;
 
     private static final int NO_SLOT = -1;
@@ -24,12 +25,11 @@ public final class WatchedDisk extends ForwardingDisk {
     private final long[] seen = new long[SLOTS];
     private final int[] looks = new int[SLOTS];
 
-    /** Watches the given disk. */
     public WatchedDisk(Disk disk) {
         super(disk);
     }
 
-    /** Returns how many of the earlier looks have found the oldest operation unfinished too. */
+    /** The age of the oldest unfinished operation, as the number of earlier calls that also saw it. */
     public int look() {
         int most = 0;
         for (int slot = 0; slot < SLOTS; slot++) {
@@ -50,7 +50,6 @@ public final class WatchedDisk extends ForwardingDisk {
         return NO_SLOT;
     }
 
-    /** Records that an operation has ended. */
     public void end(int slot) {
         if (slot != NO_SLOT) slots.setRelease(slot, 0);
     }

@@ -295,12 +295,10 @@ final class NativeCalls {
         private Signals() {}
     }
 
-    /** Makes the process ignore a signal. */
     static void ignoreSignal(int signal) {
         call(Signals.SIGNAL, signal, Signals.SIG_IGN);
     }
 
-    /** Restores a signal's default disposition. */
     static void defaultSignal(int signal) {
         call(Signals.SIGNAL, signal, Signals.SIG_DFL);
     }

@@ -2,7 +2,6 @@ package io.binnacle.rpc;
 
 /** The gRPC status codes; {@link #number()} is the value of {@code grpc-status}. */
 public enum Code {
-    /** Success. */
     OK(0, "OK"),
     /** The caller cancelled the call. */
     CANCELLED(1, "Canceled"),
@@ -12,9 +11,7 @@ public enum Code {
     INVALID_ARGUMENT(3, "InvalidArgument"),
     /** The caller's deadline has passed. */
     DEADLINE_EXCEEDED(4, "DeadlineExceeded"),
-    /** The requested entity was not found. */
     NOT_FOUND(5, "NotFound"),
-    /** The entity to be created already exists. */
     ALREADY_EXISTS(6, "AlreadyExists"),
     /** The caller is authenticated but lacks permission. */
     PERMISSION_DENIED(7, "PermissionDenied"),
@@ -32,9 +29,7 @@ public enum Code {
     INTERNAL(13, "Internal"),
     /** Temporarily unavailable; retrying may help. */
     UNAVAILABLE(14, "Unavailable"),
-    /** Unrecoverable data loss. */
     DATA_LOSS(15, "DataLoss"),
-    /** The caller is not authenticated. */
     UNAUTHENTICATED(16, "Unauthenticated");
 
     private static final Code[] ALL = values();

@@ -25,6 +25,5 @@ public interface HttpBody {
         chunk(copy);
     }
 
-    /** The body is complete. */
     void end();
 }

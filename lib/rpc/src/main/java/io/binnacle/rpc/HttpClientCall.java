@@ -25,7 +25,6 @@ public interface HttpClientCall {
     /** Called each time {@link #writable} becomes true again. */
     void onWritable(Runnable resumed);
 
-    /** Marks the body as complete. */
     void endBody();
 
     /** Stops reading the response from the socket until called with false. */

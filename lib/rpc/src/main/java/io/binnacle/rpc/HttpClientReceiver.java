@@ -11,7 +11,6 @@ public interface HttpClientReceiver {
     /** The next bytes of the body, never empty. */
     void chunk(Bytes bytes);
 
-    /** The response is complete. */
     void end();
 
     /**

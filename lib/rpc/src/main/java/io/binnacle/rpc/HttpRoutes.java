@@ -73,7 +73,6 @@ public final class HttpRoutes implements HttpHandler {
             return this;
         }
 
-        /** Builds the routing table. */
         public HttpRoutes build() {
             return new HttpRoutes(this);
         }

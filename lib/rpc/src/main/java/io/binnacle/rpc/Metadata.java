@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Metadata {
 
-    /** Metadata with no fields. */
     public static final Metadata EMPTY = new Metadata(new String[0]);
 
     private final String[] pairs; // name, value, name, value …
@@ -34,7 +33,6 @@ public final class Metadata {
         return namesAndValues.length == 0 ? EMPTY : new Metadata(namesAndValues.clone());
     }
 
-    /** Returns a new builder. */
     public static Builder builder() {
         return new Builder();
     }
@@ -48,17 +46,14 @@ public final class Metadata {
         return new Metadata(joined);
     }
 
-    /** The number of fields. */
     public int size() {
         return pairs.length / 2;
     }
 
-    /** The name of the field at an index. */
     public String name(int index) {
         return pairs[2 * index];
     }
 
-    /** The value of the field at an index. */
     public String value(int index) {
         return pairs[2 * index + 1];
     }
@@ -138,7 +133,6 @@ public final class Metadata {
             return add(name, Base64.getEncoder().withoutPadding().encodeToString(value.toByteArray()));
         }
 
-        /** Builds metadata from the fields added so far. */
         public Metadata build() {
             return used == 0 ? EMPTY : new Metadata(Arrays.copyOf(pairs, used));
         }

@@ -4,7 +4,6 @@ package io.binnacle.rpc;
  * One gRPC method that a server offers.
  *
  * @param service the full name of the service, such as {@code package.Service}
- * @param method the name of the method
  * @param kind which sides stream
  * @param handler starts a call of it
  */

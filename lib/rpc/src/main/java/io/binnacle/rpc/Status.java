@@ -3,15 +3,12 @@ package io.binnacle.rpc;
 /**
  * The final status of a call.
  *
- * @param code the status code
  * @param message unencoded text for the caller (the transport percent-encodes it); empty for none
  */
 public record Status(Code code, String message) {
 
-    /** Success. */
     public static final Status OK = new Status(Code.OK, "");
 
-    /** Whether this is success. */
     public boolean ok() {
         return code == Code.OK;
     }

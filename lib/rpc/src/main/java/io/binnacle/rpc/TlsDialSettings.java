@@ -29,7 +29,6 @@ public record TlsDialSettings(
         List<String> suites,
         List<String> versions) {
 
-    /** Copies the lists. */
     public TlsDialSettings {
         allowedHostnames = List.copyOf(allowedHostnames);
         allowedCommonNames = List.copyOf(allowedCommonNames);

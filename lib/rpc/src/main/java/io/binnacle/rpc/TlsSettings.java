@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param certificate PEM file with the server's certificate and the chain to its CA; read on each handshake
  * @param key PEM file with its private key; read on each handshake
- * @param requireClientCertificate whether clients must present a certificate
  * @param authorities the CAs trusted to sign client certificates; their owner reloads them
  * @param revocations DER file listing revoked certificates, read for each connection; null for none
  * @param allowedHostnames a client's certificate must be valid for one of these names; empty to allow any
@@ -36,7 +35,6 @@ public record TlsSettings(
         List<String> protocols,
         boolean allowPlaintext) {
 
-    /** Copies the lists. */
     public TlsSettings {
         allowedHostnames = List.copyOf(allowedHostnames);
         allowedCommonNames = List.copyOf(allowedCommonNames);

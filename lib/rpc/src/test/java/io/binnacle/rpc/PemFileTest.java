@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.CertificateMaker.Made;
 import io.binnacle.rpc.CertificateMaker.Subject;
+import io.binnacle.tls.Der;
 import io.binnacle.tls.HostNames;
 import io.binnacle.tls.PemFile;
 import java.security.InvalidKeyException;
@@ -19,6 +20,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Keys and certificates can be read in every format that other programs write. The keys here are for testing only. */
 class PemFileTest {
@@ -125,5 +128,14 @@ class PemFileTest {
         byte[] by = signature.sign();
         signature.initVerify(PemFile.publicKey(text));
         assertThat(signature.verify(by)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"127, 2", "128, 3", "255, 3", "256, 4", "65535, 4", "65536, 5"})
+    void aDerElementOfAnyLengthIsReadBack(int contentBytes, int headBytes) throws Exception {
+        byte[] der = Der.of(Der.OCTETS, new byte[contentBytes]);
+
+        assertThat(Der.read(Bytes.of(der)).content().length()).isEqualTo(contentBytes);
+        assertThat(der.length).isEqualTo(headBytes + contentBytes);
     }
 }

@@ -24,7 +24,7 @@ public final class Authorities {
     private final boolean rereadable; // a pipe, such as a shell's <(…), is not
     private final Consumer<String> warn;
     private volatile List<X509Certificate> certificates = List.of();
-    private volatile String trouble = "";
+    private volatile String reloadError = "";
     private Bytes contents = Bytes.EMPTY; // guarded by this
 
     private Authorities(@Nullable Path file, Consumer<String> warn) {
@@ -46,16 +46,8 @@ public final class Authorities {
     public static Authorities in(Path file, Consumer<String> warn) throws IOException, CertificateException {
         Authorities authorities = new Authorities(file, warn);
         Bytes text = CertifiedKey.read(file);
-        authorities.take(text, parse(file, text));
+        authorities.take(text, CertifiedKey.certificates(text, file));
         return authorities;
-    }
-
-    private static List<X509Certificate> parse(Path file, Bytes text) throws CertificateException {
-        try {
-            return PemFile.certificates(text);
-        } catch (CertificateException malformed) {
-            throw new CertificateException(CertifiedKey.located(malformed, file), malformed);
-        }
     }
 
     private synchronized void take(Bytes text, List<X509Certificate> found) {
@@ -75,7 +67,7 @@ public final class Authorities {
 
     /** Whether the file was unusable at the last reload. */
     public boolean stale() {
-        return !trouble.isEmpty();
+        return !reloadError.isEmpty();
     }
 
     /** Reads the file again. Blocks, so it is not for event loops. */
@@ -84,16 +76,16 @@ public final class Authorities {
         try {
             Bytes text = CertifiedKey.read(file);
             if (!text.equals(contents)) {
-                List<X509Certificate> found = parse(file, text);
+                List<X509Certificate> found = CertifiedKey.certificates(text, file);
                 if (PemFile.endsInsideBlock(text)) throw new CertificateException(file + " is cut short");
                 if (found.isEmpty()) throw new CertificateException(file + " holds no PEM certificate");
                 take(text, found);
             }
-            trouble = "";
+            reloadError = "";
         } catch (IOException | CertificateException unusable) {
             String reason = String.valueOf(unusable.getMessage());
-            if (!reason.equals(trouble)) warn.accept(reason);
-            trouble = reason;
+            if (!reason.equals(reloadError)) warn.accept(reason);
+            reloadError = reason;
         }
     }
 }

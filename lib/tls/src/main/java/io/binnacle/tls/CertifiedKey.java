@@ -26,7 +26,6 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
     private static final String CERTIFICATE = "CERTIFICATE";
     private static final String KEY_SUFFIX = "PRIVATE KEY";
 
-    /** Copies the list. */
     public CertifiedKey {
         chain = List.copyOf(chain);
     }
@@ -92,18 +91,14 @@ public record CertifiedKey(List<X509Certificate> chain, PrivateKey key) {
         return checking.verify(signing.sign());
     }
 
-    private static List<X509Certificate> certificates(Bytes text, Path file) throws CertificateException {
+    /** As {@link PemFile#certificates}, but a failure also names the file and the JDK's reason. */
+    static List<X509Certificate> certificates(Bytes text, Path file) throws CertificateException {
         try {
             return PemFile.certificates(text);
         } catch (CertificateException malformed) {
-            throw new CertificateException(located(malformed, file), malformed);
+            String reason = Check.present(malformed.getCause()).getMessage();
+            throw new CertificateException(malformed.getMessage() + " (" + file + ": " + reason + ")", malformed);
         }
-    }
-
-    /** The message for a failure of {@link PemFile#certificates}, with the file and the JDK's reason. */
-    static String located(CertificateException malformed, Path file) {
-        return malformed.getMessage() + " (" + file + ": "
-                + Check.present(malformed.getCause()).getMessage() + ")";
     }
 
     private static PrivateKey keyOf(Bytes text, Path file) throws InvalidKeyException {

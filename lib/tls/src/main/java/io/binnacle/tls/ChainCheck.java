@@ -18,12 +18,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies a certificate chain as etcd does, checking in this order: validity period, host name, CA signature and
- * intended usage. Errors use the wording of Go's x509 package, which people search logs for. Thread-safe.
+ * Verifies a certificate chain as etcd does. Errors use the wording of Go's x509 package, which people search logs for.
+ * Thread-safe.
+ *
+ * <ol>
+ *   <li>Check the leaf's extensions, key and validity period, then the host name.
+ *   <li>Search for a path to a trusted CA. Each issuer must be a valid CA that signed the certificate below it.
+ *   <li>Check extended key usages, policies and name constraints along that path.
+ *   <li>Have {@link JdkValidation} confirm the path. If this step or the previous one fails, the search continues.
+ * </ol>
  *
  * <p>The JDK's path builder will not do. It stops at the first trusted CA, even an expired one, and checks nothing
- * about that CA, while it refuses key identifiers, key usages and common names that etcd ignores. So the
- * path is found here, and {@link JdkValidation} confirms it.
+ * about that CA, while it refuses key identifiers, key usages and common names that etcd ignores.
  */
 public final class ChainCheck {
 
@@ -61,7 +67,6 @@ public final class ChainCheck {
     public enum Kind {
         /** Expired or not yet valid. */
         EXPIRED,
-        /** Signed by an unknown CA. */
         UNKNOWN_ISSUER,
         /** Valid, but its name is not allowed. */
         NOT_ALLOWED,
@@ -104,9 +109,9 @@ public final class ChainCheck {
         final Instant now = Instant.now();
         private final List<X509Certificate> issuers = new ArrayList<>(authorities);
         private int signatures;
-        private @Nullable Flaw ofPath; // a path that reached a CA
-        private @Nullable Flaw ofIssuer; // a true issuer that may not be used
-        private String hint = ""; // a certificate with the issuer's name
+        private @Nullable Flaw pathFlaw; // why the first path that reached a CA was rejected
+        private @Nullable Flaw issuerFlaw; // why an issuer was rejected although its signature is valid
+        private String hint = ""; // why a certificate with the issuer's name is not the issuer
 
         Search(List<X509Certificate> presented) {
             presented.stream()
@@ -149,7 +154,7 @@ public final class ChainCheck {
             if (flaw == null && belowMax >= 0 && path.size() - 1 > belowMax) {
                 flaw = rejected("x509: too many intermediates for path length constraint");
             }
-            if (ofIssuer == null) ofIssuer = flaw;
+            if (issuerFlaw == null) issuerFlaw = flaw;
             return flaw == null;
         }
 
@@ -157,16 +162,16 @@ public final class ChainCheck {
         boolean accepts(List<X509Certificate> path) {
             String barred = violation(path);
             if (barred.isEmpty()) barred = JdkValidation.flaw(path, now);
-            if (!barred.isEmpty() && ofPath == null) ofPath = rejected(barred);
+            if (!barred.isEmpty() && pathFlaw == null) pathFlaw = rejected(barred);
             return barred.isEmpty();
         }
 
         Flaw flaw() {
-            if (ofPath != null) return ofPath;
+            if (pathFlaw != null) return pathFlaw;
             if (signatures > SIGNATURES_MAX) {
                 return rejected("x509: signature check attempts limit reached while verifying certificate chain");
             }
-            if (ofIssuer != null) return ofIssuer;
+            if (issuerFlaw != null) return issuerFlaw;
             return new Flaw("x509: certificate signed by unknown authority" + hint, Kind.UNKNOWN_ISSUER);
         }
     }
@@ -183,7 +188,10 @@ public final class ChainCheck {
         }
     }
 
-    /** Renewals of one certificate may verify each other in any order, but a path gains nothing by a second one. */
+    /**
+     * Whether two certificates have the same subject, key and names, as renewals do. These may verify each other in any
+     * order, so the search takes only one of them into a path.
+     */
     private static boolean sameHolder(X509Certificate one, X509Certificate other) {
         return one.getSubjectX500Principal().equals(other.getSubjectX500Principal())
                 && one.getPublicKey().equals(other.getPublicKey())
@@ -195,7 +203,7 @@ public final class ChainCheck {
         return new Flaw(text, Kind.REJECTED);
     }
 
-    /** What rules out a certificate wherever it stands in a path. */
+    /** The checks that apply at every position in a path: extensions, key and dates. Returns null if they pass. */
     private static @Nullable Flaw unusable(X509Certificate certificate, Instant now) {
         String flaw = extensionFlaw(certificate);
         if (flaw.isEmpty()) flaw = Signatures.keyFlaw(certificate.getPublicKey());

@@ -17,15 +17,11 @@ public final class Der {
     public static final int SEQUENCE = 0x30;
     /** The SET tag: an unordered group. */
     public static final int SET = 0x31;
-    /** The BOOLEAN tag. */
+
     public static final int BOOLEAN = 1;
-    /** The INTEGER tag. */
     public static final int INTEGER = 2;
-    /** The BIT STRING tag. */
     public static final int BIT_STRING = 3;
-    /** The OCTET STRING tag. */
     public static final int OCTETS = 4;
-    /** The UTF8String tag. */
     public static final int UTF8 = 12;
     /** The UTCTime tag: a time with a two-digit year. */
     public static final int UTC_TIME = 23;
@@ -105,23 +101,18 @@ public final class Der {
     /** Encodes one element: tag, length, content. */
     public static byte[] of(int tag, byte[]... content) {
         byte[] body = concat(content);
-        byte[] length;
-        if (body.length < 0x80) {
-            length = new byte[] {(byte) body.length};
-        } else if (body.length < 0x100) {
-            length = new byte[] {(byte) 0x81, (byte) body.length};
-        } else {
-            length = new byte[] {(byte) 0x82, (byte) (body.length >> 8), (byte) body.length};
-        }
-        return concat(new byte[] {(byte) tag}, length, body);
+        ByteArrayOutputStream head = new ByteArrayOutputStream();
+        head.write(tag);
+        int lengthBytes = Math.max(1, Integer.BYTES - Integer.numberOfLeadingZeros(body.length) / Byte.SIZE);
+        if (body.length >= LONG_FORM) head.write(LONG_FORM | lengthBytes);
+        for (int at = lengthBytes - 1; at >= 0; at--) head.write(body.length >> (at * Byte.SIZE));
+        return concat(head.toByteArray(), body);
     }
 
-    /** Encodes an integer. */
     public static byte[] integer(BigInteger value) {
         return of(INTEGER, value.toByteArray());
     }
 
-    /** Encodes an ASCII string. */
     public static byte[] text(int tag, String text) {
         return of(tag, text.getBytes(StandardCharsets.UTF_8));
     }
@@ -146,7 +137,6 @@ public final class Der {
         return of(BIT_STRING, new byte[1], bytes);
     }
 
-    /** Concatenates byte arrays. */
     public static byte[] concat(byte[]... parts) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         for (byte[] part : parts) all.writeBytes(part);

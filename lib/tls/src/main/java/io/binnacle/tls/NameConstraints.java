@@ -18,7 +18,7 @@ final class NameConstraints {
 
     static final String EXTENSION = "2.5.29.30";
 
-    /** Each name is compared with each constraint, on an event loop. */
+    /** Bounds the time that a chain takes on an event loop, since each name is compared with each constraint. */
     private static final long COMPARISONS_MAX = 250_000;
 
     private static final Pattern URI_HOST =
@@ -81,7 +81,7 @@ final class NameConstraints {
         return constraints.stream().filter(base -> base.kind == kind).toList();
     }
 
-    /** One that is malformed would match nothing, and so exclude nothing. */
+    /** Parses a constraint. A malformed one is an error, since it would match nothing and so exclude nothing. */
     private static Name constraint(Der.Element base) throws CertificateParsingException {
         Name name = split(base, base.content().toUtf8());
         int length = name.raw.length();
@@ -92,7 +92,7 @@ final class NameConstraints {
         return name;
     }
 
-    /** One that is malformed, such as with a final dot, would slip past an exclusion. */
+    /** Parses a name. A malformed one, such as with a final dot, is an error, since it would evade an exclusion. */
     private static Name name(Der.Element alternative) throws CertificateParsingException {
         String text = alternative.content().toUtf8();
         if (alternative.tag() == HostNames.URI) {
@@ -133,7 +133,7 @@ final class NameConstraints {
                 || name.domain.endsWith(base.domain.startsWith(".") ? base.domain : "." + base.domain);
     }
 
-    /** {@code *.example.com} would be valid for an excluded {@code a.example.com}. */
+    /** Whether a wildcard covers an excluded name, as {@code *.example.com} covers {@code a.example.com}. */
     private static boolean wildcardReaches(Name name, Name base) {
         return name.kind == HostNames.DNS
                 && name.domain.equals("*." + base.domain.substring(base.domain.indexOf('.') + 1));

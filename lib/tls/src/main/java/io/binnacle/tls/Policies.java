@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Certificate policies (RFC 5280 §6.1). They matter only where a certificate below the trusted CA demands one. Any
- * policy will do then, so the last level of the RFC's tree stands for all of it. One object checks one path.
+ * Checks certificate policies (RFC 5280 §6.1), which matter only if a certificate below the trusted CA requires an
+ * explicit policy. Since we accept any policy, only the deepest level of the RFC's policy tree is kept. One object
+ * checks one path.
  */
 final class Policies {
 

@@ -8,13 +8,16 @@ import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAPublicKey;
 import java.util.regex.Pattern;
 
-/** Which keys and signatures of certificates count. Errors use Go's wording. Pure functions. */
+/** Rejects weak keys and signature algorithms, and verifies signatures. Errors use Go's wording. Pure functions. */
 final class Signatures {
 
     static final String PSS = "RSASSA-PSS";
 
     private static final int RSA_BITS_MIN = 1024;
-    /** A longer one makes each check as slow as signing, and a stranger may ask for a hundred checks. */
+    /**
+     * A longer RSA exponent makes verifying as slow as signing, and an unauthenticated client can cause a hundred
+     * verifications with one chain.
+     */
     private static final int EXPONENT_BITS_MAX = 31;
 
     private static final Pattern STRONG = Pattern.compile("SHA(224|256|384|512|3-)[0-9/]*with(RSA|ECDSA)|Ed[0-9]+");

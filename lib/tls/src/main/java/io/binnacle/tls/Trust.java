@@ -1,18 +1,25 @@
 package io.binnacle.tls;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
 import java.util.List;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Whose certificates a TLS client accepts. */
 public final class Trust {
     private Trust() {}
 
-    /** Accepts what etcd accepts with these CAs, which each handshake reloads. */
+    /**
+     * Accepts the chains that etcd accepts with these CAs, which each handshake reloads. The caller must check the host
+     * name with {@link HostNames}, unless its connection sets an endpoint identification algorithm.
+     */
     public static TrustManager[] of(Authorities authorities) {
         return new TrustManager[] {new TrustChains(authorities)};
     }
@@ -28,8 +35,33 @@ public final class Trust {
         return factory.getTrustManagers();
     }
 
-    /** Accepts any certificate for any name. */
+    /** Accepts any certificate for any name, as {@code --insecure-skip-tls-verify} asks. */
     public static TrustManager[] everybody() {
         return new TrustManager[] {new TrustEverybody()};
+    }
+
+    private static final class TrustEverybody extends X509ExtendedTrustManager {
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type) {}
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type) {}
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) {}
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return new X509Certificate[0];
+        }
     }
 }

@@ -30,7 +30,7 @@ final class TrustChains extends X509ExtendedTrustManager {
         authorities.reload();
         ChainCheck.Flaw flaw = new ChainCheck(authorities.current(), usage).flaw(List.of(chain), host);
         if (flaw == null) return;
-        // For this reason the JDK sends bad_certificate, as Go does for every server that it refuses.
+        // INVALID_SIGNATURE makes the JDK send the alert bad_certificate, as Go does for every server that it refuses.
         throw new CertificateException(
                 flaw.text(),
                 new CertPathValidatorException(

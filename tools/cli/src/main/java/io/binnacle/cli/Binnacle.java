@@ -33,22 +33,22 @@ public final class Binnacle {
 
     /** Runs a command line and returns the exit code. */
     public static int run(List<String> arguments, Console console) {
-        // This build does not know their flags, and must say why instead of refusing one.
+        // This build lacks both commands. Drop their flags, so that the error says that instead of "unknown flag".
         boolean absent = !arguments.isEmpty() && List.of("console", "get").contains(arguments.getFirst());
         return run(absent ? arguments.subList(0, 1) : arguments, console, console(), get());
     }
 
-    /** The same for the larger build, which has completed {@link #console} and {@link #get}. */
+    /** Runs a command line in the console's build, which passes working {@link #console} and {@link #get} commands. */
     public static int run(List<String> arguments, Console console, Command viewer, Command get) {
         return new Program(root(viewer, get), STYLE, "").run(arguments, console);
     }
 
-    /** The command {@code console}, as far as this build has it. */
+    /** A placeholder for the command {@code console}, which says where to get the real one. */
     public static Command console() {
         return absent("console", "Shows a cluster and its past in the browser");
     }
 
-    /** The command {@code get}, as far as this build has it. */
+    /** A placeholder for the command {@code get}, which says where to get the real one. */
     public static Command get() {
         return absent("get KEY", "Prints a key's value, decoded");
     }

@@ -18,9 +18,9 @@ final class TakeoverCommand {
                     and exits with 1 if there is any.\
                     """)
                 .flags(
-                        Flag.of(FlagType.STRING, "data-dir", "", "check this data directory, not a cluster")
+                        Flag.string("data-dir", "check this data directory, not a cluster")
                                 .offeringDirectories(),
-                        Flag.of(FlagType.STRING, "wal-dir", "", "its WAL directory, if not the default")
+                        Flag.string("wal-dir", "its WAL directory, if not the default")
                                 .offeringDirectories(),
                         Flag.of(FlagType.DURATION, "timeout", "10s", "how long to wait for a member to release it"))
                 .exactly(0)

@@ -32,11 +32,7 @@ final class AuthenticationGroup {
                                                 "interactive",
                                                 "true",
                                                 "Read password from stdin instead of interactive terminal"),
-                                        Flag.of(
-                                                FlagType.STRING,
-                                                "new-user-password",
-                                                "",
-                                                "Supply password from the command line flag"),
+                                        Flag.string("new-user-password", "Supply password from the command line flag"),
                                         Flag.bool("no-password", "Create a user without password (CN based auth only)"))
                                 .runs(UserCommands::add),
                         new Command("delete <user name>", "Deletes a user").runs(UserCommands::delete),

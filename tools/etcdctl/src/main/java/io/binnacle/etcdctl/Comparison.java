@@ -65,8 +65,8 @@ final class Comparison {
      */
     private boolean scan(String text) {
         String rest = text.stripLeading();
-        int end = Words.quotedEnd(rest);
-        String unquoted = end < 0 ? null : Words.unquote(rest.substring(0, end));
+        int end = InputWords.quotedEnd(rest);
+        String unquoted = end < 0 ? null : InputWords.unquote(rest.substring(0, end));
         if (unquoted == null) return false;
         key = unquoted;
         rest = rest.substring(end);
@@ -76,8 +76,8 @@ final class Comparison {
         while (blank < rest.length() && !Character.isWhitespace(rest.charAt(blank))) blank++;
         operator = rest.substring(0, blank);
         rest = rest.substring(blank).stripLeading();
-        end = Words.quotedEnd(rest);
-        unquoted = end < 0 ? null : Words.unquote(rest.substring(0, end));
+        end = InputWords.quotedEnd(rest);
+        unquoted = end < 0 ? null : InputWords.unquote(rest.substring(0, end));
         if (unquoted == null) return false;
         value = unquoted;
         return true;

@@ -10,6 +10,9 @@ import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.client.etcd.TlsSettings;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Console;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -75,38 +78,11 @@ final class Connector implements Client.Observer {
                 ? "Peer{Addr: <nil>, LocalAddr: <nil>, AuthInfo: <nil>}"
                 : "Peer{Addr: '" + peer.remote() + "', LocalAddr: '" + peer.local() + "', AuthInfo: '" + peer.security()
                         + "'}";
-        if (failure.hint().isEmpty()) {
-            log.line(
-                    "warn",
-                    FAILED,
-                    "target",
-                    target,
-                    "peer",
-                    shown,
-                    "method",
-                    method.path(),
-                    "attempt",
-                    attempt,
-                    "error",
-                    failure.raw());
-        } else {
-            log.line(
-                    "warn",
-                    FAILED,
-                    "target",
-                    target,
-                    "peer",
-                    shown,
-                    "method",
-                    method.path(),
-                    "attempt",
-                    attempt,
-                    "error",
-                    failure.raw(),
-                    "endpoints",
-                    String.join(",", config.endpoints()),
-                    "try",
-                    failure.hint());
+        List<Object> fields = new ArrayList<>(List.of("target", target, "peer", shown, "method", method.path()));
+        Collections.addAll(fields, "attempt", attempt, "error", failure.raw());
+        if (!failure.hint().isEmpty()) {
+            Collections.addAll(fields, "endpoints", String.join(",", config.endpoints()), "try", failure.hint());
         }
+        log.line("warn", FAILED, fields.toArray());
     }
 }

@@ -7,18 +7,12 @@ import java.util.List;
 /** The flags that every command accepts. */
 final class GlobalFlags {
     private static final List<Flag> ALL = List.of(
-            Flag.of(
-                    FlagType.STRING,
+            Flag.string(
                     "auth-jwt-token",
-                    "",
                     "JWT token used for authentication (if this option is used, --user and --password should not be"
                             + " set)"),
-            Flag.of(
-                    FlagType.STRING,
-                    "cacert",
-                    "",
-                    "verify certificates of TLS-enabled secure servers using this CA bundle"),
-            Flag.of(FlagType.STRING, "cert", "", "identify secure client using this TLS certificate file"),
+            Flag.string("cacert", "verify certificates of TLS-enabled secure servers using this CA bundle"),
+            Flag.string("cert", "identify secure client using this TLS certificate file"),
             Flag.of(
                     FlagType.DURATION,
                     "command-timeout",
@@ -26,13 +20,9 @@ final class GlobalFlags {
                     "timeout for short running command (excluding dial timeout)"),
             Flag.bool("debug", "enable client-side debug logging"),
             Flag.of(FlagType.DURATION, "dial-timeout", "2s", "dial timeout for client connections"),
-            Flag.of(
-                            FlagType.STRING,
-                            "discovery-srv",
-                            "",
-                            "domain name to query for SRV records describing cluster endpoints")
+            Flag.string("discovery-srv", "domain name to query for SRV records describing cluster endpoints")
                     .letter('d'),
-            Flag.of(FlagType.STRING, "discovery-srv-name", "", "service name to query when using DNS discovery"),
+            Flag.string("discovery-srv-name", "service name to query when using DNS discovery"),
             Flag.of(FlagType.STRINGS, "endpoints", "127.0.0.1:2379", "gRPC endpoints"),
             Flag.bool("hex", "print byte strings as hex encoded strings"),
             Flag.of(
@@ -47,7 +37,7 @@ final class GlobalFlags {
             Flag.of(FlagType.BOOL, "insecure-transport", "true", "disable transport security for client connections"),
             Flag.of(FlagType.DURATION, "keepalive-time", "2s", "keepalive time for client connections"),
             Flag.of(FlagType.DURATION, "keepalive-timeout", "6s", "keepalive timeout for client connections"),
-            Flag.of(FlagType.STRING, "key", "", "identify secure client using this TLS key file"),
+            Flag.string("key", "identify secure client using this TLS key file"),
             Flag.of(
                     FlagType.INT,
                     "max-recv-bytes",
@@ -58,16 +48,10 @@ final class GlobalFlags {
                     "max-request-bytes",
                     "0",
                     "client-side request send limit in bytes (if 0, it defaults to 2.0 MiB (2 * 1024 * 1024).)"),
-            Flag.of(
-                    FlagType.STRING,
+            Flag.string(
                     "password",
-                    "",
                     "password for authentication (if this option is used, --user option shouldn't include password)"),
-            Flag.of(
-                    FlagType.STRING,
-                    "user",
-                    "",
-                    "username[:password] for authentication (prompt if password is not supplied)"),
+            Flag.string("user", "username[:password] for authentication (prompt if password is not supplied)"),
             Flag.of(
                             FlagType.STRING,
                             "write-out",

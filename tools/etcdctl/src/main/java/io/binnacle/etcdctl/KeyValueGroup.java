@@ -26,12 +26,12 @@ final class KeyValueGroup {
                         Flag.of(FlagType.INT, "max-mod-rev", "0", "Maximum modification revision"),
                         Flag.of(FlagType.INT, "min-create-rev", "0", "Minimum create revision"),
                         Flag.of(FlagType.INT, "min-mod-rev", "0", "Minimum modification revision"),
-                        Flag.of(FlagType.STRING, "order", "", "Order of results; ASCEND or DESCEND (ASCEND by default)")
+                        Flag.string("order", "Order of results; ASCEND or DESCEND (ASCEND by default)")
                                 .offering("ASCEND", "DESCEND"),
                         Flag.bool("prefix", "Get keys with matching prefix"),
                         Flag.bool("print-value-only", "Only write values when using the \"simple\" output format"),
                         Flag.of(FlagType.INT, "rev", "0", "Specify the kv revision"),
-                        Flag.of(FlagType.STRING, "sort-by", "", "Sort target; CREATE, KEY, MODIFY, VALUE, or VERSION")
+                        Flag.string("sort-by", "Sort target; CREATE, KEY, MODIFY, VALUE, or VERSION")
                                 .offering("CREATE", "KEY", "MODIFY", "VALUE", "VERSION"),
                         Flag.bool("stream", "Use the RangeStream RPC"))
                 .runs(GetCommand::run);

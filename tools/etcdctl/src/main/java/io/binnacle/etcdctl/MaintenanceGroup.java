@@ -63,20 +63,12 @@ final class MaintenanceGroup {
                         new Command("add <memberName> [options]", "Adds a member into the cluster")
                                 .flags(
                                         Flag.bool("learner", "indicates if the new member is raft learner"),
-                                        Flag.of(
-                                                FlagType.STRING,
-                                                "peer-urls",
-                                                "",
-                                                "comma separated peer URLs for the new member."))
+                                        Flag.string("peer-urls", "comma separated peer URLs for the new member."))
                                 .runs(MemberCommands::add),
                         new Command("remove <memberID>", "Removes a member from the cluster")
                                 .runs(MemberCommands::remove),
                         new Command("update <memberID> [options]", "Updates a member in the cluster")
-                                .flags(Flag.of(
-                                        FlagType.STRING,
-                                        "peer-urls",
-                                        "",
-                                        "comma separated peer URLs for the updated member."))
+                                .flags(Flag.string("peer-urls", "comma separated peer URLs for the updated member."))
                                 .runs(MemberCommands::update),
                         new Command("list", "Lists all members in the cluster")
                                 .describes("""
@@ -96,47 +88,30 @@ final class MaintenanceGroup {
     }
 
     static Command snapshot() {
+        String examples = """
+              # Save snapshot to a given file
+              etcdctl snapshot save /backup/etcd-snapshot.db
+             \s
+              # Get snapshot from given address and save it to file
+              etcdctl snapshot save --endpoints=127.0.0.1:3000 /backup/etcd-snapshot.db
+             \s
+              # Get snapshot from given address with certificates
+              etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/etcd/ca.crt --cert=/etc/etcd/etcd.crt --key=/etc/etcd/etcd.key snapshot save /backup/etcd-snapshot.db
+             \s
+              # Get snapshot with certain user and password
+              etcdctl --user=root --password=password123 snapshot save /backup/etcd-snapshot.db
+             \s
+              # Get snapshot from given address with timeout
+              etcdctl --endpoints=https://127.0.0.1:2379 --dial-timeout=20s snapshot save /backup/etcd-snapshot.db
+             \s
+              # Save snapshot with desirable time format
+              etcdctl snapshot save /mnt/backup/etcd/backup_$(date +%Y%m%d_%H%M%S).db\
+            """;
         return new Command("snapshot", "Manages etcd node snapshots")
-                .example("""
-                      # Save snapshot to a given file
-                      etcdctl snapshot save /backup/etcd-snapshot.db
-                     \s
-                      # Get snapshot from given address and save it to file
-                      etcdctl snapshot save --endpoints=127.0.0.1:3000 /backup/etcd-snapshot.db
-                     \s
-                      # Get snapshot from given address with certificates
-                      etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/etcd/ca.crt --cert=/etc/etcd/etcd.crt --key=/etc/etcd/etcd.key snapshot save /backup/etcd-snapshot.db
-                     \s
-                      # Get snapshot with certain user and password
-                      etcdctl --user=root --password=password123 snapshot save /backup/etcd-snapshot.db
-                     \s
-                      # Get snapshot from given address with timeout
-                      etcdctl --endpoints=https://127.0.0.1:2379 --dial-timeout=20s snapshot save /backup/etcd-snapshot.db
-                     \s
-                      # Save snapshot with desirable time format
-                      etcdctl snapshot save /mnt/backup/etcd/backup_$(date +%Y%m%d_%H%M%S).db\
-                    """)
+                .example(examples)
                 .group(HEADING)
                 .children(new Command("save <filename>", "Stores an etcd node backend snapshot to a given file")
-                        .example("""
-                              # Save snapshot to a given file
-                              etcdctl snapshot save /backup/etcd-snapshot.db
-                             \s
-                              # Get snapshot from given address and save it to file
-                              etcdctl snapshot save --endpoints=127.0.0.1:3000 /backup/etcd-snapshot.db
-                             \s
-                              # Get snapshot from given address with certificates
-                              etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/etcd/ca.crt --cert=/etc/etcd/etcd.crt --key=/etc/etcd/etcd.key snapshot save /backup/etcd-snapshot.db
-                             \s
-                              # Get snapshot with certain user and password
-                              etcdctl --user=root --password=password123 snapshot save /backup/etcd-snapshot.db
-                             \s
-                              # Get snapshot from given address with timeout
-                              etcdctl --endpoints=https://127.0.0.1:2379 --dial-timeout=20s snapshot save /backup/etcd-snapshot.db
-                             \s
-                              # Save snapshot with desirable time format
-                              etcdctl snapshot save /mnt/backup/etcd/backup_$(date +%Y%m%d_%H%M%S).db\
-                            """)
+                        .example(examples)
                         .runs(SnapshotCommand::save));
     }
 

@@ -26,7 +26,6 @@ final class ReadAhead implements AutoCloseable {
         this.watcher = watcher;
     }
 
-    /** Starts reading. */
     static ReadAhead of(Watcher watcher) {
         ReadAhead ahead = new ReadAhead(watcher);
         ahead.reader.start();

@@ -82,7 +82,6 @@ final class RoleCommands {
         }
     }
 
-    /** Prints the permissions of a role. */
     static void print(Printer printer, String role, AuthRoleGetResponse reply) throws CommandFailure {
         printer.print(reply, () -> simple(printer.out(), role, reply.getPermList()), () -> {
             printer.header(reply.getHeader());

@@ -38,12 +38,7 @@ final class Session implements AutoCloseable {
         }
     }
 
-    /**
-     * Settings without a connection.
-     *
-     * @param printer how to print
-     * @param config how to connect
-     */
+    /** Settings without a connection. */
     record Settings(Printer printer, ClientConfig config) {
         /**
          * Reads flags and environment variables. If {@code discovery} is true, endpoints from DNS may replace the

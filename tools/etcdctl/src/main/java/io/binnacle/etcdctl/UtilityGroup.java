@@ -21,38 +21,28 @@ final class UtilityGroup {
         return new Command("make-mirror [options] <destination>", "Makes a mirror at the destination etcd cluster")
                 .group(HEADING)
                 .flags(
-                        Flag.of(
-                                FlagType.STRING,
+                        Flag.string(
                                 "dest-cacert",
-                                "",
                                 "Verify certificates of TLS enabled secure servers using this CA bundle"),
-                        Flag.of(
-                                FlagType.STRING,
+                        Flag.string(
                                 "dest-cert",
-                                "",
                                 "Identify secure client using this TLS certificate file for the destination cluster"),
                         Flag.of(
                                 FlagType.BOOL,
                                 "dest-insecure-transport",
                                 "true",
                                 "Disable transport security for client connections"),
-                        Flag.of(FlagType.STRING, "dest-key", "", "Identify secure client using this TLS key file"),
-                        Flag.of(
-                                FlagType.STRING,
+                        Flag.string("dest-key", "Identify secure client using this TLS key file"),
+                        Flag.string(
                                 "dest-password",
-                                "",
                                 "Destination password for authentication (if this option is used, --user option"
                                         + " shouldn't include password)"),
-                        Flag.of(
-                                FlagType.STRING,
+                        Flag.string(
                                 "dest-prefix",
-                                "",
                                 "destination prefix to mirror a prefix to a different prefix in the destination"
                                         + " cluster"),
-                        Flag.of(
-                                FlagType.STRING,
+                        Flag.string(
                                 "dest-user",
-                                "",
                                 "Destination username[:password] for authentication (prompt if password is not"
                                         + " supplied)"),
                         Flag.of(
@@ -61,12 +51,14 @@ final class UtilityGroup {
                                 "128",
                                 "Maximum number of operations permitted in a transaction during syncing updates."),
                         Flag.bool("no-dest-prefix", "mirror key-values to the root of the destination cluster"),
-                        Flag.of(FlagType.STRING, "prefix", "", "Key-value prefix to mirror"),
+                        Flag.string("prefix", "Key-value prefix to mirror"),
                         Flag.of(FlagType.INT, "rev", "0", "Specify the kv revision to start to mirror"))
                 .runs(MirrorCommand::run);
     }
 
     static Command check() {
+        Flag autoCompact = Flag.bool("auto-compact", "Compact storage with last revision after test is finished.");
+        Flag autoDefrag = Flag.bool("auto-defrag", "Defragment storage after test is finished.");
         return new Command(
                         "check",
                         "commands for checking properties of the etcd cluster. Use `etcdctl check --help` to see"
@@ -76,10 +68,8 @@ final class UtilityGroup {
                 .children(
                         new Command("perf [options]", "Check the performance of the etcd cluster")
                                 .flags(
-                                        Flag.bool(
-                                                "auto-compact",
-                                                "Compact storage with last revision after test is finished."),
-                                        Flag.bool("auto-defrag", "Defragment storage after test is finished."),
+                                        autoCompact,
+                                        autoDefrag,
                                         Flag.of(
                                                         FlagType.STRING,
                                                         "load",
@@ -103,10 +93,8 @@ final class UtilityGroup {
                                         "If no endpoint is provided, localhost will be used. If multiple endpoints are"
                                                 + " provided, first endpoint will be used.")
                                 .flags(
-                                        Flag.bool(
-                                                "auto-compact",
-                                                "Compact storage with last revision after test is finished."),
-                                        Flag.bool("auto-defrag", "Defragment storage after test is finished."),
+                                        autoCompact,
+                                        autoDefrag,
                                         Flag.of(
                                                         FlagType.STRING,
                                                         "load",

@@ -68,7 +68,7 @@ final class WatchCommand {
     }
 
     private void handle(String line) throws CommandFailure, InterruptedException {
-        List<String> words = Words.split(line);
+        List<String> words = InputWords.split(line);
         if (words.isEmpty()) {
             complain("Invalid command: " + line + " (watch and progress supported)");
             return;

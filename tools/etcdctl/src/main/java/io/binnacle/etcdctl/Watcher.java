@@ -61,7 +61,6 @@ final class Watcher implements AutoCloseable {
         }
     }
 
-    /** Requests a progress notification. */
     synchronized void askProgress() throws InterruptedException {
         if (stream != null) {
             stream.send(WatchRequest.newBuilder()

@@ -52,10 +52,8 @@ public final class Etcdutl {
                                 .hide())
                 .children(
                         new Command("defrag", "Defragments the storage of the etcd")
-                                .flags(Flag.of(
-                                                FlagType.STRING,
+                                .flags(Flag.string(
                                                 "data-dir",
-                                                "",
                                                 "Required. Defragments a data directory not in use by etcd.")
                                         .offeringDirectories())
                                 .requires("data-dir")
@@ -82,9 +80,9 @@ public final class Etcdutl {
                 .hide()
                 .children(new Command("takeover", "Checks whether Binnacle can take over a member's directory")
                         .flags(
-                                Flag.of(FlagType.STRING, "data-dir", "", "Path to the etcd data dir")
+                                Flag.string("data-dir", "Path to the etcd data dir")
                                         .offeringDirectories(),
-                                Flag.of(FlagType.STRING, "wal-dir", "", "Path to the WAL directory, if not the default")
+                                Flag.string("wal-dir", "Path to the WAL directory, if not the default")
                                         .offeringDirectories())
                         .requires("data-dir")
                         .runs(CheckTakeover::run));
@@ -107,13 +105,9 @@ public final class Etcdutl {
                         "restore <filename> --data-dir {output dir} [options]",
                         "Restores an etcd member snapshot to an etcd directory")
                 .flags(
-                        Flag.of(FlagType.STRING, "data-dir", "", "Path to the output data directory")
+                        Flag.string("data-dir", "Path to the output data directory")
                                 .offeringDirectories(),
-                        Flag.of(
-                                        FlagType.STRING,
-                                        "wal-dir",
-                                        "",
-                                        "Path to the WAL directory (use --data-dir if none given)")
+                        Flag.string("wal-dir", "Path to the WAL directory (use --data-dir if none given)")
                                 .offeringDirectories(),
                         Flag.of(
                                 FlagType.STRING,
@@ -157,12 +151,9 @@ public final class Etcdutl {
                         "migrate",
                         "Migrates schema of etcd data dir files to make them compatible with different etcd version")
                 .flags(
-                        Flag.of(FlagType.STRING, "data-dir", "", "Path to the etcd data dir")
-                                .offeringDirectories(),
-                        Flag.of(
-                                FlagType.STRING,
+                        Flag.string("data-dir", "Path to the etcd data dir").offeringDirectories(),
+                        Flag.string(
                                 "target-version",
-                                "",
                                 "Target etcd version to migrate contents of data dir. Minimal value 3.5. Format"
                                         + " \"X.Y\" for example 3.6."),
                         Flag.bool(

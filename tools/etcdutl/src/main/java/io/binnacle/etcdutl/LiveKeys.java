@@ -76,7 +76,6 @@ final class LiveKeys {
         table = larger;
     }
 
-    /** The number of live keys. */
     int count() {
         return live;
     }

@@ -18,7 +18,7 @@ record StorageVersion(long major, long minor) implements Comparable<StorageVersi
     static final Bytes KEY = MetaKeys.STORAGE_VERSION;
     /** The last version that did not store a storage version. */
     static final StorageVersion UNSTORED = new StorageVersion(3, 5);
-    /** The newest known version. */
+
     static final StorageVersion NEWEST = new StorageVersion(3, 7);
 
     /** Reads a database's version; null if the database does not even have a term. */

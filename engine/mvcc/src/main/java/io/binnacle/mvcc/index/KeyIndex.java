@@ -34,7 +34,6 @@ public final class KeyIndex {
     /** Scratch state for a descent: the smallest key to the right of the leaf reached, or null if there is none. */
     private byte @Nullable [] rightBound;
 
-    /** Creates an empty index. */
     public KeyIndex() {
         this(LEAF_KEYS);
     }

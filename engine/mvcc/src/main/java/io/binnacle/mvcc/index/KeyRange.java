@@ -23,17 +23,14 @@ public record KeyRange(Bytes from, @Nullable Bytes to) {
         return new KeyRange(key, rangeEnd);
     }
 
-    /** A range containing a single key. */
     public static KeyRange point(Bytes key) {
         return new KeyRange(key, key.append((byte) 0));
     }
 
-    /** Whether the range cannot contain any key. */
     public boolean isEmpty() {
         return to != null && to.compareTo(from) <= 0;
     }
 
-    /** Whether the range contains the key. */
     public boolean contains(Bytes key) {
         return key.compareTo(from) >= 0 && (to == null || key.compareTo(to) < 0);
     }

@@ -18,7 +18,6 @@ public final class KeyRevision {
     private long version;
     private long tail;
 
-    /** Creates an empty holder. */
     public KeyRevision() {}
 
     /** The revision of the transaction that made the change. */
@@ -56,7 +55,6 @@ public final class KeyRevision {
         return tail < 0;
     }
 
-    /** Sets it to a put. */
     public KeyRevision put(long newMain, int sub, long newCreate, long newVersion, int length, boolean leased) {
         main = newMain;
         create = newCreate;
@@ -65,14 +63,12 @@ public final class KeyRevision {
         return this;
     }
 
-    /** Sets it to a tombstone. */
     public KeyRevision tombstone(long newMain, int sub) {
         put(newMain, sub, 0, 0, 0, false);
         tail |= Long.MIN_VALUE;
         return this;
     }
 
-    /** Returns an independent copy. */
     public KeyRevision copy() {
         KeyRevision copy = new KeyRevision();
         copy.main = main;

@@ -32,7 +32,6 @@ record CatchUpRound(List<Entry> entries, Consumer<Result> then) {
 
     /** The outcome for one entry. */
     sealed interface Served {
-        /** The entry. */
         Entry entry();
     }
 

@@ -5,7 +5,6 @@ import io.binnacle.api.kv.WatchRequest;
 /** The options that make events differ between watchers of the same range, as a bit set usable as an array index. */
 final class Flavor {
 
-    /** The number of flavors. */
     static final int COUNT = 8;
 
     private static final int NO_PUT = 1;

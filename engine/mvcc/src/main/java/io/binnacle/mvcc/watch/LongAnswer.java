@@ -40,7 +40,6 @@ public final class LongAnswer {
         return events.revision();
     }
 
-    /** The length of the whole response. */
     public long lengthBytes() {
         return lengthBytes;
     }

@@ -71,7 +71,6 @@ final class RangeIndex<T> {
         return null;
     }
 
-    /** Sets the value of a range. */
     void put(KeyRange range, T value) {
         if (isPoint(range)) {
             points.put(range.from(), value);
@@ -80,7 +79,6 @@ final class RangeIndex<T> {
         root = insert(root, range, value);
     }
 
-    /** Removes a range if present. */
     void remove(KeyRange range) {
         if (isPoint(range)) {
             points.remove(range.from());

@@ -34,7 +34,6 @@ final class Runs {
         return size;
     }
 
-    /** The number of runs. */
     int count() {
         return count;
     }

@@ -37,7 +37,6 @@ public record WatchLimits(
         long pauseNanos,
         int responseBytes) {
 
-    /** Checks the bounds. */
     public WatchLimits {
         Check.that(queueBatches > 1 && recentBatches > 0 && roundWatchers > 0, "watch limits are too small");
         Check.that(
@@ -68,7 +67,6 @@ public record WatchLimits(
                 Integer.MAX_VALUE);
     }
 
-    /** Returns a copy with another response limit. */
     WatchLimits withResponseBytes(int bytes) {
         return new WatchLimits(
                 queueBatches,

@@ -153,7 +153,6 @@ public final class WatchShard {
         return source;
     }
 
-    /** Opens a stream. */
     public WatchStream open(WatchSink sink, WatchGate gate) {
         WatchStream stream = new WatchStream(this, sink, gate, limits, watcherBytes);
         streams.add(stream);

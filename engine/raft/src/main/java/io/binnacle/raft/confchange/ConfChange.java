@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the caller's request ID
  * @param idSet whether the ID is present on the wire; false in bootstrap entries
- * @param type the type of change
  * @param nodeId the affected member, or 0 if the change was rejected at apply time
  * @param context opaque application data
  */

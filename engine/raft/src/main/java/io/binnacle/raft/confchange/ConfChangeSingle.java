@@ -3,7 +3,6 @@ package io.binnacle.raft.confchange;
 /**
  * A change to one member.
  *
- * @param type the type of change
  * @param nodeId the affected member, or 0 for none
  */
 public record ConfChangeSingle(ConfChangeType type, long nodeId) {

@@ -2,13 +2,10 @@ package io.binnacle.raft.confchange;
 
 /** The type of change to a member. The numbers match raftpb.ConfChangeType. */
 public enum ConfChangeType {
-    /** Makes the member a voter. */
     ADD_NODE(0, "ConfChangeAddNode"),
-    /** Removes the member. */
     REMOVE_NODE(1, "ConfChangeRemoveNode"),
     /** A no-op for Raft; lets the application update its own state in log order. */
     UPDATE_NODE(2, "ConfChangeUpdateNode"),
-    /** Makes the member a learner. */
     ADD_LEARNER_NODE(3, "ConfChangeAddLearnerNode");
 
     private final int number;

@@ -18,19 +18,14 @@ public record ConfChangeV2(
         @Nullable Bytes context) implements MembershipChange {
 
     /** The change that leaves a joint configuration. */
-    public static final ConfChangeV2 LEAVE_JOINT = new ConfChangeV2(null, List.of(), null);
-
-    /** Copies the list. */
     public ConfChangeV2 {
         changes = List.copyOf(changes);
     }
 
-    /** Whether this change leaves a joint configuration. */
     public boolean leavesJoint() {
         return (transition == null || transition == Transition.AUTO) && changes.isEmpty();
     }
 
-    /** Whether this change enters a joint configuration. */
     public boolean entersJoint() {
         return (transition != null && transition != Transition.AUTO) || changes.size() > 1;
     }

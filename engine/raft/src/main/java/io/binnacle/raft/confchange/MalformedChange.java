@@ -4,7 +4,6 @@ package io.binnacle.raft.confchange;
 public final class MalformedChange extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
-    /** Creates the exception with a description of the problem. */
     public MalformedChange(String message) {
         super(message);
     }

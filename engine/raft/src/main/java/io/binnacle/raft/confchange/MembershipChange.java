@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 /** The payload of a membership entry, in the original or the V2 format. */
 public sealed interface MembershipChange permits ConfChange, ConfChangeV2 {
 
-    /** The type of its entry. */
     EntryType entryType();
 
     /** The encoded raftpb message. */

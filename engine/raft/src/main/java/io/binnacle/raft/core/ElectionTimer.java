@@ -43,7 +43,6 @@ final class ElectionTimer {
         sinceLeader++;
     }
 
-    /** Whether an election is due. */
     boolean isElectionDue() {
         return sinceLeader >= timeoutTicks;
     }

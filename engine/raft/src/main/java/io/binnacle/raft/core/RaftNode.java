@@ -145,7 +145,6 @@ public final class RaftNode {
         }
     }
 
-    /** Campaigns now. */
     public void campaign() {
         stepper.campaign();
     }
@@ -237,7 +236,6 @@ public final class RaftNode {
 
     // Outputs.
 
-    /** Whether {@link #ready()} has any work to return. */
     public boolean hasReady() {
         return readies.hasReady();
     }
@@ -266,7 +264,6 @@ public final class RaftNode {
 
     // Accessors.
 
-    /** The member's id. */
     public long id() {
         return core.id;
     }
@@ -281,7 +278,6 @@ public final class RaftNode {
         return core.leader();
     }
 
-    /** This member's role. */
     public Role role() {
         return core.role();
     }
@@ -306,7 +302,6 @@ public final class RaftNode {
         return core.log.lastTerm();
     }
 
-    /** Whether this member is the only voter. */
     public boolean isSoleVoter() {
         JointQuorum voters = core.tracker.configuration().voters();
         return voters.isSingleton() && voters.contains(core.id);

@@ -9,7 +9,6 @@ import java.util.List;
 /**
  * A member's status, for operators.
  *
- * @param id the member ID
  * @param hardState its term, vote and commit index
  * @param softState its leader and role
  * @param applied the last index applied to its state machine
@@ -29,12 +28,9 @@ public record Status(
     /**
      * The leader's view of one member.
      *
-     * @param id the member ID
      * @param match the highest index known to be in its log
      * @param next the next index to send
-     * @param state the replication state
      * @param recentActive whether it has responded since the last quorum check
-     * @param learner whether it is a non-voting member
      * @param text the full progress, formatted as in etcd's logs
      */
     public record Member(

@@ -73,17 +73,14 @@ public final class RaftLog {
         applied = committed;
     }
 
-    /** Highest committed index. */
     public long committed() {
         return committed;
     }
 
-    /** Highest applied index. */
     public long applied() {
         return applied;
     }
 
-    /** Restores the saved commit index. */
     public void restoreCommitted(long index) {
         Check.that(
                 index >= committed && index <= lastIndex(),
@@ -106,7 +103,6 @@ public final class RaftLog {
         return last >= 0 ? last : storage.lastIndex();
     }
 
-    /** Term of the last entry. */
     public long lastTerm() {
         long term = term(lastIndex());
         Check.that(term >= 0, "no term for the last entry");
@@ -205,7 +201,6 @@ public final class RaftLog {
         return 0;
     }
 
-    /** Advances the commit index. */
     public void commitTo(long index) {
         if (index <= committed) return;
         Check.that(

@@ -8,9 +8,7 @@ public interface Ballot {
     enum Vote {
         /** No response yet. */
         MISSING,
-        /** Granted. */
         YES,
-        /** Rejected. */
         NO
     }
 

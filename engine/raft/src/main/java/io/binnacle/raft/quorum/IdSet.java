@@ -8,7 +8,6 @@ import java.util.List;
 /** An immutable set of member ids in ascending unsigned order. */
 public final class IdSet {
 
-    /** The empty set. */
     public static final IdSet EMPTY = new IdSet(new long[0]);
 
     private final long[] ids;
@@ -17,26 +16,22 @@ public final class IdSet {
         this.ids = ids;
     }
 
-    /** The set of these ids. */
     public static IdSet of(long... ids) {
         IdSet set = EMPTY;
         for (long id : ids) set = set.plus(id);
         return set;
     }
 
-    /** The set of these ids. */
     public static IdSet of(Collection<Long> ids) {
         IdSet set = EMPTY;
         for (long id : ids) set = set.plus(id);
         return set;
     }
 
-    /** The number of IDs. */
     public int size() {
         return ids.length;
     }
 
-    /** Whether the set is empty. */
     public boolean isEmpty() {
         return ids.length == 0;
     }
@@ -46,7 +41,6 @@ public final class IdSet {
         return ids[place];
     }
 
-    /** Whether the id is in the set. */
     public boolean contains(long id) {
         return place(id) >= 0;
     }
@@ -61,7 +55,6 @@ public final class IdSet {
         return -ids.length - 1;
     }
 
-    /** Returns a set with this ID added. */
     public IdSet plus(long id) {
         int place = place(id);
         if (place >= 0) return this;
@@ -73,7 +66,6 @@ public final class IdSet {
         return new IdSet(more);
     }
 
-    /** Returns a set with this ID removed. */
     public IdSet minus(long id) {
         int place = place(id);
         if (place < 0) return this;
@@ -83,7 +75,6 @@ public final class IdSet {
         return new IdSet(fewer);
     }
 
-    /** The union of both sets. */
     public IdSet union(IdSet other) {
         IdSet all = this;
         for (long id : other.ids) all = all.plus(id);
@@ -99,7 +90,6 @@ public final class IdSet {
         return size() + other.size() - 2 * common;
     }
 
-    /** The IDs as a list. */
     public List<Long> toList() {
         List<Long> list = new ArrayList<>(ids.length);
         for (long id : ids) list.add(id);

@@ -8,10 +8,8 @@ package io.binnacle.raft.quorum;
  */
 public record JointQuorum(Majority incoming, Majority outgoing) {
 
-    /** The quorum with no voters. */
     public static final JointQuorum EMPTY = new JointQuorum(Majority.EMPTY, Majority.EMPTY);
 
-    /** Creates a quorum from two sets of voters. */
     public static JointQuorum of(IdSet incoming, IdSet outgoing) {
         return new JointQuorum(new Majority(incoming), new Majority(outgoing));
     }

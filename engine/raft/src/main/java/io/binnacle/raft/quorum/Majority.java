@@ -5,15 +5,12 @@ import java.util.Objects;
 /**
  * A simple majority of voters. An empty majority agrees to everything, which makes a non-joint configuration a special
  * case of a joint one.
- *
- * @param voters the voting members
  */
 public record Majority(IdSet voters) {
 
     /** The commit index of an empty majority. */
     public static final long EVERYTHING = Long.MAX_VALUE;
 
-    /** The majority with no voters. */
     public static final Majority EMPTY = new Majority(IdSet.EMPTY);
 
     /** Rejects a null set. */

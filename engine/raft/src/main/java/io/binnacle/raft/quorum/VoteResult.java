@@ -2,7 +2,6 @@ package io.binnacle.raft.quorum;
 
 /** The current result of a vote. */
 public enum VoteResult {
-    /** Not yet decided. */
     PENDING("VotePending"),
     /** A quorum of yes votes is no longer possible. */
     LOST("VoteLost"),

@@ -14,7 +14,6 @@ import io.binnacle.raft.quorum.JointQuorum;
  */
 public record Configuration(JointQuorum voters, boolean autoLeave, IdSet learners, IdSet learnersNext) {
 
-    /** The empty configuration. */
     public static final Configuration EMPTY = new Configuration(JointQuorum.EMPTY, false, IdSet.EMPTY, IdSet.EMPTY);
 
     /** The incoming voters, or all voters if the configuration is not joint. */

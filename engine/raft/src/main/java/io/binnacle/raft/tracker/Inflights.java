@@ -36,7 +36,6 @@ public final class Inflights {
         return count == messagesMax || bytes >= bytesMax;
     }
 
-    /** The number of appends in flight. */
     public int count() {
         return count;
     }

@@ -56,12 +56,10 @@ public final class Progress {
         return match;
     }
 
-    /** The next index to send. */
     public long next() {
         return next;
     }
 
-    /** The replication state. */
     public ProgressState state() {
         return state;
     }
@@ -71,7 +69,6 @@ public final class Progress {
         return pendingSnapshot;
     }
 
-    /** Whether the member has no vote. */
     public boolean isLearner() {
         return learner;
     }
@@ -101,7 +98,6 @@ public final class Progress {
         return copy;
     }
 
-    /** Marks the member as a learner or a voter. */
     public void learner(boolean isLearner) {
         learner = isLearner;
     }
@@ -216,7 +212,6 @@ public final class Progress {
         appendPaused = true;
     }
 
-    /** Whether appends are currently paused. */
     public boolean isPaused() {
         return state == ProgressState.SNAPSHOT || appendPaused;
     }

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 /** The progress of each member, in ascending ID order. The map is immutable, but its values are mutable. */
 public final class ProgressMap {
 
-    /** The empty map. */
     public static final ProgressMap EMPTY = new ProgressMap(IdSet.EMPTY, new Progress[0]);
 
     private final IdSet ids;
@@ -19,17 +18,14 @@ public final class ProgressMap {
         this.values = values;
     }
 
-    /** The number of members. */
     public int size() {
         return values.length;
     }
 
-    /** The ID at this position. */
     public long idAt(int place) {
         return ids.at(place);
     }
 
-    /** The progress at this position. */
     public Progress at(int place) {
         return values[place];
     }
@@ -45,7 +41,6 @@ public final class ProgressMap {
         return Objects.requireNonNull(get(id), "unknown member id");
     }
 
-    /** Returns a map with this member added. */
     public ProgressMap plus(long id, Progress progress) {
         ProgressMap without = minus(id);
         int at = -without.ids.place(id) - 1;
@@ -55,7 +50,6 @@ public final class ProgressMap {
         return new ProgressMap(without.ids.plus(id), more);
     }
 
-    /** Returns a map with this member removed. */
     public ProgressMap minus(long id) {
         int place = ids.place(id);
         if (place < 0) return this;

@@ -64,7 +64,6 @@ public final class Describe {
         return text.toString();
     }
 
-    /** Formats a message, without a trailing newline. */
     public static String message(Message m) {
         StringBuilder text = new StringBuilder();
         text.append(node(m.from()))

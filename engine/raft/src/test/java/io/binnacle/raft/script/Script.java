@@ -12,9 +12,6 @@ import java.util.Map;
 /**
  * A script with golden output: comments, a command line, input lines, {@code ----}, then the expected output up to a
  * blank line.
- *
- * @param file the source file
- * @param steps the commands to run
  */
 public record Script(Path file, List<Step> steps) {
 
@@ -36,7 +33,6 @@ public record Script(Path file, List<Step> steps) {
             List<String> input,
             String expected) {
 
-        /** Parses an argument as a number. */
         public long number(int word) {
             return Long.parseLong(words.get(word));
         }
@@ -53,7 +49,6 @@ public record Script(Path file, List<Step> steps) {
         }
     }
 
-    /** Reads a script. */
     public static Script read(Path file) throws IOException {
         List<String> lines = Files.readAllLines(file);
         List<Step> steps = new ArrayList<>();

@@ -31,7 +31,6 @@ public record Compaction(long revision, boolean physical) {
         return new Compaction(revision, physical);
     }
 
-    /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
         return Wire.sizeUnlessZero(1, revision) + Wire.sizeUnlessFalse(2, physical);
     }
@@ -42,7 +41,6 @@ public record Compaction(long revision, boolean physical) {
         to.unlessFalse(2, physical);
     }
 
-    /** The encoded message. */
     public Bytes encoded() {
         ProtoWriter writer = new ProtoWriter(encodedLength());
         encode(writer);

@@ -62,7 +62,6 @@ public record Compare(int result, int target, Bytes key, int operandField, long 
         return new Compare(result, target, key, operandField, number, value, rangeEnd);
     }
 
-    /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
         int operand = switch (operandField) {
             case 0 -> 0;

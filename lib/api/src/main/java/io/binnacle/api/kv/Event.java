@@ -15,14 +15,12 @@ import org.jspecify.annotations.Nullable;
 public record Event(
         boolean delete, Bytes keyValue, @Nullable Bytes previous) {
 
-    /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
         return Wire.sizeUnlessFalse(1, delete)
                 + Wire.sizeOfBytesField(2, keyValue.length())
                 + (previous == null ? 0 : Wire.sizeOfBytesField(3, previous.length()));
     }
 
-    /** Writes the message's fields. */
     public void encode(ProtoWriter to) {
         to.unlessFalse(1, delete);
         to.bytesField(2, keyValue);

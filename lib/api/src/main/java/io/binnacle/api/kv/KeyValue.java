@@ -9,11 +9,9 @@ import io.binnacle.base.Bytes;
  * A key-value pair as stored and returned: mvccpb.KeyValue. The static accessors extract one field from an encoded pair
  * without decoding the others. A tombstone record holds only the key.
  *
- * @param key the key
  * @param createRevision the revision that created the key
  * @param modRevision the revision that wrote this value
  * @param version 1 for the first write since the key was created
- * @param value the value
  * @param lease the lease the key is attached to, 0 for none
  */
 public record KeyValue(Bytes key, long createRevision, long modRevision, long version, Bytes value, long lease) {
@@ -48,7 +46,6 @@ public record KeyValue(Bytes key, long createRevision, long modRevision, long ve
         return new KeyValue(key, createRevision, modRevision, version, value, lease);
     }
 
-    /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
         return Wire.sizeUnlessEmpty(1, key.length())
                 + Wire.sizeUnlessZero(2, createRevision)
@@ -68,34 +65,28 @@ public record KeyValue(Bytes key, long createRevision, long modRevision, long ve
         to.unlessZero(6, lease);
     }
 
-    /** The encoded message. */
     public Bytes encoded() {
         ProtoWriter writer = new ProtoWriter(encodedLength());
         encode(writer);
         return writer.take();
     }
 
-    /** The key of an encoded pair. */
     public static Bytes key(Bytes encoded) {
         return bytesOf(encoded, KEY);
     }
 
-    /** The value of an encoded pair. */
     public static Bytes value(Bytes encoded) {
         return bytesOf(encoded, VALUE);
     }
 
-    /** The creation revision of an encoded pair. */
     public static long createRevision(Bytes encoded) {
         return numberOf(encoded, CREATE_REVISION);
     }
 
-    /** The modification revision of an encoded pair. */
     public static long modRevision(Bytes encoded) {
         return numberOf(encoded, MOD_REVISION);
     }
 
-    /** The version of an encoded pair. */
     public static long version(Bytes encoded) {
         return numberOf(encoded, VERSION);
     }

@@ -21,13 +21,11 @@ public sealed interface Op permits Range, Put, DeleteRange, Txn, Op.None {
         public void encode(ProtoWriter to) {}
     }
 
-    /** The number of bytes {@link #encode} writes. */
     int encodedLength();
 
     /** Writes the request's own fields in ascending order, omitting zero values. */
     void encode(ProtoWriter to);
 
-    /** The encoded request. */
     default Bytes encoded() {
         ProtoWriter writer = new ProtoWriter(encodedLength());
         encode(writer);

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id field 1; always 0 in entries written by current members
  * @param header field 100; null only in entries written by other software
- * @param kind the type of the enclosed request
  * @param request the encoded request, empty for {@link Kind#NONE}
  */
 public record RaftRequest(long id, @Nullable RequestHeader header, Kind kind, Bytes request) {
@@ -29,65 +28,36 @@ public record RaftRequest(long id, @Nullable RequestHeader header, Kind kind, By
          * A request for the pre-v3 store (legacy.proto's Request), written by members up to 3.5 and understood by 3.6.
          */
         LEGACY(2),
-        /** RangeRequest. */
         RANGE(3),
-        /** PutRequest. */
         PUT(4),
-        /** DeleteRangeRequest. */
         DELETE_RANGE(5),
-        /** TxnRequest. */
         TXN(6),
-        /** CompactionRequest. */
         COMPACTION(7),
-        /** LeaseGrantRequest. */
         LEASE_GRANT(8),
-        /** LeaseRevokeRequest. */
         LEASE_REVOKE(9),
-        /** AlarmRequest. */
         ALARM(10),
-        /** LeaseCheckpointRequest. */
         LEASE_CHECKPOINT(11),
-        /** AuthEnableRequest. */
         AUTH_ENABLE(1000),
-        /** AuthDisableRequest. */
         AUTH_DISABLE(1011),
         /** InternalAuthenticateRequest. */
         AUTHENTICATE(1012),
-        /** AuthStatusRequest. */
         AUTH_STATUS(1013),
-        /** AuthUserAddRequest. */
         AUTH_USER_ADD(1100),
-        /** AuthUserDeleteRequest. */
         AUTH_USER_DELETE(1101),
-        /** AuthUserGetRequest. */
         AUTH_USER_GET(1102),
-        /** AuthUserChangePasswordRequest. */
         AUTH_USER_CHANGE_PASSWORD(1103),
-        /** AuthUserGrantRoleRequest. */
         AUTH_USER_GRANT_ROLE(1104),
-        /** AuthUserRevokeRoleRequest. */
         AUTH_USER_REVOKE_ROLE(1105),
-        /** AuthUserListRequest. */
         AUTH_USER_LIST(1106),
-        /** AuthRoleListRequest. */
         AUTH_ROLE_LIST(1107),
-        /** AuthRoleAddRequest. */
         AUTH_ROLE_ADD(1200),
-        /** AuthRoleDeleteRequest. */
         AUTH_ROLE_DELETE(1201),
-        /** AuthRoleGetRequest. */
         AUTH_ROLE_GET(1202),
-        /** AuthRoleGrantPermissionRequest. */
         AUTH_ROLE_GRANT_PERMISSION(1203),
-        /** AuthRoleRevokePermissionRequest. */
         AUTH_ROLE_REVOKE_PERMISSION(1204),
-        /** ClusterVersionSetRequest. */
         CLUSTER_VERSION_SET(1300),
-        /** ClusterMemberAttrSetRequest. */
         CLUSTER_MEMBER_ATTR_SET(1301),
-        /** DowngradeInfoSetRequest. */
         DOWNGRADE_INFO_SET(1302),
-        /** DowngradeVersionTestRequest. */
         DOWNGRADE_VERSION_TEST(9900);
 
         private static final Kind[] ALL = values();

@@ -16,11 +16,6 @@ import io.binnacle.base.Bytes;
  * @param sortTarget 0 key, 1 version, 2 create, 3 mod, 4 value; clients may send other values
  * @param serializable whether the read may be served from local state
  * @param keysOnly whether to omit values
- * @param countOnly whether to return only the count
- * @param minModRevision the minimum modification revision
- * @param maxModRevision the maximum modification revision
- * @param minCreateRevision the minimum creation revision
- * @param maxCreateRevision the maximum creation revision
  */
 public record Range(
         Bytes key,

@@ -39,7 +39,6 @@ public record ResponseHeader(long clusterId, long memberId, long revision, long 
         return new ResponseHeader(clusterId, memberId, revision, raftTerm);
     }
 
-    /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
         return Wire.sizeUnlessZero(1, clusterId)
                 + Wire.sizeUnlessZero(2, memberId)
@@ -55,7 +54,6 @@ public record ResponseHeader(long clusterId, long memberId, long revision, long 
         to.unlessZero(4, raftTerm);
     }
 
-    /** The encoded message. */
     public Bytes encoded() {
         ProtoWriter writer = new ProtoWriter(encodedLength());
         encode(writer);

@@ -37,7 +37,6 @@ public final class ResponseWriter {
         header.encode(out);
     }
 
-    /** The number of bytes {@link #header} writes. */
     public static int headerLength(ResponseHeader header) {
         return Wire.sizeOfBytesField(HEADER, header.encodedLength());
     }
@@ -71,7 +70,6 @@ public final class ResponseWriter {
         header(header);
     }
 
-    /** The number of bytes {@link #rangeTotals} writes. */
     public static int rangeTotalsLength(boolean more, long count) {
         return Wire.sizeUnlessFalse(RANGE_MORE, more) + Wire.sizeUnlessZero(RANGE_COUNT, count);
     }

@@ -15,11 +15,7 @@ public sealed interface WatchRequest {
     /** Requests a progress notification for the whole stream. */
     record Progress() implements WatchRequest {}
 
-    /**
-     * Cancels a watcher.
-     *
-     * @param watchId the watcher's ID
-     */
+    /** Cancels a watcher. */
     record Cancel(long watchId) implements WatchRequest {
 
         private static final int WATCH_ID = 1 << 3 | Wire.VARINT;

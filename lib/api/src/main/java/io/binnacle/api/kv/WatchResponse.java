@@ -8,12 +8,8 @@ import java.nio.charset.StandardCharsets;
 /**
  * etcd's WatchResponse without the events, which come last and are appended as {@link Event#encodedField}.
  *
- * @param header the header
- * @param watchId the watcher's ID
  * @param created whether this confirms a watcher's creation
- * @param canceled whether the watcher was canceled
  * @param compactRevision the compaction revision if the watcher requested a compacted revision, otherwise 0
- * @param cancelReason why the watcher was canceled
  * @param fragment whether more events of the same revision follow
  */
 public record WatchResponse(
@@ -28,12 +24,10 @@ public record WatchResponse(
     /** The number of the repeated field that holds the events. */
     public static final int EVENTS_FIELD = 11;
 
-    /** A response that carries events. */
     public static WatchResponse events(ResponseHeader header, long watchId, boolean fragment) {
         return new WatchResponse(header, watchId, false, false, 0, "", fragment);
     }
 
-    /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
         return Wire.sizeOfBytesField(1, header.encodedLength())
                 + Wire.sizeUnlessZero(2, watchId)

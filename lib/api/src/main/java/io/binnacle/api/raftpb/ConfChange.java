@@ -42,7 +42,6 @@ public record ConfChange(
         return new ConfChange(id, type, nodeId, context);
     }
 
-    /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
         return Wire.sizeUnlessZero(1, id)
                 + Wire.sizeOfVarintField(2, type)
@@ -50,7 +49,6 @@ public record ConfChange(
                 + (context == null ? 0 : Wire.sizeOfBytesField(4, context.length()));
     }
 
-    /** Writes the message's fields. */
     public void encode(ProtoWriter to) {
         to.unlessZero(1, id);
         to.varintField(2, type);
@@ -58,7 +56,6 @@ public record ConfChange(
         if (context != null) to.bytesField(4, context);
     }
 
-    /** The encoded message. */
     public Bytes encoded() {
         ProtoWriter writer = new ProtoWriter(encodedLength());
         encode(writer);

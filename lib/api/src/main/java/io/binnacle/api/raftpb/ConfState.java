@@ -10,8 +10,6 @@ import java.util.List;
 /**
  * The cluster membership: raftpb.ConfState. IDs are unsigned and written one per field, never packed.
  *
- * @param voters the voters
- * @param learners the learners
  * @param votersOutgoing the voters of the outgoing configuration
  * @param learnersNext the voters that become learners on leaving that configuration
  * @param autoLeave whether the leader leaves a joint configuration automatically
@@ -27,7 +25,6 @@ public record ConfState(
 
     private static final int AUTO_LEAVE = 5 << 3 | Wire.VARINT;
 
-    /** Copies the lists. */
     public ConfState {
         voters = List.copyOf(voters);
         learners = List.copyOf(learners);
@@ -59,7 +56,6 @@ public record ConfState(
         return new ConfState(ids.get(0), ids.get(1), ids.get(2), ids.get(3), autoLeave, autoLeaveSet);
     }
 
-    /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
         return length(1, voters)
                 + length(2, learners)
@@ -68,7 +64,6 @@ public record ConfState(
                 + (autoLeaveSet ? 2 : 0);
     }
 
-    /** Writes the message's fields. */
     public void encode(ProtoWriter to) {
         write(to, 1, voters);
         write(to, 2, learners);
@@ -77,7 +72,6 @@ public record ConfState(
         if (autoLeaveSet) to.varintField(5, autoLeave ? 1 : 0);
     }
 
-    /** The encoded message. */
     public Bytes encoded() {
         ProtoWriter writer = new ProtoWriter(encodedLength());
         encode(writer);

@@ -50,7 +50,6 @@ public record Entry(
         return new Entry(type, typeSet, term, index, data);
     }
 
-    /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
         return (typeSet ? Wire.sizeOfVarintField(1, type) : 0)
                 + Wire.sizeUnlessZero(2, term)
@@ -58,7 +57,6 @@ public record Entry(
                 + (data == null ? 0 : Wire.sizeOfBytesField(4, data.length()));
     }
 
-    /** Writes the message's fields. */
     public void encode(ProtoWriter to) {
         if (typeSet) to.varintField(1, type);
         to.unlessZero(2, term);
@@ -66,7 +64,6 @@ public record Entry(
         if (data != null) to.bytesField(4, data);
     }
 
-    /** The encoded message. */
     public Bytes encoded() {
         ProtoWriter writer = new ProtoWriter(encodedLength());
         encode(writer);

@@ -35,19 +35,16 @@ public record HardState(long term, long vote, long commit) {
         return new HardState(term, vote, commit);
     }
 
-    /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
         return Wire.sizeOfVarintField(1, term) + Wire.sizeOfVarintField(2, vote) + Wire.sizeOfVarintField(3, commit);
     }
 
-    /** Writes the message's fields. */
     public void encode(ProtoWriter to) {
         to.varintField(1, term);
         to.varintField(2, vote);
         to.varintField(3, commit);
     }
 
-    /** The encoded message. */
     public Bytes encoded() {
         ProtoWriter writer = new ProtoWriter(encodedLength());
         encode(writer);

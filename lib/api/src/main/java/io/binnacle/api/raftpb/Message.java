@@ -24,10 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param term the sender's term, unsigned; 0 in proposals and read-index requests, which must not carry one
  * @param logTerm the term of the entry at {@code index}, unsigned
  * @param index depends on the type, unsigned
- * @param entries the entries
  * @param commit the commit index, unsigned
  * @param snapshot the snapshot; null if absent
- * @param reject whether this is a rejection
  * @param rejectHint the index at which the rejecting member thinks the logs may still match, unsigned
  * @param context data to echo back unchanged; null if absent
  * @param vote the vote to persist, unsigned; used only between a Raft core and its own log writer
@@ -131,7 +129,6 @@ public record Message(
                 vote);
     }
 
-    /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
         int length = Wire.sizeOfVarintField(1, type)
                 + Wire.sizeUnlessZero(2, to)
@@ -149,7 +146,6 @@ public record Message(
                 + Wire.sizeUnlessZero(13, vote);
     }
 
-    /** Writes the message's fields. */
     public void encode(ProtoWriter writer) {
         writer.varintField(1, type);
         writer.unlessZero(2, to);
@@ -172,7 +168,6 @@ public record Message(
         writer.unlessZero(13, vote);
     }
 
-    /** The encoded message. */
     public Bytes encoded() {
         ProtoWriter writer = new ProtoWriter(encodedLength());
         encode(writer);

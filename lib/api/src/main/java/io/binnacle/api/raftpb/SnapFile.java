@@ -32,19 +32,16 @@ public record SnapFile(int crc, @Nullable Bytes data) {
         return new SnapFile(crc, data);
     }
 
-    /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
         return Wire.sizeOfVarintField(1, Integer.toUnsignedLong(crc))
                 + (data == null ? 0 : Wire.sizeOfBytesField(2, data.length()));
     }
 
-    /** Writes the message's fields. */
     public void encode(ProtoWriter to) {
         to.varintField(1, Integer.toUnsignedLong(crc));
         if (data != null) to.bytesField(2, data);
     }
 
-    /** The encoded message. */
     public Bytes encoded() {
         ProtoWriter writer = new ProtoWriter(encodedLength());
         encode(writer);

@@ -33,20 +33,17 @@ public record Snapshot(@Nullable Bytes data, SnapshotMetadata metadata) {
         return new Snapshot(data, SnapshotMetadata.decode(metadata));
     }
 
-    /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
         return (data == null ? 0 : Wire.sizeOfBytesField(1, data.length()))
                 + Wire.sizeOfBytesField(2, metadata.encodedLength());
     }
 
-    /** Writes the message's fields. */
     public void encode(ProtoWriter to) {
         if (data != null) to.bytesField(1, data);
         to.message(2, metadata.encodedLength());
         metadata.encode(to);
     }
 
-    /** The encoded message. */
     public Bytes encoded() {
         ProtoWriter writer = new ProtoWriter(encodedLength());
         encode(writer);

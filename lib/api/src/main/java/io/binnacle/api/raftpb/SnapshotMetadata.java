@@ -36,14 +36,12 @@ public record SnapshotMetadata(@Nullable ConfState confState, long index, long t
         return new SnapshotMetadata(confState == null ? null : ConfState.decode(confState), index, term);
     }
 
-    /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
         return (confState == null ? 0 : Wire.sizeOfBytesField(1, confState.encodedLength()))
                 + Wire.sizeOfVarintField(2, index)
                 + Wire.sizeOfVarintField(3, term);
     }
 
-    /** Writes the message's fields. */
     public void encode(ProtoWriter to) {
         if (confState != null) {
             to.message(1, confState.encodedLength());
@@ -53,7 +51,6 @@ public record SnapshotMetadata(@Nullable ConfState confState, long index, long t
         to.varintField(3, term);
     }
 
-    /** The encoded message. */
     public Bytes encoded() {
         ProtoWriter writer = new ProtoWriter(encodedLength());
         encode(writer);

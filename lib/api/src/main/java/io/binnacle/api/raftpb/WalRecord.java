@@ -36,21 +36,18 @@ public record WalRecord(long type, int crc, @Nullable Bytes data) {
         return new WalRecord(type, crc, data);
     }
 
-    /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
         return Wire.sizeOfVarintField(1, type)
                 + Wire.sizeOfVarintField(2, Integer.toUnsignedLong(crc))
                 + (data == null ? 0 : Wire.sizeOfBytesField(3, data.length()));
     }
 
-    /** Writes the message's fields. */
     public void encode(ProtoWriter to) {
         to.varintField(1, type);
         to.varintField(2, Integer.toUnsignedLong(crc));
         if (data != null) to.bytesField(3, data);
     }
 
-    /** The encoded message. */
     public Bytes encoded() {
         ProtoWriter writer = new ProtoWriter(encodedLength());
         encode(writer);

@@ -36,14 +36,12 @@ public record WalSnapshot(long index, long term, @Nullable ConfState confState) 
         return new WalSnapshot(index, term, confState == null ? null : ConfState.decode(confState));
     }
 
-    /** The number of bytes {@link #encode} writes. */
     public int encodedLength() {
         return Wire.sizeOfVarintField(1, index)
                 + Wire.sizeOfVarintField(2, term)
                 + (confState == null ? 0 : Wire.sizeOfBytesField(3, confState.encodedLength()));
     }
 
-    /** Writes the message's fields. */
     public void encode(ProtoWriter to) {
         to.varintField(1, index);
         to.varintField(2, term);
@@ -53,7 +51,6 @@ public record WalSnapshot(long index, long term, @Nullable ConfState confState) 
         }
     }
 
-    /** The encoded message. */
     public Bytes encoded() {
         ProtoWriter writer = new ProtoWriter(encodedLength());
         encode(writer);

@@ -30,12 +30,10 @@ public record AutopilotStatus(String mode, Duration patience, List<Taken> action
      */
     public record Taken(Instant time, String action, String reason) {}
 
-    /** Copies the list. */
     public AutopilotStatus {
         actions = List.copyOf(actions);
     }
 
-    /** Writes it as one object. */
     public JsonWriter write(JsonWriter json) {
         json.open('{').field("mode", mode).field("patienceSeconds", patience.toSeconds());
         json.name("actions").open('[');

@@ -12,7 +12,10 @@ import java.util.List;
  */
 public record Certificate(String subject, Instant notBefore, Instant notAfter, List<String> holders) {
     private static final Duration NOTICE_MAX = Duration.ofDays(30);
-    /** The notice is at most this part of the lifetime, since automatic renewal commonly leaves a third. */
+    /**
+     * A certificate counts as expiring only in the last fifth of its lifetime. Automatic renewal commonly happens with
+     * a third left, and must not cause a warning.
+     */
     private static final int NOTICE_PARTS = 5;
 
     /** Where a certificate stands in its life. */
@@ -23,7 +26,6 @@ public record Certificate(String subject, Instant notBefore, Instant notAfter, L
         EXPIRED
     }
 
-    /** Copies the list. */
     public Certificate {
         holders = List.copyOf(holders);
     }
@@ -37,12 +39,10 @@ public record Certificate(String subject, Instant notBefore, Instant notAfter, L
                 List.of());
     }
 
-    /** A copy with these holders. */
     public Certificate heldBy(List<String> others) {
         return new Certificate(subject, notBefore, notAfter, others);
     }
 
-    /** Where it stands at this time. */
     public Age age(Instant now) {
         if (now.isAfter(notAfter)) return Age.EXPIRED;
         if (now.isBefore(notBefore)) return Age.EARLY;

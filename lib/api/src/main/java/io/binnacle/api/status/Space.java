@@ -7,13 +7,13 @@ import java.util.List;
  * What fills a member's database, and how fast.
  *
  * @param liveBytes about what the current keys and values take. The rest of the bytes in use is history
- * @param growthBytesPerHour of the bytes in use; negative if they shrink
+ * @param growthBytesPerHour how fast the bytes in use grow; negative if they shrink
  * @param trend over how long the growth was measured; zero if it is not known yet
  * @param prefixes the largest and those with a limit, largest first
  */
 public record Space(long liveBytes, long growthBytesPerHour, Duration trend, List<Prefix> prefixes) {
 
-    /** Before the member has looked. */
+    /** The value until the member has first measured its database. */
     public static final Space UNKNOWN = new Space(0, 0, Duration.ZERO, List.of());
 
     /**
@@ -25,7 +25,6 @@ public record Space(long liveBytes, long growthBytesPerHour, Duration trend, Lis
      */
     public record Prefix(String name, long keys, long bytes, long limitBytes, boolean refused) {}
 
-    /** Copies the list. */
     public Space {
         prefixes = List.copyOf(prefixes);
     }

@@ -7,7 +7,6 @@ package io.binnacle.api.wire;
 public final class ProtoFormatException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Creates the exception with a description of the problem. */
     public ProtoFormatException(String message) {
         super(message, null, false, false);
     }

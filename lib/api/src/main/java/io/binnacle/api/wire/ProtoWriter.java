@@ -32,7 +32,6 @@ public final class ProtoWriter {
     /** The total bytes those prefixes need beyond the one reserved for each. */
     private int gapBytes;
 
-    /** Creates an empty writer with the given initial capacity. */
     public ProtoWriter(int capacityBytes) {
         array = new byte[capacityBytes];
     }
@@ -72,7 +71,6 @@ public final class ProtoWriter {
         return taken;
     }
 
-    /** Writes a field's tag. */
     public void tag(int field, int wireType) {
         varint(((long) field << 3) | wireType);
     }
@@ -195,7 +193,6 @@ public final class ProtoWriter {
         length = whole;
     }
 
-    /** Writes raw bytes. */
     public void raw(Bytes bytes) {
         reserve(bytes.length());
         bytes.copyTo(array, length);
@@ -208,7 +205,6 @@ public final class ProtoWriter {
         for (int at = 0; at < Long.BYTES; at++) array[length++] = (byte) (value >>> (56 - 8 * at));
     }
 
-    /** Writes one byte. */
     public void single(int value) {
         reserve(1);
         array[length++] = (byte) value;

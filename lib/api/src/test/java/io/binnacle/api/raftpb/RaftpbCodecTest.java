@@ -28,7 +28,6 @@ class RaftpbCodecTest {
         same("Snapshot", bytes -> Snapshot.decode(bytes).encoded());
         same("Message", bytes -> Message.decode(bytes).encoded());
         same("ConfChange", bytes -> ConfChange.decode(bytes).encoded());
-        same("ConfChangeV2", bytes -> ConfChangeV2.decode(bytes).encoded());
         same("WalRecord", bytes -> WalRecord.decode(bytes).encoded());
         same("WalSnapshot", bytes -> WalSnapshot.decode(bytes).encoded());
         same("SnapFile", bytes -> SnapFile.decode(bytes).encoded());

@@ -42,8 +42,6 @@ final class Schema {
                     "learners_next uint64*",
                     "auto_leave bool"),
             message("ConfChange", "id uint64", "type int32", "node_id uint64", "context bytes"),
-            message("ConfChangeSingle", "type int32", "node_id uint64"),
-            message("ConfChangeV2", "transition int32", "changes ConfChangeSingle*", "context bytes"),
             message("WalRecord", "type int64", "crc uint32", "data bytes"),
             message("WalSnapshot", "index uint64", "term uint64", "conf_state ConfState"),
             message("SnapFile", "crc uint32", "data bytes"));

@@ -10,7 +10,6 @@ public final class BadJson extends IOException {
 
     private static final long serialVersionUID = 1L;
 
-    /** Takes the error message. */
     public BadJson(String message) {
         super(message);
     }

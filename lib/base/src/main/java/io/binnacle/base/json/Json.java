@@ -21,11 +21,8 @@ public final class Json {
         ABSENT,
         /** The literal {@code null}. */
         NULL,
-        /** {@code true} or {@code false}. */
         BOOLEAN,
-        /** A number of any form. */
         NUMBER,
-        /** A string. */
         STRING,
         /** Elements in order. */
         ARRAY,
@@ -111,12 +108,10 @@ public final class Json {
         return new Json(Kind.ARRAY, "", List.copyOf(elements), Map.of());
     }
 
-    /** This value's type. */
     public Kind kind() {
         return kind;
     }
 
-    /** The value of a field. */
     public Json get(String name) {
         return fields.getOrDefault(name, ABSENT);
     }
@@ -126,7 +121,6 @@ public final class Json {
         return fields;
     }
 
-    /** The elements of an array. */
     public List<Json> elements() {
         return elements;
     }

@@ -13,17 +13,14 @@ public final class JsonObject {
         return new JsonWriter(new StringBuilder()).value(elements).toString();
     }
 
-    /** Adds a string. */
     public JsonObject put(String name, String value) {
         return field(name, value);
     }
 
-    /** Adds a number. */
     public JsonObject put(String name, long value) {
         return field(name, value);
     }
 
-    /** Adds a boolean. */
     public JsonObject put(String name, boolean value) {
         return field(name, value);
     }

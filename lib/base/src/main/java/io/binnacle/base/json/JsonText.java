@@ -78,7 +78,6 @@ public final class JsonText {
         } while (open > 0);
     }
 
-    /** Reads a string. */
     public String string() throws BadJson {
         peek();
         int from = at;

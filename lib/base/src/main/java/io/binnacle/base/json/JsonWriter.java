@@ -17,7 +17,6 @@ public final class JsonWriter {
     private boolean spaced;
     private boolean afterValue;
 
-    /** Appends to the given buffer. */
     public JsonWriter(StringBuilder out) {
         this.out = out;
     }
@@ -119,7 +118,6 @@ public final class JsonWriter {
         return "\\u" + HexFormat.of().toHexDigits(c);
     }
 
-    /** What the buffer holds. */
     @Override
     public String toString() {
         return out.toString();

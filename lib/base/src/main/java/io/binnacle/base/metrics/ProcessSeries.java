@@ -21,7 +21,6 @@ public final class ProcessSeries {
 
     private ProcessSeries() {}
 
-    /** Registers all of these metrics. */
     public static void add(Series series) {
         process(series);
         runtime(series);

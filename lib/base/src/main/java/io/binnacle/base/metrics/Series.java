@@ -44,14 +44,12 @@ public final class Series {
         families.add(family);
     }
 
-    /** Registers a counter. */
     public LongAdder counter(String name, String help) {
         LongAdder adder = new LongAdder();
         read(name, "counter", help, adder::sum);
         return adder;
     }
 
-    /** Registers a single histogram. */
     public void histogram(String name, String help, Histogram histogram) {
         families.add(out -> {
             head(out, name, "histogram", help);
@@ -79,7 +77,6 @@ public final class Series {
         out.append(' ').append(number(value)).append('\n');
     }
 
-    /** Escapes a label value. */
     public static String escaped(String value) {
         return value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
     }

@@ -23,7 +23,7 @@ import java.util.function.LongSupplier;
 public final class Lookups<K, V> {
 
     static final int THREADS_MAX = 16;
-    static final int QUESTIONS_MAX = 1024;
+    static final int LOOKUPS_MAX = 1024;
     private static final long KEPT_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
     private static final long KEPT_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
@@ -51,14 +51,14 @@ public final class Lookups<K, V> {
 
     private final Function<K, Found<V>> source;
     private final LongSupplier nanoTime;
-    private final Map<K, Lookup> known = new HashMap<>(); // guarded by this, as is all mutable state
+    private final Map<K, Lookup> cache = new HashMap<>(); // guarded by this, as is all mutable state
     private final ArrayDeque<Lookup> waiting = new ArrayDeque<>();
     private int threads;
 
     private final class Lookup {
         final K key;
         final CompletableFuture<Found<V>> result = new CompletableFuture<>();
-        boolean over;
+        boolean done;
         long expiryNanos;
 
         Lookup(K key) {
@@ -66,7 +66,7 @@ public final class Lookups<K, V> {
         }
 
         boolean isExpired(long nowNanos) {
-            return over && nowNanos - expiryNanos >= 0;
+            return done && nowNanos - expiryNanos >= 0;
         }
     }
 
@@ -93,14 +93,14 @@ public final class Lookups<K, V> {
         Lookup lookup;
         synchronized (this) {
             long now = nanoTime.getAsLong();
-            lookup = known.get(key);
+            lookup = cache.get(key);
             if (lookup != null && !lookup.isExpired(now)) return lookup.result.copy();
-            known.values().removeIf(each -> each.isExpired(now));
-            if (known.size() >= QUESTIONS_MAX) {
+            cache.values().removeIf(each -> each.isExpired(now));
+            if (cache.size() >= LOOKUPS_MAX) {
                 return CompletableFuture.completedFuture(Found.none("lookup " + key + ": too many lookups"));
             }
             lookup = new Lookup(key);
-            known.put(key, lookup);
+            cache.put(key, lookup);
             waiting.add(lookup);
         }
         startWaiting();
@@ -128,7 +128,7 @@ public final class Lookups<K, V> {
         }
     }
 
-    /** The slower the name server, the longer its answer is kept. */
+    /** Runs a lookup. The longer it takes, the longer its result is cached, which spares a slow name server. */
     private void run(Lookup lookup) {
         long began = nanoTime.getAsLong();
         Found<V> found = source.apply(lookup.key);
@@ -143,8 +143,8 @@ public final class Lookups<K, V> {
 
     private void end(Lookup lookup, Found<V> found, long keptNanos) {
         synchronized (this) {
-            if (lookup.over) return;
-            lookup.over = true;
+            if (lookup.done) return;
+            lookup.done = true;
             lookup.expiryNanos = nanoTime.getAsLong() + keptNanos;
             threads--;
         }

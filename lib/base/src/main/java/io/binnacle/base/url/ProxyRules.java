@@ -24,7 +24,6 @@ public final class ProxyRules {
      * A forward proxy.
      *
      * @param host in brackets if it is an IPv6 address
-     * @param port its port
      * @param authorization the value of {@code Proxy-Authorization}, if the proxy has a user
      */
     public record Forwarder(String host, int port, @Nullable String authorization) {
@@ -39,7 +38,6 @@ public final class ProxyRules {
     private final String https;
     private final String exceptions;
 
-    /** Reads the three variables. */
     public ProxyRules(Map<String, String> environment) {
         http = variable(environment, "HTTP_PROXY");
         https = variable(environment, "HTTPS_PROXY");

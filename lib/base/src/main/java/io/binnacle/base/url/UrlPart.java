@@ -10,11 +10,9 @@ import io.binnacle.base.url.MemberUrl.Invalid;
 enum UrlPart {
     /** A user name or password. */
     USER("$&+,;=", "$&+,;=!'()*:%@"),
-    /** Host and port. */
     HOST("!$&'()*+,;=:[]<>\"", ""),
     /** The zone after the percent sign in an IPv6 address. */
     ZONE("!$&'()*+,;=:[]<>\"", ""),
-    /** A path. */
     PATH("$&+,/:;=@", "$&+,/:;=@!'()*[]%"),
     /** The fragment after the hash. */
     FRAGMENT("$&+,/:;=?@!()*", "$&+,/:;=?@!()*'[]%");

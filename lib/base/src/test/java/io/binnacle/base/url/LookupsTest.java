@@ -62,7 +62,7 @@ class LookupsTest {
     void threadsAndWaitingLookupsAreBounded() throws InterruptedException {
         Lookups<String, String> lookups = new Lookups<>(this::slowly, nanos::get);
         List<CompletableFuture<Found<String>>> results = new ArrayList<>();
-        for (int name = 0; name < Lookups.QUESTIONS_MAX; name++) results.add(lookups.find("n" + name));
+        for (int name = 0; name < Lookups.LOOKUPS_MAX; name++) results.add(lookups.find("n" + name));
         assertThat(lookups.find("more").join().failure()).isEqualTo("lookup more: too many lookups");
         begun.acquire(Lookups.THREADS_MAX);
         assertThat(asked).hasValue(Lookups.THREADS_MAX);

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of a cluster's backups.
  *
- * @param source who was asked
+ * @param source the backup processes that were asked
  * @param age how much time a restore would lose; null if that is unknown
  * @param problem empty if there is none
  */

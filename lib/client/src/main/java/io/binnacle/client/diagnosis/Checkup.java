@@ -10,23 +10,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A status, and what it takes to see trouble coming.
+ * A cluster's status, with the further measurements from which {@code binnacle doctor} predicts problems.
  *
  * @param earlier an earlier status of the same cluster, which gives rates; null if there is none
  * @param prefixes largest first; empty if they are unknown
- * @param backup null if nobody was asked
+ * @param backup null if backups were not checked
  */
 public record Checkup(
         ClusterStatus status,
         @Nullable ClusterStatus earlier,
         List<Space.Prefix> prefixes,
         @Nullable Backup backup) {
-    /** Fewer syncs than this say less than the mean of the member's whole life. */
+    /** With fewer recent syncs than this, the mean since the member started is the better estimate. */
     private static final int RECENT_SYNCS_MIN = 3;
 
     private static final double HOUR_MILLIS = 3_600_000;
 
-    /** Copies the list. */
     public Checkup {
         prefixes = List.copyOf(prefixes);
     }
@@ -56,7 +55,7 @@ public record Checkup(
         return (sample.quotaBytes() == 0 ? Long.MAX_VALUE : sample.quotaBytes()) - sample.chargedBytes();
     }
 
-    /** That of the {@link #fullest} member: its own measurement, or else the growth since the earlier status. */
+    /** How fast the {@link #fullest} member grows: by its own measurement, or else since the earlier status. */
     public Optional<Trend> trend() {
         MemberStatus member = fullest().orElse(null);
         Sample now = member == null ? null : member.sample();

@@ -24,13 +24,12 @@ public record ClusterStatus(
         List<Alarm> alarms,
         List<Certificate> certificates,
         List<Finding> gaps) {
-    /** What a busy cluster commits while its members are being asked. */
+    /** A lag up to this is ignored, since a busy cluster commits that much while its members are being asked. */
     private static final long CAUGHT_UP_ENTRIES_MAX = 1_000;
 
     /** An active alarm, such as {@code NOSPACE}. The member may have been removed since, or be 0. */
     public record Alarm(long memberId, String type) {}
 
-    /** Copies the lists. */
     public ClusterStatus {
         members = List.copyOf(members);
         alarms = List.copyOf(alarms);
@@ -38,7 +37,6 @@ public record ClusterStatus(
         gaps = List.copyOf(gaps);
     }
 
-    /** The number of members with a vote. */
     public int voters() {
         return (int) members.stream().filter(member -> !member.learner()).count();
     }
@@ -84,12 +82,11 @@ public record ClusterStatus(
                         && each.vitals().connectedPeers().contains(member.id()));
     }
 
-    /** The member with this id. */
     public Optional<MemberStatus> member(long id) {
         return members.stream().filter(member -> member.id() == id).findFirst();
     }
 
-    /** What a person calls the member with this id. */
+    /** The member's name, or its id in hex if the name is unknown. */
     public String label(long memberId) {
         return member(memberId).map(MemberStatus::label).orElse(Long.toHexString(memberId));
     }

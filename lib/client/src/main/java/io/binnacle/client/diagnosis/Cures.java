@@ -6,11 +6,11 @@ import io.binnacle.api.status.Space;
 import io.binnacle.client.diagnosis.MemberStatus.State;
 import java.util.List;
 
-/** The commands that several rules name. */
+/** The suggested commands that several rules share. */
 final class Cures {
     private Cures() {}
 
-    /** A learner that is given by name would count as its own successor. */
+    /** Identifies a learner by id, since {@code member replace NAME} would take it for the successor. */
     static String replace(MemberStatus member) {
         return "binnacle member replace "
                 + (member.learner() ? Long.toHexString(member.id()) : forShell(member.label()));

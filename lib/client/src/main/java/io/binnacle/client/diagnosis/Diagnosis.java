@@ -12,7 +12,7 @@ import java.util.Set;
 
 /** The rules that turn a {@link ClusterStatus} into findings. */
 final class Diagnosis {
-    /** A member whose own commits are this far ahead of it rejects writes. */
+    /** A member rejects writes once its applied index is this far behind its commit index. */
     private static final long LAG_ENTRIES_MAX = 5_000;
     /** As in the alert {@code EtcdQuotaLow}. */
     static final long QUOTA_PERCENT_FULL = 90;
@@ -34,8 +34,8 @@ final class Diagnosis {
         status.alarms().forEach(diagnosis::alarm);
         diagnosis.findings.addAll(status.gaps());
         status.members().forEach(diagnosis::state);
-        status.members().forEach(diagnosis::figures);
-        diagnosis.refusals();
+        status.members().forEach(diagnosis::lagAndQuota);
+        diagnosis.refusedPrefixes();
         status.certificates().forEach(diagnosis::certificate);
         return diagnosis.findings.stream().sorted(Finding.WORST_FIRST).toList();
     }
@@ -58,7 +58,7 @@ final class Diagnosis {
         return status.members().stream().anyMatch(member -> member.state() == state);
     }
 
-    /** A member that lost its data can found a second cluster with the ids of the first. */
+    /** Detects a split brain: a member that lost its data can start a second cluster with the ids of the first. */
     private void leaders() {
         List<String> leaders = status.members().stream()
                 .filter(member -> member.state() == State.HEALTHY
@@ -133,7 +133,7 @@ final class Diagnosis {
         findings.add(new Finding(Verdict.DEGRADED, "member", text, status.healthyVoters() > 0 ? cure : List.of()));
     }
 
-    private void figures(MemberStatus member) {
+    private void lagAndQuota(MemberStatus member) {
         long lag = status.lag(member).orElse(0);
         if (lag > LAG_ENTRIES_MAX) add(Verdict.DEGRADED, "lag", member.label() + " is " + lag + " entries behind");
         Sample sample = member.sample();
@@ -146,8 +146,8 @@ final class Diagnosis {
                 Cures.reclaim(status)));
     }
 
-    /** Members judge prefixes one by one, and no alarm shows their refusals. */
-    private void refusals() {
+    /** Reports the prefixes under which a member refuses new keys. No alarm shows these refusals. */
+    private void refusedPrefixes() {
         Set<String> named = new HashSet<>();
         for (MemberStatus member : status.members()) {
             if (member.sample() == null) continue;

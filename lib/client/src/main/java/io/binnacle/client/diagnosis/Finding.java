@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 /**
  * One thing that is wrong, or worth a note.
  *
- * @param verdict what it alone makes of the cluster; {@code HEALTHY} for a note
+ * @param verdict the cluster's health if this were the only finding; {@code HEALTHY} for a note
  * @param check the rule that found it, for programs
  * @param text what, where, and what to do; for people, so its words may change
  * @param cure shell commands, in which words in capitals are to be filled in; empty if no command helps
@@ -16,17 +16,14 @@ public record Finding(Verdict verdict, String check, String text, List<String> c
     static final Comparator<Finding> WORST_FIRST =
             Comparator.comparing(Finding::verdict).reversed();
 
-    /** Copies the list. */
     public Finding {
         cure = List.copyOf(cure);
     }
 
-    /** Takes the commands one by one. */
     public Finding(Verdict verdict, String check, String text, String... cure) {
         this(verdict, check, text, List.of(cure));
     }
 
-    /** A copy with each command of its cure rewritten. */
     public Finding withCure(UnaryOperator<String> rewrite) {
         return new Finding(verdict, check, text, cure.stream().map(rewrite).toList());
     }

@@ -24,7 +24,6 @@ public record MemberStatus(
         @Nullable Sample sample,
         @Nullable Vitals vitals) {
 
-    /** Copies the list. */
     public MemberStatus {
         peerUrls = List.copyOf(peerUrls);
     }

@@ -16,9 +16,9 @@ import java.util.TreeSet;
 /** The rules that a {@link Checkup} adds to those of its status: what is about to go wrong, and why. */
 final class Prognosis {
     private static final Verdict NOTE = Verdict.HEALTHY;
-    /** What etcd's manual asks of a disk. */
+    /** The sync latency that etcd's manual recommends staying under. */
     private static final double SYNC_SECONDS_GOOD = 0.01;
-    /** A heartbeat, by default. */
+    /** A sync that takes the default heartbeat interval degrades the cluster. */
     private static final double SYNC_SECONDS_BAD = 0.1;
     /** How many times faster another disk must be for the leadership to move there. */
     private static final int FASTER = 3;
@@ -50,7 +50,7 @@ final class Prognosis {
             prognosis.learner(member);
             checkup.syncSeconds(member).ifPresent(seconds -> prognosis.disk(member, seconds));
             if (member.vitals() != null) prognosis.vitals(member, member.vitals());
-            if (member.sample() != null) prognosis.waste(member, member.sample());
+            if (member.sample() != null) prognosis.fragmentation(member, member.sample());
         }
         prognosis.versions();
         if (checkup.backup() != null) prognosis.backup(checkup.backup());
@@ -74,7 +74,7 @@ final class Prognosis {
     private void learner(MemberStatus member) {
         if (!member.learner() || member.state() != State.HEALTHY || !status.isCaughtUp(member)) return;
         add(
-                status.voters() == 2 ? DEGRADED : NOTE, // as the third voter, it would let one fail
+                status.voters() == 2 ? DEGRADED : NOTE, // with a third voter, the cluster would tolerate a failure
                 "learner",
                 member.label() + " has caught up, but is a learner. Promote it, unless it is meant to stay one",
                 "etcdctl member promote " + Long.toHexString(member.id()));
@@ -91,7 +91,7 @@ final class Prognosis {
                 Cures.reclaim(status)));
     }
 
-    /** Says what fills a quota that is half used. */
+    /** Once half of the quota is used, reports whether one prefix or the history takes most of it. */
     private void contents(Sample fullest) {
         boolean tight = fullest.quotaPercent() >= 50;
         Verdict verdict = fullest.quotaPercent() >= Diagnosis.QUOTA_PERCENT_FULL ? DEGRADED : NOTE;
@@ -117,7 +117,7 @@ final class Prognosis {
                 Cures.reclaim(status)));
     }
 
-    private void waste(MemberStatus member, Sample sample) {
+    private void fragmentation(MemberStatus member, Sample sample) {
         long freeBytes = sample.fileBytes() - sample.inUseBytes();
         long worthBytes =
                 sample.quotaBytes() == 0 ? WASTE_BYTES_MIN : Math.min(WASTE_BYTES_MIN, sample.quotaBytes() / 4);

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
  * What a member says about itself.
  *
  * @param version the version of etcd that it is, or stands in for
- * @param hasLeader whether it knows a leader
  * @param leader that leader's id; 0 if there is none, or the member did not say which
  * @param fileBytes the size of the database file
  * @param inUseBytes the part of it that holds data
@@ -54,7 +53,6 @@ public record Sample(
                 null);
     }
 
-    /** A copy with this status of its autopilot. */
     public Sample with(@Nullable AutopilotStatus other) {
         return new Sample(
                 server,

@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
  * How fast a member's quota is being used up.
  *
  * @param bytesPerHour negative if space is being freed
- * @param measured over how long
+ * @param measured the period over which the rate was measured
  * @param untilFull null if there is no quota, or the measurement is too short to tell
  */
 public record Trend(
         long bytesPerHour, Duration measured, @Nullable Duration untilFull) {
-    /** A forecast reaches this many times as far as its measurement, so that a burst is no trend. */
+    /** A forecast may span at most this multiple of the measured period, so that a burst is not taken for a trend. */
     private static final int REACH = 1000;
 
     private static final double HOUR_SECONDS = 3600;

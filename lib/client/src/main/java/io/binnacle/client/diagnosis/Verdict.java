@@ -13,7 +13,7 @@ public enum Verdict {
     /** It refuses writes, or may lose them. */
     CRITICAL;
 
-    /** That of the first of findings that stand worst first. */
+    /** The worst value among findings that are sorted worst first. */
     static Verdict of(List<Finding> findings) {
         return findings.isEmpty() ? HEALTHY : findings.getFirst().verdict();
     }

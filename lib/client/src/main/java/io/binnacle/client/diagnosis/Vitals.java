@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What only a member's metrics tell.
+ * The facts about a member that come from its metrics, since the status call lacks them.
  *
  * @param time when they were read, by the observer's clock
  * @param damagedCopyBytes the size of the old database that a repair has kept; 0 for none
@@ -27,7 +27,7 @@ public record Vitals(
         Set<Long> connectedPeers,
         List<String> staleAuthorities) {
 
-    /** Whether it takes no gRPC for now. */
+    /** Whether the member currently turns gRPC clients away. */
     public boolean shedsClients() {
         return diskStalled || damaged;
     }
@@ -35,7 +35,6 @@ public record Vitals(
     /** How often something was done, and how long it took in all. */
     public record Timing(long count, double seconds) {}
 
-    /** Copies the collections. */
     public Vitals {
         connectedPeers = Set.copyOf(connectedPeers);
         staleAuthorities = List.copyOf(staleAuthorities);

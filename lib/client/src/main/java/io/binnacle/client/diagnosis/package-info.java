@@ -1,8 +1,9 @@
 /**
- * What is known about a cluster at one moment, and what follows from it.
+ * The observed state of a cluster, and the rules that derive problems and their remedies from it.
  *
- * <p>Entry point: {@link io.binnacle.client.diagnosis.ClusterStatus}. Everything here is an immutable value or a pure
- * function, so that a tool and a member judge alike. This package must not gather, print or read a clock.
+ * <p>Entry points: {@link io.binnacle.client.diagnosis.ClusterStatus} and {@link io.binnacle.client.diagnosis.Checkup},
+ * which {@code client.status} fills. Everything here is an immutable value or a pure function. The package must not do
+ * I/O or read a clock.
  */
 @NullMarked
 package io.binnacle.client.diagnosis;

@@ -6,7 +6,6 @@ public final class LookupFailure extends Exception {
 
     private final String message;
 
-    /** Creates a failure with the given message. */
     public LookupFailure(String message) {
         super(message);
         this.message = message;

@@ -1,6 +1,6 @@
 package io.binnacle.client.dns;
 
-import io.binnacle.client.dns.Answer.Garbled;
+import io.binnacle.client.dns.DnsResponse.Garbled;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -19,9 +19,9 @@ final class NameServers {
      * The result of looking up one name.
      *
      * @param answer null unless records were found
-     * @param trouble otherwise the end of the error message, which follows the name
+     * @param trouble if none were found, the part of the error message that follows the name
      */
-    record Outcome(@Nullable Answer answer, String trouble) {}
+    record Outcome(@Nullable DnsResponse answer, String trouble) {}
 
     NameServers(ResolverSettings settings, RandomGenerator random) {
         this.settings = settings;
@@ -35,13 +35,13 @@ final class NameServers {
         String trouble = ": i/o timeout";
         for (int at = 0; at < settings.attempts() * servers.size() && System.nanoTime() - endNanos < 0; at++) {
             InetSocketAddress server = servers.get(Math.floorMod(first + at, servers.size()));
-            String said = " on " + Exchange.address(server.getAddress(), server.getPort()) + ": ";
+            String said = " on " + DnsExchange.address(server.getAddress(), server.getPort()) + ": ";
             try {
-                byte[] message = new Exchange(server, settings.timeoutMillis())
-                        .ask(new Question(random.nextInt(IDS), name, type), settings.streamOnly());
-                Answer answer = Answer.of(message);
-                boolean empty = (type == Question.SRV ? answer.records() : answer.names()).isEmpty();
-                if (answer.code() == Answer.NO_SUCH_NAME || (answer.code() == 0 && empty && !answer.lame())) {
+                byte[] message = new DnsExchange(server, settings.timeoutMillis())
+                        .ask(new DnsQuery(random.nextInt(IDS), name, type), settings.streamOnly());
+                DnsResponse answer = DnsResponse.of(message);
+                boolean empty = (type == DnsQuery.SRV ? answer.records() : answer.names()).isEmpty();
+                if (answer.code() == DnsResponse.NO_SUCH_NAME || (answer.code() == 0 && empty && !answer.lame())) {
                     return new Outcome(null, said + "no such host"); // other servers would say the same
                 }
                 if (answer.code() == 0 && !answer.lame()) return new Outcome(answer, "");

@@ -37,7 +37,6 @@ public record ResolverSettings(
     private static final int SECONDS_MAX = 30;
     private static final int ATTEMPTS_MAX = 5;
 
-    /** This machine's settings. */
     public static ResolverSettings ofSystem() {
         return of(lines("/etc/resolv.conf"), String.join("", lines("/proc/sys/kernel/hostname")));
     }

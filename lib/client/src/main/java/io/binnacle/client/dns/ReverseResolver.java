@@ -49,8 +49,8 @@ public final class ReverseResolver {
         List<String> listed = listed(address);
         if (!serversFirst && !listed.isEmpty()) return Found.of(listed);
         String name = pointerName(address);
-        NameServers.Outcome outcome = servers.ask(name, Question.PTR, System.nanoTime() + LOOKUP_NANOS_MAX);
-        Answer answer = outcome.answer();
+        NameServers.Outcome outcome = servers.ask(name, DnsQuery.PTR, System.nanoTime() + LOOKUP_NANOS_MAX);
+        DnsResponse answer = outcome.answer();
         if (answer == null) {
             return listed.isEmpty() ? Found.none("lookup " + name + outcome.trouble()) : Found.of(listed);
         }

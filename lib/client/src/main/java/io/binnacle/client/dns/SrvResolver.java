@@ -40,8 +40,8 @@ public final class SrvResolver implements SrvRecords {
         String failure = "lookup " + name + ": no such host";
         long end = System.nanoTime() + LOOKUP_NANOS_MAX;
         for (String candidate : DomainName.isValid(name) ? settings.candidates(name) : List.<String>of()) {
-            NameServers.Outcome outcome = servers.ask(candidate, Question.SRV, end);
-            Answer answer = outcome.answer();
+            NameServers.Outcome outcome = servers.ask(candidate, DnsQuery.SRV, end);
+            DnsResponse answer = outcome.answer();
             if (answer != null) {
                 if (answer.records().stream().allMatch(record -> DomainName.isValid(record.target()))) {
                     return ordered(answer.records());

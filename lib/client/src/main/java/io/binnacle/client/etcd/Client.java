@@ -139,7 +139,6 @@ public final class Client implements AutoCloseable {
         return token;
     }
 
-    /** The number of endpoints. */
     public int endpoints() {
         return config.endpoints().size();
     }

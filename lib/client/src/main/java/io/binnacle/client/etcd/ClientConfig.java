@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  * Connection settings for a cluster.
  *
  * @param endpoints in the order given
- * @param tls certificates and verification settings
- * @param credentials the caller's credentials
  * @param dialNanos the login timeout
  * @param keepaliveNanos idle time before a connection is probed
  * @param keepaliveTimeoutNanos how long a probe may go unanswered

@@ -5,7 +5,6 @@ package io.binnacle.client.etcd;
  *
  * @param token a JWT; takes precedence over the other fields
  * @param name the user name; empty for anonymous
- * @param password the user's password
  */
 public record Credentials(String token, String name, String password) {
     public static final Credentials NOBODY = new Credentials("", "", "");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.Seed;
-import io.binnacle.client.dns.Answer.Garbled;
+import io.binnacle.client.dns.DnsResponse.Garbled;
 import io.binnacle.client.dns.FakeNameServer.Asked;
 import java.util.Arrays;
 import java.util.SplittableRandom;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Any name server response is either parsed or rejected as malformed. */
 class AnswerTest {
     private static final long SEED = Seed.value();
-    private static final Question QUESTION = new Question(4_711, "_etcd-client._tcp.example.test.", Question.SRV);
+    private static final DnsQuery QUESTION = new DnsQuery(4_711, "_etcd-client._tcp.example.test.", DnsQuery.SRV);
     private static final Asked ASKED = new Asked(QUESTION.name(), false, QUESTION.encoded());
 
     @Test
@@ -30,9 +30,9 @@ class AnswerTest {
                 message[at] = (byte) (random.nextBoolean() ? 0xc0 + random.nextInt(2) : random.nextInt(256));
             }
             message = Arrays.copyOf(message, random.nextInt(8) == 0 ? random.nextInt(message.length) : message.length);
-            var unused = Answer.answers(message, QUESTION);
+            var unused = DnsResponse.answers(message, QUESTION);
             try {
-                Answer answer = Answer.of(message);
+                DnsResponse answer = DnsResponse.of(message);
                 assertThat(answer.records().size()).isLessThanOrEqualTo(message.length / 17);
                 read++;
             } catch (Garbled failed) {
@@ -51,7 +51,7 @@ class AnswerTest {
         message[name] = (byte) 0xc0;
         message[name + 1] = (byte) name;
 
-        assertThatThrownBy(() -> Answer.of(message))
+        assertThatThrownBy(() -> DnsResponse.of(message))
                 .isInstanceOf(Garbled.class)
                 .hasMessage("compression pointer loop in a name");
     }
@@ -60,6 +60,6 @@ class AnswerTest {
     void aNameThatIsLongerThanNamesAreIsRefused() {
         byte[] message = ASKED.records(new SrvRecord(1, 2, 3, "abcdefg.".repeat(33)));
 
-        assertThatThrownBy(() -> Answer.of(message)).isInstanceOf(Garbled.class);
+        assertThatThrownBy(() -> DnsResponse.of(message)).isInstanceOf(Garbled.class);
     }
 }

@@ -90,7 +90,6 @@ final class FakeNameServer implements AutoCloseable {
             return bytes(answer(ANSWER | code, 0));
         }
 
-        /** A truncated response. */
         byte[] truncated() {
             return bytes(answer(ANSWER | TRUNCATED, 0));
         }

@@ -33,7 +33,6 @@ public record DiskOperation(long number, Kind kind, Path path, long position, lo
         SYNC_DIRECTORY,
         /** A rename; the path is the old name. */
         RENAME,
-        /** A removal. */
         DELETE;
 
         /** Whether the operation changes the disk or makes a change durable: the points at which a crash matters. */

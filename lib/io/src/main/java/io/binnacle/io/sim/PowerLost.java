@@ -8,7 +8,6 @@ import java.io.IOException;
 public final class PowerLost extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** Creates the exception for the interrupted operation or activity. */
     public PowerLost(String operation) {
         super(operation + ": power lost");
     }

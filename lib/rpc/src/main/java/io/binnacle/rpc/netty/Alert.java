@@ -6,7 +6,6 @@ import io.netty.channel.ChannelHandlerContext;
 
 /** Fatal TLS alerts, sent in plaintext before keys are established (RFC 8446 §6). */
 enum Alert {
-    /** An internal server error. */
     INTERNAL_ERROR(80),
     /** The server supports none of the client's protocols. */
     NO_APPLICATION_PROTOCOL(120);

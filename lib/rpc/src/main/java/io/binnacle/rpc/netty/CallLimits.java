@@ -50,12 +50,10 @@ final class CallLimits {
 
         private final AtomicInteger state = new AtomicInteger(); // tasks in progress
 
-        /** Records the start of a task. */
         void begin() {
             if (state.getAndIncrement() == OVER) orphans.incrementAndGet();
         }
 
-        /** Records the end of a task. */
         void end() {
             if (state.decrementAndGet() == OVER) orphans.decrementAndGet();
         }

@@ -3,9 +3,9 @@ package io.binnacle.rpc.netty;
 import io.binnacle.base.Allowance;
 
 /**
- * The heap that one connection's open streams take. A few streams are free, so that a client with many of them cannot
- * shut out the others. Beyond that, room is drawn from the shared allowance by doubling, so that most calls touch no
- * shared state. Owned by the connection's loop.
+ * Accounts for the heap that one connection's open streams take. The first few streams are not charged, so that a
+ * client with many cannot shut out the others. Beyond that, the connection doubles its reservation from the shared
+ * allowance as needed, so that most calls touch no shared state. Owned by the connection's loop.
  */
 final class CallMemory {
 
@@ -26,7 +26,7 @@ final class CallMemory {
     boolean tryTake(int bytes) {
         while (usedBytes + bytes > roomBytes) {
             if (!shared.tryTake(2 * roomBytes)) { // as much again must be left for other connections
-                give(0); // what the earlier rounds drew
+                give(0); // returns what the earlier iterations reserved
                 return false;
             }
             shared.give(roomBytes);

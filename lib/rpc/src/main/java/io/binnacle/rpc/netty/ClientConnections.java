@@ -52,7 +52,7 @@ final class ClientConnections {
     private final NettyHttpClient.@Nullable Encryption encryption;
     private final @Nullable SocketAddress from;
     private final Lookups<String, InetAddress> lookups;
-    private final CallTurns turns;
+    private final CallLimiter turns;
     private final Map<HttpTarget, ArrayDeque<ClientConnection>> idle = new HashMap<>();
 
     ClientConnections(
@@ -67,7 +67,7 @@ final class ClientConnections {
         this.lookups = lookups;
         this.encryption = encryption;
         this.from = from;
-        this.turns = new CallTurns(loop, callsMax);
+        this.turns = new CallLimiter(loop, callsMax);
     }
 
     NettyLoop loop() {

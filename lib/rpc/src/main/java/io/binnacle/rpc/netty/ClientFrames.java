@@ -19,8 +19,8 @@ final class ClientFrames extends DefaultHttp2FrameReader {
 
     private final Outflow outflow;
     private int aheadBytes; // from the reader's place in the input to the first frame not yet counted
-    private long blockBytes; // of the latest block, without its last frame
-    private boolean blockEnds; // that last frame has begun
+    private long blockBytes; // the size of the latest header block, without its END_HEADERS frame
+    private boolean blockEnds; // whether the END_HEADERS frame has begun to arrive
     private long countedBytes;
     private boolean refused;
 
@@ -36,7 +36,7 @@ final class ClientFrames extends DefaultHttp2FrameReader {
             return;
         }
         int at = input.readerIndex() + aheadBytes;
-        while (at <= input.writerIndex() - Http2CodecUtil.FRAME_HEADER_LENGTH) at += see(input, at);
+        while (at <= input.writerIndex() - Http2CodecUtil.FRAME_HEADER_LENGTH) at += scanFrame(input, at);
         try {
             super.readFrame(ctx, input, listener);
         } finally {
@@ -49,8 +49,8 @@ final class ClientFrames extends DefaultHttp2FrameReader {
         }
     }
 
-    /** Returns the length of the frame that starts here. */
-    private int see(ByteBuf input, int at) {
+    /** Counts the frame at this offset if it belongs to a header block, and returns its length. */
+    private int scanFrame(ByteBuf input, int at) {
         int lengthAndType = input.getInt(at);
         int length = lengthAndType >>> 8;
         byte type = (byte) lengthAndType;

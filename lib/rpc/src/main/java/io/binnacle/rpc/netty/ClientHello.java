@@ -30,7 +30,6 @@ record ClientHello(
     private static final int TLS10 = 0x301;
     private static final int TLS12 = 0x303;
 
-    /** Copies the lists. */
     ClientHello {
         versions = List.copyOf(versions);
         suites = List.copyOf(suites);

@@ -146,7 +146,7 @@ final class Connections {
         WriteGate writes = new WriteGate(loop.outflow());
         pipeline.addLast(writes);
         pipeline.addLast(gate);
-        pipeline.addLast(new ProtocolSniffer(timer, new Undecoded(writes), () -> shedding, (ctx, protocol) -> {
+        pipeline.addLast(new ProtocolSniffer(timer, new PartialInput(writes), () -> shedding, (ctx, protocol) -> {
             switch (protocol) {
                 case HTTP2 -> http2(ctx, loop, writes);
                 case HTTP1 -> http1(ctx, loop, writes, gate, timer);
@@ -178,7 +178,7 @@ final class Connections {
             return;
         }
         HttpCodec codec = new HttpCodec(
-                new RequestDecoder(config.headerBytesMax(), READ_BYTES_MAX, timer, new Undecoded(writes)));
+                new RequestDecoder(config.headerBytesMax(), READ_BYTES_MAX, timer, new PartialInput(writes)));
         ctx.pipeline().addLast(codec);
         ctx.pipeline()
                 .addLast(new HttpConnection(

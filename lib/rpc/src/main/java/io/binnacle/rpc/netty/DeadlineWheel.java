@@ -42,12 +42,10 @@ final class DeadlineWheel {
         abstract void expired();
     }
 
-    /** Whether the wheel has no entries. */
     boolean isEmpty() {
         return waiting == 0;
     }
 
-    /** Puts an entry on the wheel. */
     void add(Deadline deadline, long nowNanos, long atNanos) {
         Check.that(deadline.atTick < 0, "deadline set twice");
         if (waiting == 0) tick = Math.max(tick, ticks(nowNanos)); // the wheel does not advance while empty
@@ -60,7 +58,6 @@ final class DeadlineWheel {
         waiting++;
     }
 
-    /** Removes an entry if present. */
     void remove(Deadline deadline) {
         if (deadline.atTick < 0) return;
         Deadline next = deadline.next;

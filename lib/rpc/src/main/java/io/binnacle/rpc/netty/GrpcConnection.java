@@ -48,7 +48,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
     private final CallLimits limits;
     private final CallMemory memory;
     private final WriteGate gate;
-    private final Undecoded undecoded;
+    private final PartialInput undecoded;
     private @Nullable ChannelHandlerContext context;
     private boolean reading;
     private boolean flushAsked;
@@ -76,7 +76,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         this.limits = codec.limits();
         this.memory = codec.memory();
         this.gate = gate;
-        this.undecoded = new Undecoded(gate);
+        this.undecoded = new PartialInput(gate);
         this.lastReadNanos = loop.nanoTime();
         codec.decoder().frameListener(new GrpcFrames(this));
         connection().addListener(new Http2ConnectionAdapter() {

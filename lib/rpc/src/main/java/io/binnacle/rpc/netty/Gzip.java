@@ -26,7 +26,6 @@ final class Gzip {
         }
     }
 
-    /** Compresses a message. */
     static Bytes compress(Bytes plain) {
         ByteArrayOutputStream out = new ByteArrayOutputStream(64 + plain.length() / 2);
         try (GZIPOutputStream gzip = new GZIPOutputStream(out)) {

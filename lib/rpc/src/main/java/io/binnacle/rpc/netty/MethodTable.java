@@ -33,7 +33,6 @@ final class MethodTable {
         }
     }
 
-    /** Whether the table has no methods. */
     boolean isEmpty() {
         return byPath.isEmpty();
     }

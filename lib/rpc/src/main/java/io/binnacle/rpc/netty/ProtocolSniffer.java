@@ -33,7 +33,7 @@ final class ProtocolSniffer extends ByteToMessageDecoder {
     }
 
     private final HeadTimer timer;
-    private final Undecoded undecoded;
+    private final PartialInput undecoded;
     private final BooleanSupplier shedding;
     private final BiConsumer<ChannelHandlerContext, Protocol> chosen;
     private boolean awaitsRequest;
@@ -43,7 +43,7 @@ final class ProtocolSniffer extends ByteToMessageDecoder {
     /** Starts the timer. For HTTP/1 it keeps running until the first request head is complete. */
     ProtocolSniffer(
             HeadTimer timer,
-            Undecoded undecoded,
+            PartialInput undecoded,
             BooleanSupplier shedding,
             BiConsumer<ChannelHandlerContext, Protocol> chosen) {
         this.timer = timer;

@@ -31,7 +31,7 @@ final class RequestDecoder extends HttpRequestDecoder {
 
     private final int headerBytesMax;
     private final HeadTimer timer;
-    private final Undecoded undecoded;
+    private final PartialInput undecoded;
     private int lines; // of the current head, so far
     private long headBytesMax; // the heap for the largest head so far; Netty never shrinks its line buffer
     private long framingBytes; // consumed since the last part of the body; trailers are parsed as they arrive
@@ -42,7 +42,7 @@ final class RequestDecoder extends HttpRequestDecoder {
     private int requestLineBytes; // 0 until the request line is complete
     private boolean bare; // some line ends with a bare LF
 
-    RequestDecoder(int headerBytesMax, int chunkBytesMax, HeadTimer timer, Undecoded undecoded) {
+    RequestDecoder(int headerBytesMax, int chunkBytesMax, HeadTimer timer, PartialInput undecoded) {
         super(new HttpDecoderConfig()
                 .setMaxInitialLineLength(LINE_BYTES_MAX)
                 .setMaxHeaderSize(headerBytesMax)

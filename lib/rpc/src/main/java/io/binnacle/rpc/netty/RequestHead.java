@@ -29,7 +29,6 @@ final class RequestHead {
     enum Encoding {
         /** None, or identity. */
         PLAIN,
-        /** gzip, which is then used for the response too. */
         GZIP,
         /** An unsupported encoding. */
         UNKNOWN

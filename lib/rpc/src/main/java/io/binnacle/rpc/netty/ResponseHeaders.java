@@ -6,6 +6,7 @@ import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.ReadOnlyHttp2Headers;
 import io.netty.util.AsciiString;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /** Builds response header blocks. The common ones are created once and shared. */
@@ -18,6 +19,7 @@ final class ResponseHeaders {
     private static final AsciiString GRPC_MESSAGE = AsciiString.cached("grpc-message");
     private static final AsciiString GZIP = AsciiString.cached("gzip");
     private static final AsciiString HTTP_OK = AsciiString.cached("200");
+    private static final String HEX = "0123456789ABCDEF";
     private static final AsciiString[] CODES = new AsciiString[17];
 
     static {
@@ -61,12 +63,38 @@ final class ResponseHeaders {
 
     private static void addStatus(Http2Headers headers, Status status) {
         headers.add(GRPC_STATUS, CODES[status.code().number()]);
-        if (!status.message().isEmpty()) headers.add(GRPC_MESSAGE, StatusText.encode(status.message()));
+        if (!status.message().isEmpty()) headers.add(GRPC_MESSAGE, percentEncoded(status.message()));
     }
 
     private static void addAll(Http2Headers headers, Metadata metadata) {
         for (int at = 0; at < metadata.size(); at++) {
             headers.add(AsciiString.of(metadata.name(at).toLowerCase(Locale.ROOT)), AsciiString.of(metadata.value(at)));
         }
+    }
+
+    /** Encodes {@code grpc-message}: every UTF-8 byte is escaped, except printable ASCII other than {@code %}. */
+    private static AsciiString percentEncoded(String message) {
+        for (int at = 0; at < message.length(); at++) {
+            if (!plain(message.charAt(at))) return escape(message);
+        }
+        return AsciiString.of(message);
+    }
+
+    private static boolean plain(int c) {
+        return c >= 0x20 && c <= 0x7e && c != '%';
+    }
+
+    private static AsciiString escape(String message) {
+        byte[] utf8 = message.getBytes(StandardCharsets.UTF_8);
+        StringBuilder escaped = new StringBuilder(utf8.length + 16);
+        for (byte b : utf8) {
+            int c = b & 0xff;
+            if (plain(c)) {
+                escaped.append((char) c);
+            } else {
+                escaped.append('%').append(HEX.charAt(c >> 4)).append(HEX.charAt(c & 15));
+            }
+        }
+        return AsciiString.of(escaped);
     }
 }

@@ -45,10 +45,8 @@ public record RpcConfig(
     /** The frame size announced and used; the smallest that HTTP/2 allows. */
     static final int FRAME_BYTES_MAX = 16384;
 
-    /** The value that means unlimited streams. */
     static final long STREAMS_UNLIMITED = 0xffffffffL;
 
-    /** Checks the ranges. */
     public RpcConfig {
         Check.that(receiveBytesMax > 0, "receiveBytesMax must be positive");
         Check.that(maxConcurrentStreams >= 0 && maxConcurrentStreams <= STREAMS_UNLIMITED, "streams out of range");
@@ -77,7 +75,6 @@ public record RpcConfig(
                 64 * 1024);
     }
 
-    /** Returns a copy with the given message size limit. */
     public RpcConfig withReceiveBytesMax(int bytes) {
         return new RpcConfig(
                 bytes,
@@ -92,7 +89,6 @@ public record RpcConfig(
                 queueBytesLow);
     }
 
-    /** Returns a copy with the given stream limit. */
     public RpcConfig withMaxConcurrentStreams(long streams) {
         return new RpcConfig(
                 receiveBytesMax,
@@ -107,7 +103,6 @@ public record RpcConfig(
                 queueBytesLow);
     }
 
-    /** Returns a copy with the given header size limit. */
     public RpcConfig withHeaderBytesMax(int bytes) {
         return new RpcConfig(
                 receiveBytesMax,

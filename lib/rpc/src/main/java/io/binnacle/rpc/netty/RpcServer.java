@@ -50,7 +50,6 @@ public final class RpcServer implements AutoCloseable {
         void encrypt(ChannelPipeline pipeline);
     }
 
-    /** Returns a builder for a server on these loops. */
     public static Builder builder(RpcLoops loops) {
         return new Builder(loops);
     }
@@ -70,7 +69,6 @@ public final class RpcServer implements AutoCloseable {
             this.loops = loops;
         }
 
-        /** Registers gRPC methods. */
         public Builder methods(List<RpcMethod> offered) {
             methods.addAll(offered);
             return this;
@@ -94,7 +92,6 @@ public final class RpcServer implements AutoCloseable {
             return this;
         }
 
-        /** Reports to this observer. */
         public Builder observer(RpcObserver hears) {
             observer = hears;
             return this;
@@ -203,7 +200,6 @@ public final class RpcServer implements AutoCloseable {
         connections.serve();
     }
 
-    /** The number of open connections. */
     public int connectionCount() {
         return connections.count();
     }

@@ -19,7 +19,6 @@ interface ServedStream {
     /** The value of {@link RequestHead#heapBytes} for this stream. */
     int heapBytes();
 
-    /** The stream has closed. */
     void streamClosed();
 
     /** Whether the server had time to respond: the response has started, or a second has passed. */

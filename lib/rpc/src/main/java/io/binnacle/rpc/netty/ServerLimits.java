@@ -12,7 +12,6 @@ import io.binnacle.base.Allowance;
  */
 public record ServerLimits(Allowance connections, boolean closesIdle, Allowance callBytes) {
 
-    /** No limits. */
     public static ServerLimits none() {
         return new ServerLimits(new Allowance(Long.MAX_VALUE), false, new Allowance(Long.MAX_VALUE));
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passes on only whole TLS records. Netty's TLS handler would keep the start of one in direct memory for as long as the
- * client stays silent; here it is {@link Undecoded}. Owned by the connection's loop.
+ * client stays silent; here it is {@link PartialInput}. Owned by the connection's loop.
  */
 final class WholeRecords extends ByteToMessageDecoder {
 
@@ -22,7 +22,7 @@ final class WholeRecords extends ByteToMessageDecoder {
     private static final int LENGTH_MAX = (1 << 14) + 2048;
 
     private final BooleanSupplier needed;
-    private @Nullable Undecoded undecoded;
+    private @Nullable PartialInput undecoded;
 
     /** Leaves the pipeline once it is no longer {@code needed}. */
     WholeRecords(BooleanSupplier needed) {
@@ -35,7 +35,7 @@ final class WholeRecords extends ByteToMessageDecoder {
         if (bytes > 0) out.add(in.readRetainedSlice(bytes));
     }
 
-    /** What is no record counts as whole, so that the TLS handler refuses it at once. */
+    /** The length of the complete records. Malformed input is included, so that the TLS handler rejects it at once. */
     private static int wholeBytes(ByteBuf in) {
         int end = in.readerIndex();
         while (end < in.writerIndex()) {
@@ -52,7 +52,7 @@ final class WholeRecords extends ByteToMessageDecoder {
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) throws Exception {
         if (undecoded == null && internalBuffer().isReadable()) {
-            undecoded = new Undecoded(Check.present(ctx.pipeline().get(WriteGate.class)));
+            undecoded = new PartialInput(Check.present(ctx.pipeline().get(WriteGate.class)));
         }
         if (undecoded != null) undecoded.settle(this, ctx, internalBuffer(), 0);
         super.channelReadComplete(ctx);

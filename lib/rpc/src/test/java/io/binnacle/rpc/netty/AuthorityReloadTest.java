@@ -164,9 +164,10 @@ class AuthorityReloadTest {
     }
 
     @Test
-    void aClientWithAnUncommonKeyIsServedAtItsFirstAttempt() throws Exception {
+    void aClientWithAnUncommonKeyIsServedAtItsSecondAttempt() throws Exception {
         SSLContext client = client(make("long", "secp521r1", old));
         try (RpcServer server = serve(P256)) {
+            assertThat(served(client, server, "TLSv1.3")).isFalse();
             assertThat(served(client, server, "TLSv1.3")).isTrue();
         }
     }

@@ -34,7 +34,7 @@ class UnfinishedInputTest {
         channel.pipeline()
                 .addLast(new ProtocolSniffer(
                         new HeadTimer(channel, Long.MAX_VALUE / 2),
-                        new Undecoded(gate),
+                        new PartialInput(gate),
                         () -> false,
                         (unused, which) -> chosen.add(which)));
         ByteBuf read = Unpooled.directBuffer(256 * 1024);

@@ -6,7 +6,7 @@ import static io.binnacle.base.text.Words.printable;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.api.etcdserverpb.MemberPromoteRequest;
 import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
-import io.binnacle.cli.status.Examination;
+import io.binnacle.cli.status.ClusterCommands;
 import io.binnacle.cli.status.PastedFlags;
 import io.binnacle.client.Code;
 import io.binnacle.client.diagnosis.ClusterStatus;
@@ -26,22 +26,28 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** {@code member replace}: looks, takes the step that {@link Replacement} names, and looks again. Not thread-safe. */
+/**
+ * {@code member replace}: polls the cluster and takes each step that {@link MemberReplacement} names. Not thread-safe.
+ */
 public final class ReplaceCommand {
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
-    /** Peers take 5 s to notice a dead member, and a cluster refuses changes for 5 s after a member has connected. */
-    private static final long OBSTACLE_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    /**
+     * How long a blocked step is retried. Peers take 5 s to notice a dead member, and a cluster refuses changes for 5 s
+     * after a member has connected.
+     */
+    private static final long BLOCKED_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
 
-    private static final Set<Code> FINAL = Set.of(Code.UNAUTHENTICATED, Code.PERMISSION_DENIED, Code.INVALID_ARGUMENT);
+    private static final Set<Code> NOT_RETRIED =
+            Set.of(Code.UNAUTHENTICATED, Code.PERMISSION_DENIED, Code.INVALID_ARGUMENT);
 
     private final Invocation call;
     private final Surveyor surveyor;
-    private final Replacement replacement;
+    private final MemberReplacement replacement;
     private final long beganNanos = System.nanoTime();
-    private long unhinderedNanos = beganNanos;
-    private String said = "";
+    private long lastUnblockedNanos = beganNanos;
+    private String lastPrinted = "";
 
-    private ReplaceCommand(Invocation call, Surveyor surveyor, Replacement replacement) {
+    private ReplaceCommand(Invocation call, Surveyor surveyor, MemberReplacement replacement) {
         this.call = call;
         this.surveyor = surveyor;
         this.replacement = replacement;
@@ -59,7 +65,7 @@ public final class ReplaceCommand {
                     Exits with 0 once the member is healthy, and with 1 otherwise.\
                     """)
                 .flags(
-                        Flag.of(FlagType.STRING, "peer-urls", "", "the successor's peer URLs, if they are new"),
+                        Flag.string("peer-urls", "the successor's peer URLs, if they are new"),
                         Flag.bool("learner", "leave the successor a learner"),
                         Flag.of(FlagType.DURATION, "wait", "30m", "how long to wait for the successor"))
                 .exactly(1)
@@ -71,13 +77,13 @@ public final class ReplaceCommand {
         if (word.isEmpty()) throw CommandFailure.of(1, "the member's name is empty");
         String given = call.flags().string("peer-urls");
         List<String> urls = given.isEmpty() ? List.of() : UrlCheck.list(given);
-        Surveyor surveyor = Examination.surveyor(call);
+        Surveyor surveyor = ClusterCommands.surveyor(call);
         ClusterStatus status = surveyor.status();
-        Replacement replacement =
-                Replacement.of(status, word, urls, call.flags().bool("learner"));
+        MemberReplacement replacement =
+                MemberReplacement.of(status, word, urls, call.flags().bool("learner"));
         ReplaceCommand command = new ReplaceCommand(call, surveyor, replacement);
-        while (!command.advance(status)) { // bounded by --wait and OBSTACLE_NANOS_MAX
-            Thread.sleep(BETWEEN_LOOKS);
+        while (!command.advance(status)) { // bounded by --wait and BLOCKED_NANOS_MAX
+            Thread.sleep(POLL_INTERVAL);
             status = surveyor.status();
         }
     }
@@ -94,12 +100,14 @@ public final class ReplaceCommand {
                         "    --initial-cluster=" + forShell(initialCluster),
                         "    --initial-cluster-state=existing");
             case Step.Await(String what) -> await("Waiting for " + what + ".");
-            case Step.Blocked(String reason) -> hindered(reason);
+            case Step.Blocked(String reason) -> failIfBlockedTooLong(reason);
             case Step.Refused(String reason) -> throw CommandFailure.of(1, printable(reason));
             case Step.Done(MemberStatus successor) -> {
                 String healthy = successor.label() + " is a healthy " + (successor.learner() ? "learner" : "voter");
                 say(healthy
-                        + (said.isEmpty() ? ", so nothing was done. To replace it all the same, stop it first." : "."));
+                        + (lastPrinted.isEmpty()
+                                ? ", so nothing was done. To replace it all the same, stop it first."
+                                : "."));
                 return true;
             }
         }
@@ -117,7 +125,7 @@ public final class ReplaceCommand {
             switch (change) {
                 case Step.Remove(MemberStatus old) -> {
                     // The cluster is about to forget the URLs, so they are printed first.
-                    if (said.isEmpty()) say("If this is interrupted, go on with: " + resumption());
+                    if (lastPrinted.isEmpty()) say("If this is interrupted, go on with: " + resumption());
                     client.unary(
                             Rpc.memberRemove(),
                             MemberRemoveRequest.newBuilder().setID(old.id()).build(),
@@ -144,10 +152,11 @@ public final class ReplaceCommand {
                     say("Promoted " + learner.label() + ".");
                 }
             }
-            unhinderedNanos = System.nanoTime();
+            lastUnblockedNanos = System.nanoTime();
         } catch (RpcFailure failed) {
-            if (FINAL.contains(failed.code())) throw unfinished(failed.text());
-            hindered(failed.text() + advice(failed)); // it may have worked, or somebody else was first
+            if (NOT_RETRIED.contains(failed.code())) throw unfinished(failed.text());
+            failIfBlockedTooLong(
+                    failed.text() + advice(failed)); // the next status shows whether the change happened anyway
         }
     }
 
@@ -158,15 +167,15 @@ public final class ReplaceCommand {
 
     private void await(String... lines) throws CommandFailure {
         say(lines);
-        unhinderedNanos = System.nanoTime();
-        if (unhinderedNanos - beganNanos >= call.flags().nanos("wait")) {
+        lastUnblockedNanos = System.nanoTime();
+        if (lastUnblockedNanos - beganNanos >= call.flags().nanos("wait")) {
             throw unfinished(replacement.name() + " is not ready after --wait="
                     + call.flags().text("wait"));
         }
     }
 
-    private void hindered(String reason) throws CommandFailure {
-        if (System.nanoTime() - unhinderedNanos >= OBSTACLE_NANOS_MAX) throw unfinished(reason);
+    private void failIfBlockedTooLong(String reason) throws CommandFailure {
+        if (System.nanoTime() - lastUnblockedNanos >= BLOCKED_NANOS_MAX) throw unfinished(reason);
     }
 
     private CommandFailure unfinished(String reason) {
@@ -180,8 +189,8 @@ public final class ReplaceCommand {
     /** Prints lines, unless they were the last that it printed. */
     private void say(String... lines) {
         String text = String.join("\n", lines);
-        if (text.equals(said)) return;
-        said = text;
+        if (text.equals(lastPrinted)) return;
+        lastPrinted = text;
         for (String line : lines) call.out().line(printable(line));
         call.out().flush();
     }

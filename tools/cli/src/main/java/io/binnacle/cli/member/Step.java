@@ -2,7 +2,7 @@ package io.binnacle.cli.member;
 
 import io.binnacle.client.diagnosis.MemberStatus;
 
-/** What a {@link Replacement} needs next. */
+/** What a {@link MemberReplacement} needs next. */
 sealed interface Step {
     /** A step that goes through the log. */
     sealed interface Change extends Step {}

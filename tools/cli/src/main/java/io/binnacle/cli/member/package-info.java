@@ -3,7 +3,8 @@
  * cluster.
  *
  * <p>Entry point: {@link io.binnacle.cli.member.ReplaceCommand}. Owning thread: the one that runs the program.
- * {@code Replacement} decides, and must neither call nor wait. Nothing is stored: the member list is the only state.
+ * {@code MemberReplacement} decides, and must neither call nor wait. Nothing is stored: the member list is the only
+ * state.
  */
 @NullMarked
 package io.binnacle.cli.member;

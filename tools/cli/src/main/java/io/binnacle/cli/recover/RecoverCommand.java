@@ -7,7 +7,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.FileFault;
 import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.Json;
-import io.binnacle.cli.status.Examination;
+import io.binnacle.cli.status.ClusterCommands;
 import io.binnacle.client.status.Surveyor;
 import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
@@ -60,9 +60,8 @@ public final class RecoverCommand {
                     run it again.\
                     """)
                 .flags(
-                        Flag.of(FlagType.STRING, "data-dir", "", "the survivor's data directory")
-                                .offeringDirectories(),
-                        Flag.of(FlagType.STRING, "wal-dir", "", "its WAL directory, if not the default")
+                        Flag.string("data-dir", "the survivor's data directory").offeringDirectories(),
+                        Flag.string("wal-dir", "its WAL directory, if not the default")
                                 .offeringDirectories(),
                         Flag.of(
                                 FlagType.STRINGS,
@@ -70,7 +69,7 @@ public final class RecoverCommand {
                                 "",
                                 "where another survivor's log ends, as NAME=TERM/INDEX"),
                         Flag.of(FlagType.STRINGS, "lost", "", "the members that are lost for good"),
-                        Flag.of(FlagType.STRING, "peer-urls", "", "the survivor's peer URLs, if they are new"),
+                        Flag.string("peer-urls", "the survivor's peer URLs, if they are new"),
                         Flag.of(FlagType.INT, "bump-revision", "1000000000", "how far to raise the revision"),
                         Flag.bool("ignore-open-ports", "go on although something listens at another member's peer URL"))
                 .requires("data-dir")
@@ -95,7 +94,7 @@ public final class RecoverCommand {
                 call.out().line(dataDir + " holds a cluster of one, which needs no recovery. Start the member.");
                 return;
             }
-            judge(survivor);
+            checkPeers(survivor);
             report(recovery.run(survivor, peerUrls.isEmpty() ? survivor.self().peerUrls() : peerUrls, bump));
             for (Member other : survivor.others()) {
                 call.out()
@@ -113,7 +112,7 @@ public final class RecoverCommand {
         if (Files.notExists(database)) throw CommandFailure.of(1, database + " does not exist: check --data-dir");
         if (Files.notExists(wal)) throw CommandFailure.of(1, wal + " does not exist: check --wal-dir");
         new DataDirectory(dataDir).checkStopped();
-        checkNoVerdict(dataDir.resolve(DataLayout.MEMBER).resolve("guard.json"));
+        checkGuardFile(dataDir.resolve(DataLayout.MEMBER).resolve("guard.json"));
         try {
             return Survivor.read(dataDir, wal);
         } catch (IOException unusable) {
@@ -125,20 +124,20 @@ public final class RecoverCommand {
         }
     }
 
-    /** Alone in a new cluster, a member that knew its data to be wrong would never be corrected again. */
-    private static void checkNoVerdict(Path guard) throws CommandFailure, IOException {
+    /** Refuses a survivor whose guard file records damage or data loss, since no peer could repair it afterwards. */
+    private static void checkGuardFile(Path guard) throws CommandFailure, IOException {
         if (Files.notExists(guard)) return;
-        String verdict;
+        String reason;
         try {
             Json json = Json.parse(Bytes.of(Files.readAllBytes(guard)));
-            verdict = json.get("damage").text() + json.get("amnesia").text();
+            reason = json.get("damage").text() + json.get("amnesia").text();
         } catch (BadJson unreadable) {
-            verdict = unreadable.getMessage();
+            reason = unreadable.getMessage();
         }
-        if ("".equals(verdict)) return;
+        if ("".equals(reason)) return;
         throw CommandFailure.of(
                 1,
-                printable("this member distrusts its data (" + verdict
+                printable("this member distrusts its data (" + reason
                         + "). Choose another survivor or a backup. To use it all the same, delete " + guard));
     }
 
@@ -146,13 +145,13 @@ public final class RecoverCommand {
         return (failed instanceof FileSystemException named ? named.getFile() + ": " : "") + FileFault.reason(failed);
     }
 
-    private void judge(Survivor survivor) throws CommandFailure, InterruptedException {
-        Surveyor surveyor = Examination.surveyor(call);
+    private void checkPeers(Survivor survivor) throws CommandFailure, InterruptedException {
+        Surveyor surveyor = ClusterCommands.surveyor(call);
         List<String> endpoints = flags.given("endpoints") ? surveyor.config().endpoints() : List.of();
-        SignsOfLife life = SignsOfLife.of(survivor, surveyor, endpoints, !flags.bool("ignore-open-ports"));
-        Census census = Census.of(survivor, life, flags.strings("survivor"), flags.strings("lost"));
-        call.out().print(census.report()).flush();
-        String refusal = census.refusal();
+        PeerLiveness peers = PeerLiveness.of(survivor, surveyor, endpoints, !flags.bool("ignore-open-ports"));
+        RecoveryCheck check = RecoveryCheck.of(survivor, peers, flags.strings("survivor"), flags.strings("lost"));
+        call.out().print(check.report()).flush();
+        String refusal = check.refusal();
         if (refusal != null) throw CommandFailure.of(1, "nothing was changed: " + printable(refusal));
     }
 

@@ -26,9 +26,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the new member's files beside the old ones, and swaps them. Until the swap, the old files are only read, and a
- * recovery that was killed starts afresh. The swap takes two renames or more; {@link DataLayout#RECOVERY} is written
- * before them, so that a second run can finish it and no member starts on the gap.
+ * Turns a survivor's directory into that of a cluster of one.
+ *
+ * <ol>
+ *   <li>Copy the database, and apply the rest of the log to the copy.
+ *   <li>Rewrite the copy with a higher revision and the survivor as its only member.
+ *   <li>Write the marker {@link DataLayout#RECOVERY}, which holds the new cluster's ids and URLs.
+ *   <li>Write a new log, move the old files aside, and move the new ones into place.
+ * </ol>
+ *
+ * <p>Until the last step, the old files are only read, and an interrupted recovery starts afresh. That step takes
+ * several renames: the marker lets a second run finish them, and keeps a member from starting in between.
  */
 final class Recovery {
     private static final Disk DISK = new SystemDisk();
@@ -59,7 +67,7 @@ final class Recovery {
         return Files.exists(marker) && directory.isRestoreUnfinished();
     }
 
-    /** Removes what a run has left that was killed before or after the swap. */
+    /** Deletes the work directory of a run that was killed before or after the swap. */
     void tidy() throws IOException {
         if (!Files.exists(marker)) return;
         try (Closeable _ = directory.claim()) {
@@ -78,14 +86,14 @@ final class Recovery {
         }
     }
 
-    /** Goes on where {@link #isHalfDone} holds. */
+    /** Completes an interrupted swap; see {@link #isHalfDone}. */
     Outcome finish() throws IOException, CommandFailure {
         try (Closeable _ = directory.claim()) {
             return swap();
         }
     }
 
-    /** Does all that comes before the swap. */
+    /** Steps 1 to 3. */
     void stage(Survivor survivor, List<String> peerUrls, long bump) throws IOException, CommandFailure {
         Path staged = directory.stageDatabase();
         Path copy = directory.work().resolve("survivor.db");
@@ -115,7 +123,7 @@ final class Recovery {
         DISK.syncDirectory(dataDir);
     }
 
-    /** Takes {@code CLUSTER/MEMBER}, or the token that an earlier release has noted in their place. */
+    /** Builds the new cluster. {@code ids} is {@code CLUSTER/MEMBER}, or a token in an earlier release's marker. */
     private static InitialCluster cluster(String ids, String members, Database database)
             throws IOException, CommandFailure {
         InitialCluster derived = InitialCluster.of(members, ids);
@@ -132,7 +140,7 @@ final class Recovery {
                         .toList());
     }
 
-    /** Writes the log anew each time, since an earlier run may have moved a separate one into place already. */
+    /** Step 4. Always writes the log, since an interrupted run may already have moved a separate one into place. */
     private Outcome swap() throws IOException, CommandFailure {
         String[] noted = Files.readString(marker).split("\n", 2);
         if (noted.length < 2) throw new IOException(marker + " is damaged");

@@ -75,7 +75,7 @@ record Survivor(
         return new Survivor(ids.getClusterID(), self, List.copyOf(members), end, written(wal), path, tail);
     }
 
-    /** A member that stopped while it installed a leader's database has not given that its name yet. */
+    /** The current database file. If the member stopped while installing a snapshot, that is the received file. */
     private static Path database(Path dataDir, WalSnapshot at) throws IOException {
         Path usual = dataDir.resolve(DataLayout.DATABASE);
         Path received = DataLayout.received(dataDir, at.index());

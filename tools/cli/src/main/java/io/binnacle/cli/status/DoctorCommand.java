@@ -40,7 +40,7 @@ public final class DoctorCommand {
     }
 
     private static void run(Invocation call) throws CommandFailure, InterruptedException {
-        Examination.run(call, (patient, json) -> {
+        ClusterCommands.run(call, (patient, json) -> {
             Duration observe = Duration.ofNanos(call.flags().nanos("observe"));
             if (observe.isNegative()) throw CommandFailure.of(1, "--observe must not be negative");
             Surveyor surveyor = patient.hasty();

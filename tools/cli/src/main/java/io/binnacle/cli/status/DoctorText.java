@@ -49,7 +49,7 @@ final class DoctorText {
             text.append("\n" + word + ": " + printable(finding.text()) + "\n");
             if (given.containsAll(finding.cure())) continue; // one cure often serves several findings
             for (String command : finding.cure()) {
-                // Quoted, it would no longer mean the same to a shell.
+                // A command with control characters is commented out, since escaping them changes its meaning.
                 text.append("    " + (printable(command).equals(command) ? command : "# " + printable(command)) + "\n");
             }
             given.addAll(finding.cure());

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /** Repeats the connection flags in a command that is printed, so that it reaches the same cluster when it is pasted. */
 public final class PastedFlags implements UnaryOperator<String> {
-    /** Without those that hold a secret. */
+    /** The flags to repeat. Those that hold a secret are left out. */
     private static final List<String> NAMES = List.of(
             "endpoints",
             "discovery-srv",

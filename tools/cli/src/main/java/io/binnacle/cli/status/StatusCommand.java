@@ -32,7 +32,7 @@ public final class StatusCommand {
     }
 
     private static void run(Invocation call) throws CommandFailure, InterruptedException {
-        Examination.run(call, (surveyor, json) -> {
+        ClusterCommands.run(call, (surveyor, json) -> {
             ClusterStatus status = surveyor.status();
             List<Finding> findings = new PastedFlags(call).inCures(status.findings());
             call.out().print(json ? StatusJson.of(status, findings) + "\n" : StatusText.of(status));

@@ -11,15 +11,18 @@ import io.netty.handler.codec.ByteToMessageDecoder;
  * large and in scarce direct memory, for as long as the client stays silent. It moves to the heap instead, and counts
  * against the connection. Owned by the connection's loop.
  */
-final class Undecoded {
+final class PartialInput {
 
-    /** Up to here the copy cannot grow, so the next read goes on in direct memory. Longer input is not moved again. */
+    /**
+     * Input up to this size is copied to a fixed-size buffer, so Netty merges it with the next read in direct memory.
+     * Longer input goes to a growable heap buffer and stays there, so that it is not copied after every read.
+     */
     private static final int FIXED_BYTES_MAX = 2 * RpcConfig.FRAME_BYTES_MAX;
 
     private final WriteGate gate;
     private long countedBytes;
 
-    Undecoded(WriteGate gate) {
+    PartialInput(WriteGate gate) {
         this.gate = gate;
     }
 

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
  * @param name a valid name with a trailing dot
  * @param type {@link #SRV} or {@link #PTR}
  */
-record Question(int id, String name, int type) {
+record DnsQuery(int id, String name, int type) {
     /** The largest datagram that avoids fragmentation on any network. */
     static final int DATAGRAM_BYTES_MAX = 1_232;
 

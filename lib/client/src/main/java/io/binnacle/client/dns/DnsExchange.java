@@ -18,26 +18,26 @@ import java.util.concurrent.TimeUnit;
  * Sends one query to one name server over UDP, falling back to TCP if the response is truncated. Error messages match
  * Go's.
  */
-final class Exchange {
+final class DnsExchange {
     private final InetSocketAddress server;
     private final int timeoutMillis;
 
     /** Creates an exchange with the given server and per-response timeout. */
-    Exchange(InetSocketAddress server, int timeoutMillis) {
+    DnsExchange(InetSocketAddress server, int timeoutMillis) {
         this.server = server;
         this.timeoutMillis = timeoutMillis;
     }
 
     /** Sends the query and returns the matching response. */
-    byte[] ask(Question question, boolean streamOnly) throws IOException {
+    byte[] ask(DnsQuery question, boolean streamOnly) throws IOException {
         if (!streamOnly) {
             byte[] message = byDatagram(question);
-            if (!Answer.isTruncated(message)) return message;
+            if (!DnsResponse.isTruncated(message)) return message;
         }
         return byStream(question);
     }
 
-    private byte[] byDatagram(Question question) throws IOException {
+    private byte[] byDatagram(DnsQuery question) throws IOException {
         long end = end();
         try (DatagramSocket socket = new DatagramSocket()) {
             try {
@@ -49,13 +49,13 @@ final class Exchange {
                 byte[] asked = question.encoded();
                 socket.send(new DatagramPacket(asked, asked.length));
                 DatagramPacket packet =
-                        new DatagramPacket(new byte[Question.DATAGRAM_BYTES_MAX], Question.DATAGRAM_BYTES_MAX);
+                        new DatagramPacket(new byte[DnsQuery.DATAGRAM_BYTES_MAX], DnsQuery.DATAGRAM_BYTES_MAX);
                 while (true) { // mismatched responses may be forged; skip them until the timeout
                     socket.setSoTimeout(millisLeft(end));
-                    packet.setLength(Question.DATAGRAM_BYTES_MAX);
+                    packet.setLength(DnsQuery.DATAGRAM_BYTES_MAX);
                     socket.receive(packet);
                     byte[] message = Arrays.copyOf(packet.getData(), packet.getLength());
-                    if (Answer.answers(message, question)) return message;
+                    if (DnsResponse.answers(message, question)) return message;
                 }
             } catch (IOException silent) {
                 throw failure(
@@ -66,7 +66,7 @@ final class Exchange {
         }
     }
 
-    private byte[] byStream(Question question) throws IOException {
+    private byte[] byStream(DnsQuery question) throws IOException {
         long end = end();
         byte[] message;
         try (Socket socket = new Socket()) {
@@ -92,7 +92,7 @@ final class Exchange {
                         silent);
             }
         }
-        if (!Answer.answers(message, question)) throw new IOException("invalid DNS response");
+        if (!DnsResponse.answers(message, question)) throw new IOException("invalid DNS response");
         return message;
     }
 

@@ -8,16 +8,16 @@ import io.binnacle.command.Invocation;
 import io.binnacle.etcdctl.ConnectionFlags;
 
 /** What the commands that look at a cluster share: their flags, and the exit code of each verdict. */
-public final class Examination {
+public final class ClusterCommands {
     /** Also what a bad command line and a failed launcher exit with, so that neither passes for a verdict. */
     private static final int NO_VERDICT = 1;
 
-    /** Looks, prints and judges. */
+    /** Queries the cluster, prints a report and returns the cluster's health. */
     interface Examiner {
         Verdict examine(Surveyor surveyor, boolean json) throws CommandFailure, InterruptedException;
     }
 
-    private Examination() {}
+    private ClusterCommands() {}
 
     /** A surveyor of the cluster that the connection flags name. */
     public static Surveyor surveyor(Invocation call) throws CommandFailure {

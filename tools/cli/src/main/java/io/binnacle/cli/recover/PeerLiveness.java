@@ -11,21 +11,21 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What is heard of a survivor's peers.
+ * Which of a survivor's peers still respond.
  *
- * @param quorum whether one of them commits, or has a leader and will not be checked further
+ * @param quorum whether one of them commits, or has a leader but refuses our credentials
  * @param running the ids of those that answer on a client URL
  * @param listening the ids of those whose peer port takes connections. This needs no certificate and no login
  */
-record SignsOfLife(boolean quorum, Set<Long> running, Set<Long> listening) {
+record PeerLiveness(boolean quorum, Set<Long> running, Set<Long> listening) {
 
     /**
      * Asks at the URLs that the survivor knows.
      *
-     * @param endpoints further ones
-     * @param peerPorts whether to try those too
+     * @param endpoints further client URLs to ask
+     * @param peerPorts whether to probe the peer ports too
      */
-    static SignsOfLife of(Survivor survivor, Surveyor surveyor, List<String> endpoints, boolean peerPorts)
+    static PeerLiveness of(Survivor survivor, Surveyor surveyor, List<String> endpoints, boolean peerPorts)
             throws CommandFailure, InterruptedException {
         List<String> all = new ArrayList<>(endpoints);
         Set<Long> ids = new HashSet<>();
@@ -39,7 +39,7 @@ record SignsOfLife(boolean quorum, Set<Long> running, Set<Long> listening) {
         }
         Set<Long> running = new HashSet<>();
         boolean quorum = false;
-        if (all.isEmpty()) return new SignsOfLife(quorum, running, listening);
+        if (all.isEmpty()) return new PeerLiveness(quorum, running, listening);
         ClusterStatus status = surveyor.at(all).status();
         for (MemberStatus member : status.members()) {
             // Another cluster may have taken over an address. Without a login, a member tells only its own id.
@@ -49,6 +49,6 @@ record SignsOfLife(boolean quorum, Set<Long> running, Set<Long> listening) {
             running.add(member.id());
             quorum |= member.commits() || member.state() == MemberStatus.State.UNCHECKED;
         }
-        return new SignsOfLife(quorum, running, listening);
+        return new PeerLiveness(quorum, running, listening);
     }
 }

@@ -15,7 +15,7 @@ import java.util.List;
  * @param names the names that its PTR records point to, each with a trailing dot
  * @param lifeSeconds the shortest time to live in that section
  */
-record Answer(int code, boolean lame, List<SrvRecord> records, List<String> names, long lifeSeconds) {
+record DnsResponse(int code, boolean lame, List<SrvRecord> records, List<String> names, long lifeSeconds) {
     static final int NO_SUCH_NAME = 3;
 
     private static final int IS_ANSWER = 0x8000;
@@ -37,7 +37,7 @@ record Answer(int code, boolean lame, List<SrvRecord> records, List<String> name
     }
 
     /** Whether the message is a response to this particular question. */
-    static boolean answers(byte[] message, Question question) {
+    static boolean answers(byte[] message, DnsQuery question) {
         ByteBuffer in = ByteBuffer.wrap(message);
         try {
             int id = unsigned(in);
@@ -49,7 +49,7 @@ record Answer(int code, boolean lame, List<SrvRecord> records, List<String> name
                     && questions == 1
                     && name(in).equalsIgnoreCase(question.name())
                     && unsigned(in) == question.type()
-                    && unsigned(in) == Question.INTERNET;
+                    && unsigned(in) == DnsQuery.INTERNET;
         } catch (Garbled | BufferUnderflowException | IllegalArgumentException invalid) {
             return false;
         }
@@ -61,7 +61,7 @@ record Answer(int code, boolean lame, List<SrvRecord> records, List<String> name
     }
 
     /** Reads a message that {@link #answers} a question. */
-    static Answer of(byte[] message) throws Garbled {
+    static DnsResponse of(byte[] message) throws Garbled {
         ByteBuffer in = ByteBuffer.wrap(message);
         try {
             in.position(2);
@@ -77,7 +77,8 @@ record Answer(int code, boolean lame, List<SrvRecord> records, List<String> name
             long life = Integer.MAX_VALUE;
             for (int left = answers; left > 0; left--) life = Math.min(life, record(in, records, names));
             int known = AUTHORITATIVE | RECURSION_AVAILABLE;
-            return new Answer(flags & CODE, (flags & known) == 0 && answers == 0 && others == 0, records, names, life);
+            return new DnsResponse(
+                    flags & CODE, (flags & known) == 0 && answers == 0 && others == 0, records, names, life);
         } catch (BufferUnderflowException | IllegalArgumentException cut) {
             throw new Garbled("truncated response: " + cut);
         }
@@ -92,8 +93,8 @@ record Answer(int code, boolean lame, List<SrvRecord> records, List<String> name
         int length = unsigned(in);
         int end = in.position() + length;
         switch (type) {
-            case Question.SRV -> records.add(new SrvRecord(unsigned(in), unsigned(in), unsigned(in), name(in)));
-            case Question.PTR -> names.add(name(in));
+            case DnsQuery.SRV -> records.add(new SrvRecord(unsigned(in), unsigned(in), unsigned(in), name(in)));
+            case DnsQuery.PTR -> names.add(name(in));
             default -> in.position(end);
         }
         if (in.position() != end) throw new Garbled("record length does not match its fields");

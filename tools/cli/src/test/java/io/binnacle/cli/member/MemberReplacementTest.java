@@ -1,6 +1,7 @@
 package io.binnacle.cli.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.client.diagnosis.ClusterStatus;
 import io.binnacle.client.diagnosis.MemberStatus;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ReplacementTest {
+class MemberReplacementTest {
 
     /**
      * Members as {@code NAME@URL:TRAITS}, with ids from 1. The first leads. Traits: l is a learner, d dead, h hidden
@@ -111,7 +112,7 @@ class ReplacementTest {
         ClusterStatus status = cluster(members);
         String result;
         try {
-            result = shown(Replacement.of(status, word, url == null ? List.of() : List.of(url), false)
+            result = shown(MemberReplacement.of(status, word, url == null ? List.of() : List.of(url), false)
                     .next(status));
         } catch (CommandFailure refused) {
             result = refused.getMessage();
@@ -121,7 +122,7 @@ class ReplacementTest {
 
     @Test
     void aSuccessorThatFallsSilentIsNotRemovedInTheSameRun() throws CommandFailure {
-        Replacement replacement = Replacement.of(cluster("p@1 q@2 r@3:d"), "r", List.of(), false);
+        MemberReplacement replacement = MemberReplacement.of(cluster("p@1 q@2 r@3:d"), "r", List.of(), false);
         List<MemberStatus> members =
                 new ArrayList<>(cluster("p@1 q@2 gone@0 r@3:d").members());
         members.remove(2);
@@ -133,11 +134,20 @@ class ReplacementTest {
 
     @Test
     void theSuccessorOfALearnerStaysOne() throws CommandFailure {
-        Replacement replacement = Replacement.of(cluster("p@1 r@3:ld"), "2", List.of(), false);
+        MemberReplacement replacement = MemberReplacement.of(cluster("p@1 r@3:ld"), "2", List.of(), false);
 
         assertThat(replacement.command()).isEqualTo("binnacle member replace r --peer-urls=3 --learner");
         ClusterStatus later = cluster("p@1 r@3:l");
-        assertThat(shown(Replacement.of(later, "r", List.of("3"), true).next(later)))
+        assertThat(shown(MemberReplacement.of(later, "r", List.of("3"), true).next(later)))
                 .isEqualTo("done 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"p@1 q%@2, ''", "p@1 q%@2, 2", "p@1 q%@2:x, ''"})
+    void anErrorQuotesControlCharactersInAMembersName(String members, String url) {
+        ClusterStatus status = cluster(members.replace('%', '\033'));
+
+        assertThatThrownBy(() -> MemberReplacement.of(status, "r", url.isEmpty() ? List.of() : List.of(url), false))
+                .hasMessageContaining("q\\x1b");
     }
 }

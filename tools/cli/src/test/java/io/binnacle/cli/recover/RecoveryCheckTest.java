@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class CensusTest {
+class RecoveryCheckTest {
 
     private static List<String> words(@Nullable String text) {
         return text == null ? List.of() : List.of(text.split(" ", -1));
@@ -46,6 +46,8 @@ class CensusTest {
         p q r      |   |   |         | p q r | p is not exactly one of the other members
         p q r      |   |   | q=5/1   | q r   | q is in both
         p q r      |   |   | q=100   | r     | --survivor=q=100: want NAME=TERM/INDEX
+        p q r s t  |   |   | p=5/100 q=5/99 | r s t | may lose
+        q p r s t  |   |   | p=5/99 q=5/99  | r s t | --survivor=q=5/99: this log ends at 5/100
         """)
     void onlyTheNewestSurvivorOfALostMajorityGoesOn(
             String names,
@@ -68,10 +70,9 @@ class CensusTest {
                 List.of());
         String result;
         try {
-            Census census = Census.of(
-                    survivor, new SignsOfLife(false, ids(running), ids(listening)), words(stopped), words(lost));
-            result =
-                    census.refusal() != null ? census.refusal() : census.mayLoseWrites() ? "may lose" : "loses nothing";
+            RecoveryCheck check = RecoveryCheck.of(
+                    survivor, new PeerLiveness(false, ids(running), ids(listening)), words(stopped), words(lost));
+            result = check.refusal() != null ? check.refusal() : check.mayLoseWrites() ? "may lose" : "loses nothing";
         } catch (CommandFailure refused) {
             result = refused.getMessage();
         }

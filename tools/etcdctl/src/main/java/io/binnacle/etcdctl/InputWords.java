@@ -11,10 +11,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Splits lines of standard input into words, and decodes Go's quoted strings. */
-final class Words {
+final class InputWords {
     private static final Pattern WORD = Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*\"|'[^']*'|[^'\"\\s]\\S*");
 
-    private Words() {}
+    private InputWords() {}
 
     /** Splits a line into single-quoted, double-quoted or bare words. */
     static List<String> split(String line) throws CommandFailure {

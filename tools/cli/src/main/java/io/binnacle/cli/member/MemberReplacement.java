@@ -1,6 +1,7 @@
 package io.binnacle.cli.member;
 
 import static io.binnacle.base.text.Words.forShell;
+import static io.binnacle.base.text.Words.printable;
 
 import io.binnacle.client.diagnosis.ClusterStatus;
 import io.binnacle.client.diagnosis.Finding;
@@ -15,14 +16,20 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The goal of a replacement, and the pure function from a cluster's status to the next step. The old member goes first,
- * since a fourth voter beside a dead one would need three of three. Its successor is known by its peer URLs, since it
- * has no name until it starts.
+ * The goal of replacing a member, and the pure function from a cluster's status to the next step.
+ *
+ * <ol>
+ *   <li>Remove the old member, once it has stopped and the rest has a quorum. This comes first, since a fourth voter
+ *       beside a dead one would need all three live ones for a quorum.
+ *   <li>Add the successor as a learner. It is identified by its peer URLs, since it has no name until it starts.
+ *   <li>Wait until the operator has started it and it has caught up.
+ *   <li>Promote it, if the larger cluster has a quorum of healthy voters.
+ * </ol>
  *
  * @param oldId the only member that may be removed; 0 if it is gone already
  * @param learner whether the successor is to stay a learner
  */
-record Replacement(String name, long oldId, List<String> peerUrls, boolean learner) {
+record MemberReplacement(String name, long oldId, List<String> peerUrls, boolean learner) {
 
     /**
      * Finds out how far a replacement has come. A learner with the name is taken for the successor.
@@ -30,10 +37,10 @@ record Replacement(String name, long oldId, List<String> peerUrls, boolean learn
      * @param word a member's name or id
      * @param peerUrls the successor's; empty to keep those that the member has
      */
-    static Replacement of(ClusterStatus status, String word, List<String> peerUrls, boolean learner)
+    static MemberReplacement of(ClusterStatus status, String word, List<String> peerUrls, boolean learner)
             throws CommandFailure {
         String doubt = doubt(status);
-        if (doubt != null) throw CommandFailure.of(1, doubt);
+        if (doubt != null) throw failure(doubt);
         List<MemberStatus> members = status.members();
         MemberStatus old = old(members, word, peerUrls);
         String name = old == null ? word : old.name();
@@ -42,9 +49,13 @@ record Replacement(String name, long oldId, List<String> peerUrls, boolean learn
             if (each.name().isEmpty() || each.name().equals(name) || Collections.disjoint(each.peerUrls(), urls)) {
                 continue;
             }
-            throw CommandFailure.of(1, String.join(",", urls) + " belongs to " + each.name() + ": check --peer-urls");
+            throw failure(String.join(",", urls) + " belongs to " + each.name() + ": check --peer-urls");
         }
-        return new Replacement(name, old == null ? 0 : old.id(), urls, learner || (old != null && old.learner()));
+        return new MemberReplacement(name, old == null ? 0 : old.id(), urls, learner || (old != null && old.learner()));
+    }
+
+    private static CommandFailure failure(String message) {
+        return CommandFailure.of(1, printable(message));
     }
 
     /** Why the status cannot be acted on; null if it can. */
@@ -68,7 +79,7 @@ record Replacement(String name, long oldId, List<String> peerUrls, boolean learn
                         || (!peerUrls.isEmpty() && Collections.disjoint(each.peerUrls(), peerUrls)))
                 .toList();
         if (failed.size() > 1) {
-            throw CommandFailure.of(1, "several members are named " + word + ": give the id from etcdctl member list");
+            throw failure("several members are named " + word + ": give the id from etcdctl member list");
         }
         return failed.isEmpty() ? null : failed.getFirst();
     }
@@ -83,11 +94,9 @@ record Replacement(String name, long oldId, List<String> peerUrls, boolean learn
             successors = members.stream().filter(each -> each.name().isEmpty()).toList();
         }
         if (successors.size() == 1) return successors.getFirst().peerUrls();
-        throw CommandFailure.of(
-                1,
-                "no single member is named " + name + "; there are "
-                        + members.stream().map(MemberStatus::label).collect(Collectors.joining(", "))
-                        + ". To add it, give --peer-urls");
+        throw failure("no single member is named " + name + "; there are "
+                + members.stream().map(MemberStatus::label).collect(Collectors.joining(", "))
+                + ". To add it, give --peer-urls");
     }
 
     Step next(ClusterStatus status) {
@@ -137,7 +146,7 @@ record Replacement(String name, long oldId, List<String> peerUrls, boolean learn
                 .collect(Collectors.joining(","));
     }
 
-    /** The command that goes on from any point. */
+    /** The command that resumes this replacement at any step. */
     String command() {
         return "binnacle member replace " + forShell(name) + " --peer-urls=" + forShell(String.join(",", peerUrls))
                 + (learner ? " --learner" : "");

@@ -20,15 +20,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of each member, and whether that allows a recovery from this survivor. Pure.
+ * Decides from the state of every member whether it is safe to recover from this survivor. Pure.
  *
  * @param stopped where the logs of the other survivors end, by id, as the operator says
  * @param lost the ids that the operator has given up
  */
-record Census(Survivor survivor, SignsOfLife life, Map<Long, LogEnd> stopped, Set<Long> lost) {
+record RecoveryCheck(Survivor survivor, PeerLiveness peers, Map<Long, LogEnd> stopped, Set<Long> lost) {
 
     /** Reads the values of {@code --survivor} and {@code --lost}. */
-    static Census of(Survivor survivor, SignsOfLife life, List<String> survivors, List<String> lostNames)
+    static RecoveryCheck of(Survivor survivor, PeerLiveness peers, List<String> survivors, List<String> lostNames)
             throws CommandFailure {
         Map<Long, LogEnd> stopped = new HashMap<>();
         for (String text : survivors) {
@@ -39,7 +39,12 @@ record Census(Survivor survivor, SignsOfLife life, Map<Long, LogEnd> stopped, Se
                         1, "--survivor=" + text + ": want NAME=TERM/INDEX, as binnacle recover prints it on that host");
             }
             String name = text.substring(0, equals);
-            if (!name.equals(label(survivor.self()))) stopped.put(other(survivor, name), position);
+            if (!name.equals(label(survivor.self()))) {
+                stopped.put(other(survivor, name), position);
+            } else if (!position.equals(survivor.position())) {
+                // Other hosts judge by the given position, so one of them might recover as well.
+                throw CommandFailure.of(1, "--survivor=" + text + ": this log ends at " + survivor.position());
+            }
         }
         Set<Long> lost = new HashSet<>();
         for (String name : lostNames) {
@@ -47,7 +52,7 @@ record Census(Survivor survivor, SignsOfLife life, Map<Long, LogEnd> stopped, Se
             if (stopped.containsKey(id)) throw CommandFailure.of(1, name + " is in both --survivor and --lost");
             lost.add(id);
         }
-        return new Census(survivor, life, stopped, lost);
+        return new RecoveryCheck(survivor, peers, stopped, lost);
     }
 
     private static long other(Survivor survivor, String word) throws CommandFailure {
@@ -66,23 +71,23 @@ record Census(Survivor survivor, SignsOfLife life, Map<Long, LogEnd> stopped, Se
     @Nullable
     String refusal() {
         String self = label(survivor.self());
-        if (life.quorum()) {
+        if (peers.quorum()) {
             return "the cluster has a quorum, so a recovery would split it. Start " + self + ", or run binnacle member"
                     + " replace " + forShell(self);
         }
         if (2 * voters(this::survives) > voters(_ -> true)) {
             return "a majority of the voters has survived. Start them, and let them reach each other: nothing is lost";
         }
-        if (!life.running().isEmpty()) {
-            return "stop " + names(each -> life.running().contains(each.id()))
+        if (!peers.running().isEmpty()) {
+            return "stop " + names(each -> peers.running().contains(each.id()))
                     + " first, and run binnacle recover there" + " to learn where the log ends";
         }
-        if (!life.listening().isEmpty()) {
+        if (!peers.listening().isEmpty()) {
             return "something listens on the peer port of "
-                    + names(each -> life.listening().contains(each.id()))
+                    + names(each -> peers.listening().contains(each.id()))
                     + ". Stop it. If it is no member of this cluster, give --ignore-open-ports";
         }
-        // Among equal logs the lowest id goes on, or a playbook would recover each host as a cluster of its own.
+        // The lowest id breaks a tie, or a script that runs on every host would make a cluster of each.
         Map<Long, LogEnd> ends = new HashMap<>(stopped);
         ends.put(survivor.self().id(), survivor.position());
         Member best = members()
@@ -105,7 +110,7 @@ record Census(Survivor survivor, SignsOfLife life, Map<Long, LogEnd> stopped, Se
     private boolean survives(Member member) {
         return member.equals(survivor.self())
                 || stopped.containsKey(member.id())
-                || life.running().contains(member.id());
+                || peers.running().contains(member.id());
     }
 
     private Stream<Member> members() {
@@ -120,14 +125,15 @@ record Census(Survivor survivor, SignsOfLife life, Map<Long, LogEnd> stopped, Se
         return members().filter(which).map(Survivor::label).collect(Collectors.joining(","));
     }
 
-    /** How to tell another host of this survivor. */
+    /** The flag that describes this survivor to a run on another host. */
     private String ownFlag() {
         return "--survivor=" + forShell(label(survivor.self()) + "=" + survivor.position());
     }
 
     /**
-     * Whether a write may have been acknowledged that no survivor has. It was on a majority, so it is in the newest
-     * surviving log unless a majority is gone. A learner counts too, since its promotion may be unknown here.
+     * Whether an acknowledged write may be missing from all survivors. Such a write reached a majority, so the newest
+     * surviving log has it unless a majority is lost. A lost learner counts as a voter, since this survivor may have
+     * missed its promotion.
      */
     boolean mayLoseWrites() {
         long gone = members().filter(each -> !survives(each)).count();
@@ -145,7 +151,7 @@ record Census(Survivor survivor, SignsOfLife life, Map<Long, LogEnd> stopped, Se
                     state(each),
                     end == null ? "" : end.toString());
         });
-        if (life.quorum()) return table.text();
+        if (peers.quorum()) return table.text();
         String cost = mayLoseWrites()
                 ? "Acknowledged writes that reached only " + names(each -> !survives(each)) + " would be lost. This log"
                         + " was last written at " + survivor.written() + "."
@@ -155,8 +161,8 @@ record Census(Survivor survivor, SignsOfLife life, Map<Long, LogEnd> stopped, Se
 
     private String state(Member member) {
         if (member.equals(survivor.self())) return "this directory";
-        if (life.running().contains(member.id())) return "running";
-        if (life.listening().contains(member.id())) return "listening";
+        if (peers.running().contains(member.id())) return "running";
+        if (peers.listening().contains(member.id())) return "listening";
         if (stopped.containsKey(member.id())) return "stopped";
         return lost.contains(member.id()) ? "lost" : "silent";
     }
