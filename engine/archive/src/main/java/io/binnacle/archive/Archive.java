@@ -2,8 +2,8 @@ package io.binnacle.archive;
 
 import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Plan;
-import io.binnacle.archive.catalog.Planner;
 import io.binnacle.archive.catalog.Profile;
+import io.binnacle.archive.catalog.RestorePlanner;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.catalog.Unrestorable;
@@ -135,12 +135,10 @@ public final class Archive implements Closeable {
         return store.location();
     }
 
-    /** Reads bases and deltas. */
     public ArchiveReader reader() {
         return reader;
     }
 
-    /** The current keys. */
     public Keyring keys() throws IOException {
         return settings.keys().keys();
     }
@@ -155,13 +153,12 @@ public final class Archive implements Closeable {
     }
 
     /** Whether the newest state can be restored now without the secondary store, and if not, what to do. */
-    public Health health() throws IOException {
+    public ArchiveHealth health() throws IOException {
         return health(catalog());
     }
 
-    /** The same for a catalog that was just read. */
-    public Health health(Catalog catalog) throws IOException {
-        return Health.of(this, catalog);
+    public ArchiveHealth health(Catalog catalog) throws IOException {
+        return ArchiveHealth.of(this, catalog);
     }
 
     /** Reads the new records and returns the archive's settings. */
@@ -183,7 +180,7 @@ public final class Archive implements Closeable {
         adopt();
         long newest = journal().known(Ledger::timeline);
         if (timeline != newest && timeline != newest + 1) {
-            throw new Refusal("the newest timeline in " + location() + " is " + newest
+            throw new SettingsConflict("the newest timeline in " + location() + " is " + newest
                     + "; only that or the next can be accepted");
         }
         configure(profile -> profile.accepting(timeline));
@@ -210,19 +207,20 @@ public final class Archive implements Closeable {
     /**
      * Reads the new records and checks that this run may write.
      *
-     * @throws Refusal if the archive is encrypted, and the run lacks its key
+     * @throws SettingsConflict if the archive is encrypted, and the run lacks its key
      */
     public void requireKeys() throws IOException {
         requireKeys(profile(), keys());
     }
 
-    void requireKeys(Profile profile, Keyring keys) throws Refusal {
+    void requireKeys(Profile profile, Keyring keys) throws SettingsConflict {
         String id = profile.keyId();
         if (id == null || (id.isEmpty() ? !keys.isEmpty() : keys.has(id))) return;
-        throw new Refusal(location() + " is encrypted" + (id.isEmpty() ? "" : " with key " + id) + ", but this run has "
-                + (keys.isEmpty() ? "no key" : "only other keys")
-                + ": give that key with --encryption-key-file or --encryption-key-command, or allow the change with:"
-                + " etcdbrctl accept --other-key");
+        throw new SettingsConflict(
+                location() + " is encrypted" + (id.isEmpty() ? "" : " with key " + id) + ", but this run has "
+                        + (keys.isEmpty() ? "no key" : "only other keys")
+                        + ": give that key with --encryption-key-file or --encryption-key-command, or allow the change"
+                        + " with: etcdbrctl accept --other-key");
     }
 
     /** Reads the whole journal, including its spare records, and names what is damaged. */
@@ -241,7 +239,7 @@ public final class Archive implements Closeable {
         Catalog catalog = catalog();
         Predicate<Item> usable = item ->
                 (avoid.isEmpty() || !avoid.contains(item.path())) && (!catalog.missing(item) || reader.hasCopy(item));
-        Plan plan = new Planner(catalog, location(), usable, reader::openDelta).plan(target, timeline);
+        Plan plan = new RestorePlanner(catalog, location(), usable, reader::openDelta).plan(target, timeline);
         List<Item> plain =
                 plan.items().stream().filter(item -> !item.name().encrypted()).toList();
         if (plain.isEmpty() || keys().isEmpty()) return plan;

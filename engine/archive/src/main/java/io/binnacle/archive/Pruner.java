@@ -2,8 +2,8 @@ package io.binnacle.archive;
 
 import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Profile;
+import io.binnacle.archive.catalog.PruneSelection;
 import io.binnacle.archive.catalog.Retention;
-import io.binnacle.archive.catalog.Selection;
 import io.binnacle.archive.format.ObjectName;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
@@ -21,8 +21,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * Deletes what the archive's retention no longer needs. The decision goes into the journal first, which orders it
- * against pins and changes of the rules. Not thread-safe.
+ * Deletes what the archive's retention no longer needs. Not thread-safe.
+ *
+ * <ol>
+ *   <li>Trim the journal records that checkpoints have replaced.
+ *   <li>Select the expired objects from a new catalog.
+ *   <li>Record them as pruned. If a pin or a change of the rules reached the journal first, select again.
+ *   <li>Delete them, and record which are left for the next pass.
+ * </ol>
  */
 public final class Pruner {
 
@@ -37,7 +43,6 @@ public final class Pruner {
      * @param retention the rules that were applied
      * @param notes what the operator should know; a pruner tells each only once
      * @param failures why objects could not be deleted; a later pass tries again
-     * @param catalog the archive before the pass
      */
     public record Result(
             List<ObjectName> deleted,
@@ -47,12 +52,11 @@ public final class Pruner {
             Map<Item, String> kept,
             Retention retention,
             List<String> notes,
-            List<String> failures,
-            Catalog catalog) {}
+            List<String> failures) {}
 
     /** The settings that a pass goes by, what they select, and what there is to say about them. */
     private record Decision(
-            Catalog catalog, Profile profile, Retention retention, Selection selection, List<String> notes) {}
+            Catalog catalog, Profile profile, Retention retention, PruneSelection selection, List<String> notes) {}
 
     /** Deletion resumes at the start of a batch after a failure or a refusal. */
     private static final int BATCH_NAMES = 256;
@@ -134,7 +138,11 @@ public final class Pruner {
                     + " -Xmx in BINNACLE_JAVA_OPTS for every command on this store");
         }
         return new Decision(
-                catalog, profile, retention, new Selection(catalog, retention, inherited, now), List.copyOf(notes));
+                catalog,
+                profile,
+                retention,
+                new PruneSelection(catalog, retention, inherited, now),
+                List.copyOf(notes));
     }
 
     private Decision record() throws IOException {
@@ -208,7 +216,6 @@ public final class Pruner {
                 decision.selection.kept(),
                 decision.retention,
                 notes,
-                failures,
-                decision.catalog);
+                failures);
     }
 }

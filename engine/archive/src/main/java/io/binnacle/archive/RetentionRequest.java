@@ -20,7 +20,7 @@ public record RetentionRequest(
         ONE_OFF,
         /** The continuous backup, whose flags are the archive's configuration. */
         SERVICE,
-        /** Someone who has said that the rules are to change, and to apply to inherited backups too. */
+        /** {@code prune --set-retention}. It replaces the rules, and applies them to inherited backups too. */
         OPERATOR
     }
 

@@ -25,13 +25,13 @@ import org.junit.jupiter.api.Test;
 /** When the newest state counts as restorable, and that each fault has a way out. */
 class HealthTest extends ArchiveCase {
 
-    private List<Health.Kind> faults() throws IOException {
+    private List<ArchiveHealth.Kind> faults() throws IOException {
         return faults(store);
     }
 
-    private List<Health.Kind> faults(ObjectStore where) throws IOException {
+    private List<ArchiveHealth.Kind> faults(ObjectStore where) throws IOException {
         return history.open(where).health().faults().stream()
-                .map(Health.Fault::kind)
+                .map(ArchiveHealth.Fault::kind)
                 .toList();
     }
 
@@ -50,11 +50,11 @@ class HealthTest extends ArchiveCase {
 
     @Test
     void anObjectOfNoBytesIsDamaged() throws IOException {
-        assertThat(faults()).containsExactly(Health.Kind.EMPTY);
+        assertThat(faults()).containsExactly(ArchiveHealth.Kind.EMPTY);
         Item base = history.begin(archive, 1);
         verify();
         store.put(base.path(), new byte[0]);
-        assertThat(faults()).containsExactly(Health.Kind.CHAIN, Health.Kind.DAMAGE);
+        assertThat(faults()).containsExactly(ArchiveHealth.Kind.CHAIN, ArchiveHealth.Kind.DAMAGE);
         assertANewBaseCures(1);
         assertThat(archive.health().notes()).singleElement().asString().contains("0 bytes");
     }
@@ -66,7 +66,7 @@ class HealthTest extends ArchiveCase {
         archive.verified(plan(3), "the delta is damaged");
         archive.verified(plan(2), "");
         history.base(archive, 3);
-        assertThat(faults()).containsExactly(Health.Kind.VERDICT);
+        assertThat(faults()).containsExactly(ArchiveHealth.Kind.VERDICT);
         assertANewBaseCures(3);
     }
 
@@ -79,7 +79,7 @@ class HealthTest extends ArchiveCase {
             if (!name.equals(last)) store.delete(name);
         }
         history.delta(archive, 4, 5);
-        assertThat(faults()).contains(Health.Kind.CHAIN);
+        assertThat(faults()).contains(ArchiveHealth.Kind.CHAIN);
         assertANewBaseCures(5);
     }
 
@@ -89,7 +89,7 @@ class HealthTest extends ArchiveCase {
         history.delta(archive, 2, 3);
         history.delta(archive, 4, 5);
         store.delete(names("binnacle").get(1));
-        assertThat(faults()).containsExactly(Health.Kind.DAMAGE);
+        assertThat(faults()).containsExactly(ArchiveHealth.Kind.DAMAGE);
         assertANewBaseCures(5);
     }
 
@@ -122,14 +122,14 @@ class HealthTest extends ArchiveCase {
             archive.verified(archive.plan(new Target.Latest(), 2, Set.of()), "");
             History.pruner(archive, NEWEST).prune();
         }
-        assertThat(faults()).containsExactly(Health.Kind.STRANGER);
+        assertThat(faults()).containsExactly(ArchiveHealth.Kind.STRANGER);
         assertThatThrownBy(this::restore)
                 .isInstanceOf(Unrestorable.class)
                 .hasMessageContainingAll("restore with --timeline 1", "accept --timeline 2");
         assertThat(archive.plan(new Target.Latest(), 1, Set.of()).revision()).isEqualTo(9);
-        assertThatThrownBy(() -> archive.accept(1)).isInstanceOf(Refusal.class);
+        assertThatThrownBy(() -> archive.accept(1)).isInstanceOf(SettingsConflict.class);
         archive.accept(3);
-        assertThat(faults()).containsExactly(Health.Kind.STRANGER);
+        assertThat(faults()).containsExactly(ArchiveHealth.Kind.STRANGER);
         archive.accept(2);
         assertThat(restore().revision()).isEqualTo(19);
         assertThat(History.pruner(archive, NEWEST).prune().deleted()).hasSize(1);
@@ -139,7 +139,7 @@ class HealthTest extends ArchiveCase {
     void restoringTheDisplacedTimelineEndsTheObjectionEvenAfterADrill() throws IOException {
         history.begin(archive, 9);
         beginStranger(archive, 1, 2, 20);
-        assertThat(faults()).containsExactly(Health.Kind.STRANGER);
+        assertThat(faults()).containsExactly(ArchiveHealth.Kind.STRANGER);
         Plan wanted = archive.plan(new Target.Latest(), 1, Set.of());
         archive.restored(wanted, 9, 3);
         archive.restored(wanted, 9, 4);
@@ -167,7 +167,7 @@ class HealthTest extends ArchiveCase {
         history.begin(emptied, 1);
         Copier copier = new Copier(emptied, history.open(second), 1);
         copier.copy(-1, Instant.MIN);
-        assertThat(faults(second)).containsExactly(Health.Kind.STRANGER);
+        assertThat(faults(second)).containsExactly(ArchiveHealth.Kind.STRANGER);
         emptied.accept(1);
         copier.copy(-1, Instant.MIN);
         assertThat(faults(second)).isEmpty();

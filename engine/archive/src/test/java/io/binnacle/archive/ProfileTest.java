@@ -53,6 +53,16 @@ class ProfileTest extends ArchiveCase {
     }
 
     @Test
+    void theLargestLimitOnBasesSurvivesARunWithoutFlags() throws IOException {
+        Retention all =
+                new Retention(Retention.Policy.limit(Long.MAX_VALUE), Duration.ZERO, Duration.ZERO, Duration.ZERO);
+        history.begin(archive, 1);
+        prune(RetentionRequest.of(all, Caller.SERVICE));
+
+        assertThat(prune(RetentionRequest.none(Caller.ONE_OFF)).retention()).isEqualTo(all);
+    }
+
+    @Test
     void aServiceSaysWhatItsFlagsChangeAndThenFollowsTheJournal() throws IOException {
         history.begin(archive, 1);
         prune(RetentionRequest.of(THREE_DAYS, Caller.SERVICE));
@@ -127,15 +137,15 @@ class ProfileTest extends ArchiveCase {
         for (Keyring other : List.of(Keyring.NONE, History.keys("b"))) {
             history.keys = other;
             assertThatThrownBy(() -> history.base(careless, 2))
-                    .isInstanceOf(Refusal.class)
+                    .isInstanceOf(SettingsConflict.class)
                     .hasMessageContaining("accept --other-key");
-            assertThatThrownBy(() -> history.delta(careless, 2, 3)).isInstanceOf(Refusal.class);
+            assertThatThrownBy(() -> history.delta(careless, 2, 3)).isInstanceOf(SettingsConflict.class);
         }
         history.keys = Keyring.NONE;
         MemoryStore plain = new MemoryStore();
         history.begin(history.open(plain), 5);
         assertThatThrownBy(() -> new Copier(history.open(plain), careless, 1).copy(-1, Instant.MIN))
-                .isInstanceOf(Refusal.class);
+                .isInstanceOf(SettingsConflict.class);
         archive.acceptOtherKey();
         assertThat(history.base(archive, 2).name().encrypted()).isFalse();
     }
@@ -148,6 +158,6 @@ class ProfileTest extends ArchiveCase {
         history.keys = Keyring.NONE;
         archive = history.open(store);
         archive.adopt();
-        assertThatThrownBy(archive::requireKeys).isInstanceOf(Refusal.class);
+        assertThatThrownBy(archive::requireKeys).isInstanceOf(SettingsConflict.class);
     }
 }

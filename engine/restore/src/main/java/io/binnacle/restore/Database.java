@@ -41,7 +41,6 @@ public final class Database implements Closeable {
     /** Receives leases. */
     @FunctionalInterface
     public interface LeaseVisitor {
-        /** Takes a lease and the TTL it was granted with. */
         void lease(long id, long ttlSeconds) throws IOException;
     }
 
@@ -73,7 +72,6 @@ public final class Database implements Closeable {
         return new Database(path, BoltAccess.open(path, BoltOptions.defaults().withReadOnly(true)));
     }
 
-    /** Reads the revisions and the size. */
     public DatabaseFacts facts() throws IOException {
         return BoltAccess.get(path, () -> DatabaseFacts.of(state));
     }
@@ -89,7 +87,6 @@ public final class Database implements Closeable {
         return ids(Bucket.MEMBERS);
     }
 
-    /** The ids of the members that were removed. */
     public Set<Long> removedIds() throws IOException {
         return ids(Bucket.MEMBERS_REMOVED);
     }
@@ -131,7 +128,6 @@ public final class Database implements Closeable {
         records(Long.MAX_VALUE, (ordinal, key, record) -> KeyValue.decode(record));
     }
 
-    /** Visits all leases. */
     public void leases(LeaseVisitor visitor) throws IOException {
         BoltAccess.run(path, () -> {
             BoltCursor cursor = BoltAccess.bucket(state, Bucket.LEASE).cursor();
@@ -151,7 +147,6 @@ public final class Database implements Closeable {
         });
     }
 
-    /** Whether authentication is on. */
     public boolean authEnabled() throws IOException {
         return BoltAccess.get(path, () -> {
             BoltBucket auth = state.bucket(Bucket.AUTH.bucketName());

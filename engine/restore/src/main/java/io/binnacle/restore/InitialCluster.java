@@ -34,13 +34,11 @@ public record InitialCluster(List<Founder> members, long clusterId, List<Long> r
         }
     }
 
-    /** Copies the lists. */
     public InitialCluster {
         members = List.copyOf(members);
         removed = List.copyOf(removed);
     }
 
-    /** A cluster without former members. */
     public InitialCluster(List<Founder> members, long clusterId) {
         this(members, clusterId, List.of());
     }

@@ -37,12 +37,10 @@ public final class RestoredMember {
 
     private final InitialCluster cluster;
 
-    /** Takes the new cluster. */
     public RestoredMember(InitialCluster cluster) {
         this.cluster = cluster;
     }
 
-    /** Removes the old cluster's members. */
     public static void removeMembers(BoltWriter writer) {
         for (Bucket bucket : List.of(Bucket.MEMBERS, Bucket.MEMBERS_REMOVED)) {
             writer.deleteBucket(bucket.bucketName());
@@ -56,7 +54,6 @@ public final class RestoredMember {
         put(writer, Bucket.META, StoredKeys.SCHEDULED, RevisionKey.put(revision, 0));
     }
 
-    /** Stores the new cluster's members. */
     public void addMembers(BoltWriter writer) {
         for (InitialCluster.Founder member : cluster.members()) {
             put(writer, Bucket.MEMBERS, Bytes.utf8(Long.toHexString(member.id())), Bytes.utf8(member.json()));

@@ -3,7 +3,7 @@ package io.binnacle.cloud;
 import io.binnacle.base.Check;
 import io.binnacle.base.text.GoQuote;
 import io.binnacle.cloud.bucket.CloudSettings;
-import io.binnacle.cloud.http.Refusal;
+import io.binnacle.cloud.http.HttpError;
 import io.binnacle.cloud.http.Retries;
 import io.binnacle.objects.BulkOutput;
 import io.binnacle.objects.ObjectNames;
@@ -20,7 +20,7 @@ import java.util.Locale;
 /** The objects under one prefix of a provider's bucket. Thread-safe. */
 public final class CloudStore implements ObjectStore {
     private final CloudSettings settings;
-    private final Connector connector;
+    private final BucketConnector connector;
     private final Retries retries;
     private final String root;
 
@@ -34,7 +34,7 @@ public final class CloudStore implements ObjectStore {
             throw new IOException("only S3, GCS and ABS have a machine login");
         }
         this.settings = settings;
-        this.connector = new Connector(provider, settings, pause, clock);
+        this.connector = new BucketConnector(provider, settings, pause, clock);
         this.retries = new Retries(pause);
         this.root = provider.name().toLowerCase(Locale.ROOT) + "://" + container + "/" + settings.keyPrefix();
         connector.bucket();
@@ -56,7 +56,7 @@ public final class CloudStore implements ObjectStore {
     @Override
     public boolean create(String name, Content content) throws IOException {
         String key = key(name);
-        var operation = new Operation("write", root + name);
+        var operation = new StoreCall("write", root + name);
         try (var writer = new PartWriter(operation.run(connector::bucket), key, settings)) {
             content.writeTo(new BulkOutput() {
                 @Override
@@ -73,7 +73,7 @@ public final class CloudStore implements ObjectStore {
         Check.that(offset >= 0, "an offset is not negative");
         String key = key(name);
         return new ResumingInput(
-                range -> connector.bucket().get(key, range), offset, retries, new Operation("read", root + name));
+                range -> connector.bucket().get(key, range), offset, retries, new StoreCall("read", root + name));
     }
 
     @Override
@@ -81,7 +81,7 @@ public final class CloudStore implements ObjectStore {
         String base = settings.keyPrefix();
         String prefix = base + ObjectNames.checkedFolder(folder);
         String start = after.compareTo(folder) > 0 ? base + after : null;
-        return new Operation("list", root + folder)
+        return new StoreCall("list", root + folder)
                 .run(() -> connector.bucket().list(prefix, start)).stream()
                         .filter(object -> object.name().startsWith(prefix))
                         .map(object -> new StoredObject(
@@ -94,11 +94,11 @@ public final class CloudStore implements ObjectStore {
     /** Whether any key begins with the prefix. None does if the store rejects the prefix as malformed. */
     boolean hasKeys() throws IOException {
         String prefix = settings.keyPrefix();
-        return new Operation("list", root).run(() -> {
+        return new StoreCall("list", root).run(() -> {
             try {
                 return connector.bucket().list(prefix, null).stream()
                         .anyMatch(object -> object.name().startsWith(prefix));
-            } catch (Refusal e) {
+            } catch (HttpError e) {
                 if (e.is(400)) return false;
                 throw e;
             }
@@ -108,7 +108,7 @@ public final class CloudStore implements ObjectStore {
     @Override
     public boolean delete(String name) throws IOException {
         String key = key(name);
-        return new Operation("delete", root + name).run(() -> connector.bucket().delete(key));
+        return new StoreCall("delete", root + name).run(() -> connector.bucket().delete(key));
     }
 
     private String key(String name) throws IOException {

@@ -8,7 +8,6 @@ import io.binnacle.base.TextFile;
 import io.binnacle.base.json.BadJson;
 import io.binnacle.base.json.Json;
 import io.binnacle.base.json.JsonValues;
-import io.binnacle.cloud.azure.ConnectionString;
 import io.binnacle.cloud.bucket.CloudSettings;
 import io.binnacle.cloud.bucket.Credentials;
 import io.binnacle.cloud.bucket.Environment;
@@ -21,6 +20,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -152,7 +152,7 @@ final class CredentialSearch {
                 .withDefault("storageAccount", environment.variable("AZURE_STORAGE_ACCOUNT_NAME"))
                 .withDefault(
                         "storageKey", environment.variable("AZURE_STORAGE_ACCOUNT_KEY", "AZURE_STORAGE_ACCESS_KEY"));
-        Credentials connection = ConnectionString.parse(environment.variable("AZURE_STORAGE_CONNECTION_STRING"));
+        Credentials connection = fromConnectionString(environment.variable("AZURE_STORAGE_CONNECTION_STRING"));
         String account = found.get("storageAccount", "");
         boolean fits = account.isEmpty() || account.equals(connection.get("storageAccount", account));
         return fits ? found.withDefaults(connection) : found;
@@ -293,5 +293,23 @@ final class CredentialSearch {
             if (next instanceof JsonValues.Broken) break;
         }
         return number;
+    }
+
+    /** Reads Azure's connection string, {@code Name=value;Name=value}, without the settings of other services. */
+    private static Credentials fromConnectionString(String text) {
+        Map<String, String> values = new HashMap<>();
+        for (String setting : text.split(";", -1)) {
+            String[] pair = setting.strip().split("=", 2);
+            if (pair.length < 2) continue;
+            switch (pair[0].toLowerCase(Locale.ROOT)) {
+                case "accountname" -> values.put("storageAccount", pair[1]);
+                case "accountkey" -> values.put("storageKey", pair[1]);
+                case "sharedaccesssignature" -> values.put("sasToken", pair[1]);
+                case "blobendpoint" -> values.put("serviceEndpoint", pair[1]);
+                case "endpointsuffix" -> values.put("domain", "blob." + pair[1]);
+                default -> {}
+            }
+        }
+        return new Credentials("the connection string", values);
     }
 }

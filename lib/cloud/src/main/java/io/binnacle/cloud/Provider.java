@@ -1,8 +1,8 @@
 package io.binnacle.cloud;
 
 import io.binnacle.cloud.azure.AzureBucket;
-import io.binnacle.cloud.bucket.Access;
 import io.binnacle.cloud.bucket.Bucket;
+import io.binnacle.cloud.bucket.BucketAccess;
 import io.binnacle.cloud.gcs.GcsBucket;
 import io.binnacle.cloud.s3.S3Bucket;
 import io.binnacle.cloud.swift.SwiftBucket;
@@ -39,7 +39,6 @@ public enum Provider {
                 .findFirst();
     }
 
-    /** Whether its protocol is that of S3. */
     public boolean speaksS3() {
         return this == S3 || this == ECS || this == OCS || this == OSS;
     }
@@ -48,7 +47,7 @@ public enum Provider {
         return this == S3 || this == GCS || this == ABS;
     }
 
-    Bucket connect(Access access) throws IOException {
+    Bucket connect(BucketAccess access) throws IOException {
         return switch (this) {
             case S3, ECS, OCS -> new S3Bucket(access, S3Bucket.Condition.IF_NONE_MATCH);
             case OSS -> new S3Bucket(access, S3Bucket.Condition.FORBID_OVERWRITE);

@@ -2,7 +2,7 @@ package io.binnacle.cloud;
 
 import io.binnacle.cloud.bucket.Bucket;
 import io.binnacle.cloud.http.BrokenTransfer;
-import io.binnacle.cloud.http.Refusal;
+import io.binnacle.cloud.http.HttpError;
 import io.binnacle.cloud.http.Retries;
 import io.binnacle.objects.BulkInput;
 import java.io.IOException;
@@ -19,11 +19,11 @@ final class ResumingInput extends BulkInput {
 
     private final Source source;
     private final Retries retries;
-    private final Operation operation;
+    private final StoreCall operation;
     private Bucket.Download download;
     private long position;
 
-    ResumingInput(Source source, long offset, Retries retries, Operation operation) throws IOException {
+    ResumingInput(Source source, long offset, Retries retries, StoreCall operation) throws IOException {
         this.source = source;
         this.retries = retries;
         this.operation = operation;
@@ -34,7 +34,7 @@ final class ResumingInput extends BulkInput {
     private Bucket.Download start() throws IOException {
         try {
             return request();
-        } catch (Refusal e) {
+        } catch (HttpError e) {
             if (!e.is(416)) throw e;
             return new Bucket.Download(InputStream.nullInputStream(), ""); // the offset is at the end
         }

@@ -1,7 +1,7 @@
 package io.binnacle.cloud;
 
 import io.binnacle.base.Check;
-import io.binnacle.cloud.bucket.Access;
+import io.binnacle.cloud.bucket.BucketAccess;
 import io.binnacle.cloud.bucket.CloudSettings;
 import io.binnacle.cloud.bucket.Environment;
 import io.binnacle.cloud.http.Transport;
@@ -60,9 +60,9 @@ final class StoreSetup implements Closeable {
         return closedLater(CloudStore.open(provider, settings(endpoint, prefix), pausesNanos::add, now::get));
     }
 
-    Access access(Provider provider, String endpoint) throws IOException {
+    BucketAccess access(Provider provider, String endpoint) throws IOException {
         CloudSettings settings = settings(endpoint, "p");
-        return new Access(
+        return new BucketAccess(
                 settings, new CredentialSearch(settings).find(provider), transport(), pausesNanos::add, now::get);
     }
 

@@ -125,7 +125,7 @@ final class TransferTest {
                     });
             return Optional.of(new Bucket.Download(in, versionAt.apply(offset)));
         };
-        try (var in = new ResumingInput(source, 0, new Retries(setup.pausesNanos::add), new Operation("read", "a"))) {
+        try (var in = new ResumingInput(source, 0, new Retries(setup.pausesNanos::add), new StoreCall("read", "a"))) {
             return new String(in.readAllBytes(), UTF_8);
         }
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param operation {@code Apply} or {@code Update}
  * @param subresource such as {@code status}, or empty
  * @param time when, in whole seconds; null if the object does not say
- * @param inferred whether this is a conclusion, because no entry recorded this very change
+ * @param inferred whether the manager is a guess, because no single entry recorded this change
  */
 public record Author(
         String manager,
@@ -23,7 +23,7 @@ public record Author(
         String subresource,
         @Nullable Instant time,
         boolean inferred) {
-    /** Kubernetes merges the updaters beyond ten. */
+    /** An object with more entries is ignored. Real ones have few, since Kubernetes merges updaters beyond ten. */
     private static final int ENTRIES_MAX = 64;
 
     /**
@@ -36,13 +36,13 @@ public record Author(
         Node then = before == null ? new Node.Null() : before.clearTree();
         List<Node> entries = entries(now);
         List<Node> earlier = entries(then);
-        // A writer stamps its own entry. Those of others change only by losing the fields that it took over.
+        // A write updates the time in its manager's entry. Other entries only lose the fields that it took over.
         List<Node> stamped = those(entries, entry -> {
             Node old = counterpart(entry, earlier);
             return !old.exists() || !old.get("time").equals(entry.get("time"));
         });
         if (!stamped.isEmpty()) return newest(stamped, stamped.size() > 1);
-        // Within one second the stamp stays the same.
+        // Times have whole seconds, so a quick second write changes none. Look for the owner of a changed field.
         List<Node> owners = those(entries, entry -> owns(entry.get("fieldsV1"), then, now));
         return owners.size() == 1 ? newest(owners, true) : null;
     }

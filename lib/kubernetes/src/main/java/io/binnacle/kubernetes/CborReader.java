@@ -25,7 +25,7 @@ final class CborReader {
     private static final int TAG_BASE64 = 22;
 
     private final Bytes value;
-    private final Budget budget = new Budget();
+    private final DecodeBudget budget = new DecodeBudget();
     private int at = MAGIC.length();
 
     private CborReader(Bytes value) {
@@ -115,7 +115,7 @@ final class CborReader {
         return value.slice(from, at);
     }
 
-    /** A count of things that each take a byte or more. */
+    /** Checks a length against the remaining input, in which each element takes at least a byte. */
     private int length(long count) throws Undecodable {
         if (count < 0 || count > value.length() - at) throw malformed();
         return (int) count;

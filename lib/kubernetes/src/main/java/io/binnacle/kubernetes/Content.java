@@ -16,7 +16,7 @@ record Content(Format format, Bytes bytes, Node tree, String note) {
             return switch (format) {
                 case PROTOBUF -> new Content(format, value, ProtobufReader.read(value), "");
                 case CBOR -> new Content(format, value, CborReader.read(value), "");
-                case JSON -> new Content(format, value, JsonReader.read(value, new Budget(), 0), "");
+                case JSON -> new Content(format, value, JsonReader.read(value, new DecodeBudget(), 0), "");
                 case TEXT, BINARY, ENCRYPTED -> plain(value, "");
             };
         } catch (Undecodable e) {

@@ -30,7 +30,6 @@ public final class Decoded {
         shown = mask(new Node.Null());
     }
 
-    /** How the value is stored. */
     public Format format() {
         return content.format();
     }

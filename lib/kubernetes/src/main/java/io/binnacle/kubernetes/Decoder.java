@@ -32,7 +32,6 @@ public final class Decoder {
         return Bytes.of(RawText.bytes(prefix + parts.kind() + "/" + namespace + parts.name()));
     }
 
-    /** Decodes the value of a pair. */
     public Decoded decode(KeyValue pair) {
         return decode(pair.key(), pair.value(), pair.modRevision());
     }

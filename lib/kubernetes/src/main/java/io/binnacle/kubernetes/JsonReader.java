@@ -14,14 +14,14 @@ final class JsonReader {
     private static final String MALFORMED = "it is not well-formed JSON";
 
     private final JsonText text;
-    private final Budget budget;
+    private final DecodeBudget budget;
 
-    private JsonReader(JsonText text, Budget budget) {
+    private JsonReader(JsonText text, DecodeBudget budget) {
         this.text = text;
         this.budget = budget;
     }
 
-    static Node read(Bytes json, Budget budget, int depth) throws Undecodable {
+    static Node read(Bytes json, DecodeBudget budget, int depth) throws Undecodable {
         JsonValues values = new JsonValues(Integer.MAX_VALUE);
         values.feed(json);
         values.ended();

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The keys of an API server's {@code EncryptionConfiguration}. Immutable. */
 public final class Keyring {
-    /** Opens nothing. */
     public static final Keyring EMPTY = new Keyring(List.of());
 
     private static final Bytes ENCRYPTED = Bytes.utf8("k8s:enc:");
@@ -95,7 +94,7 @@ public final class Keyring {
         return label.lookingAt() ? label.group(1) : ENCRYPTED.toUtf8();
     }
 
-    /** Names need not be unique, so this tries every key that has the value's. */
+    /** Decrypts a value. Key names need not be unique, so every key with the name in its prefix is tried. */
     Bytes open(Bytes etcdKey, Bytes value) throws Undecodable {
         boolean named = false;
         for (Key key : keys) {
@@ -131,7 +130,10 @@ public final class Keyring {
         return Bytes.of(cipher.doFinal(bytes, GCM_NONCE_BYTES, bytes.length - GCM_NONCE_BYTES));
     }
 
-    /** CBC is not authenticated: one wrong key in 256 yields a valid padding, so the result must look stored too. */
+    /**
+     * CBC is not authenticated, and one wrong key in 256 yields valid padding. So the plaintext must also begin like
+     * protobuf, JSON or CBOR.
+     */
     private static @Nullable Bytes openCbc(SecretKeySpec secret, Bytes sealed) throws GeneralSecurityException {
         if (sealed.length() <= CBC_IV_BYTES) return null;
         byte[] bytes = sealed.toByteArray();

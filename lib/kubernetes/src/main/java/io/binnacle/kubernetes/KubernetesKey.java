@@ -78,7 +78,6 @@ public record KubernetesKey(String kind, String namespace, String name) {
         return RESOURCES.getOrDefault(kind, kind.substring(kind.indexOf('/') + 1));
     }
 
-    /** Whether this is the key of a Namespace object. */
     public boolean isNamespace() {
         return kind.equals(NAMESPACES);
     }

@@ -10,8 +10,8 @@ import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
 /**
- * Hides Secrets: a stored one, one inside another object, and a manifest of one inside a text. Of a Secret only what is
- * known to be harmless stays, because programs copy its data into annotations of their own.
+ * Hides Secrets, whether stored as such, nested in another object, or quoted as a manifest in a string. Only fields
+ * that are known to be harmless stay visible, because programs copy a Secret's data into annotations.
  */
 final class Masks {
     static final Node HIDDEN = new Node.Text("(hidden)");
@@ -69,7 +69,7 @@ final class Masks {
         return before.exists() && !before.equals(node) ? CHANGED : HIDDEN;
     }
 
-    /** Comparing whole subtrees at every level would take quadratic time. */
+    /** Compares by identity, since {@code equals} on whole subtrees at every level would take quadratic time. */
     @SuppressWarnings("ReferenceEquality")
     static boolean isMasked(Node node, Node masked) {
         return node != masked;

@@ -22,7 +22,6 @@ public record Metadata(
     /** An entry of {@code ownerReferences}. */
     public record Owner(String apiVersion, String kind, String name, String uid, boolean controller) {}
 
-    /** Reads the tree of an object. */
     public static Metadata of(Node object) {
         Node metadata = object.get("metadata");
         Instant deadline = metadata.get("deletionTimestamp").time();

@@ -16,19 +16,16 @@ public sealed interface Node {
 
     /** Named fields, in the order in which they were read. Takes ownership of the map. */
     record Mapping(Map<String, Node> fields) implements Node {
-        /** Makes the map read-only. */
         public Mapping {
             fields = Collections.unmodifiableMap(fields);
         }
 
-        /** A copy with this field set. */
         public Mapping with(String name, Node value) {
             Map<String, Node> copy = new LinkedHashMap<>(fields);
             copy.put(name, value);
             return new Mapping(copy);
         }
 
-        /** A copy without this field. */
         public Mapping without(String name) {
             Map<String, Node> copy = new LinkedHashMap<>(fields);
             copy.remove(name);
@@ -38,7 +35,6 @@ public sealed interface Node {
 
     /** Elements in order. */
     record Sequence(List<Node> elements) implements Node {
-        /** Copies the list. */
         public Sequence {
             elements = List.copyOf(elements);
         }
@@ -53,12 +49,10 @@ public sealed interface Node {
     /** JSON's null, which also stands for a missing part. */
     record Null() implements Node {}
 
-    /** A mapping's fields. */
     default Map<String, Node> fields() {
         return Map.of();
     }
 
-    /** A sequence's elements. */
     default List<Node> elements() {
         return List.of();
     }
@@ -75,7 +69,6 @@ public sealed interface Node {
         return node;
     }
 
-    /** A sequence's element. */
     default Node element(int index) {
         return index < elements().size() ? elements().get(index) : new Null();
     }

@@ -35,7 +35,7 @@ final class ProtobufReader {
                     "uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
 
-    private final Budget budget = new Budget();
+    private final DecodeBudget budget = new DecodeBudget();
 
     private ProtobufReader() {}
 
@@ -201,7 +201,10 @@ final class ProtobufReader {
                         : Instant.ofEpochSecond(seconds).toString());
     }
 
-    /** The wire does not tell a text from a message or from other bytes. A message often begins with a line feed. */
+    /**
+     * Shows a field that the schema lacks. Strings, bytes and messages share a wire type, so the content decides.
+     * Printable bytes count as a message only if they begin with a line feed, which is also the tag of field 1.
+     */
     private Node guess(Value value, int depth) throws Undecodable {
         if (value.wireType() == Wire.VARINT) return new Node.Literal(Long.toString(value.number()));
         Bytes bytes = value.bytes();

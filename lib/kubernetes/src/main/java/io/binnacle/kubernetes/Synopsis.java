@@ -6,8 +6,8 @@ import java.util.Set;
 
 /** A change in a few words, such as {@code spec.replicas: 2 → 3}. */
 public final class Synopsis {
-    /** They change along with what matters, and tell nothing of their own. */
-    private static final Set<String> ECHOES =
+    /** Metadata that changes as a side effect of other changes, and is not worth naming. */
+    private static final Set<String> BOOKKEEPING_FIELDS =
             Set.of("managedFields", "generation", "kubectl.kubernetes.io/last-applied-configuration");
     /** What to name, if several fields changed. A field that is not listed ranks as the empty prefix. */
     private static final List<String> RANKS =
@@ -35,7 +35,7 @@ public final class Synopsis {
         if (before instanceof Node.Mapping && after instanceof Node.Mapping) {
             Set<String> names = new LinkedHashSet<>(after.fields().keySet());
             names.addAll(before.fields().keySet());
-            if (path.startsWith("metadata")) names.removeAll(ECHOES);
+            if (path.startsWith("metadata")) names.removeAll(BOOKKEEPING_FIELDS);
             for (String name : names) {
                 String step = (path.isEmpty() ? "" : ".") + cut(name, NAME_CHARS_MAX);
                 compare(cut(path + step, PATH_CHARS_MAX), before.get(name), after.get(name));

@@ -1,6 +1,6 @@
 package io.binnacle.kubernetes;
 
-/** A value is not what it began like, or is too large to decode. The message never quotes it: it may be a secret. */
+/** A value is malformed, too large or cannot be decrypted. The message never quotes it: it may be a secret. */
 final class Undecodable extends Exception {
     private static final long serialVersionUID = 1;
 

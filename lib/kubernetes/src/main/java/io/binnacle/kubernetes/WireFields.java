@@ -23,7 +23,7 @@ final class WireFields {
     private final Map<Integer, List<Value>> fields = new TreeMap<>();
 
     /** Throws {@link ProtoFormatException} unless the bytes are a message. */
-    WireFields(Bytes message, Budget budget, int depth) throws Undecodable {
+    WireFields(Bytes message, DecodeBudget budget, int depth) throws Undecodable {
         ProtoReader reader = new ProtoReader(message);
         for (int tag; (tag = reader.next()) != 0; ) {
             budget.spend(depth);

@@ -47,7 +47,7 @@ final class YamlPrinter {
 
     private void mapping(Map<String, Node> fields, int indent) {
         if (fields.isEmpty()) write("{}");
-        // A tree takes an order that is not transitive, which List.sort may refuse.
+        // NaturalOrder is not transitive. List.sort may throw on such an order, but a TreeMap does not.
         Map<String, Node> sorted = new TreeMap<>(NaturalOrder::compare);
         sorted.putAll(fields);
         boolean first = true;

@@ -13,24 +13,29 @@ public abstract class ForwardingStore implements ObjectStore {
         this.store = store;
     }
 
+    /** The store that receives the calls about objects. A subclass may choose another one. */
+    protected ObjectStore target() throws IOException {
+        return store;
+    }
+
     @Override
     public boolean create(String name, Content content) throws IOException {
-        return store.create(name, content);
+        return target().create(name, content);
     }
 
     @Override
     public InputStream read(String name, long offset) throws IOException {
-        return store.read(name, offset);
+        return target().read(name, offset);
     }
 
     @Override
     public List<StoredObject> list(String folder, String after) throws IOException {
-        return store.list(folder, after);
+        return target().list(folder, after);
     }
 
     @Override
     public boolean delete(String name) throws IOException {
-        return store.delete(name);
+        return target().delete(name);
     }
 
     @Override

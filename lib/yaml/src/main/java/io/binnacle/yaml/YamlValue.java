@@ -23,12 +23,10 @@ public record YamlValue(@Nullable Object value) {
         return new YamlValue(YamlText.read(text));
     }
 
-    /** The value of a mapping's key. */
     public YamlValue get(String key) {
         return new YamlValue(value instanceof Map<?, ?> map ? map.get(key) : null);
     }
 
-    /** Whether this is a mapping. */
     public boolean isMapping() {
         return value instanceof Map;
     }

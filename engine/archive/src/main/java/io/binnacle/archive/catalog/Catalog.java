@@ -28,7 +28,6 @@ public final class Catalog {
     /** Asks the store for an object that its listing lacks. */
     @FunctionalInterface
     public interface Probe {
-        /** Whether it is there. */
         boolean exists(Item item) throws IOException;
     }
 
@@ -92,7 +91,6 @@ public final class Catalog {
         return ledger.generation() == generation;
     }
 
-    /** The archive's settings. */
     public Profile profile() {
         List<Fact.Configured> recorded = facts(Fact.Configured.class);
         return Profile.of(recorded.isEmpty() ? Fact.Configured.NONE : recorded.getLast(), journal.tip());
@@ -142,7 +140,6 @@ public final class Catalog {
                 .orElse(null);
     }
 
-    /** The objects without a record. */
     public List<Item> unrecorded() {
         return Collections.unmodifiableList(unrecorded);
     }
@@ -190,7 +187,6 @@ public final class Catalog {
                 .orElse(null);
     }
 
-    /** The last verification of all. */
     public Fact.@Nullable Verified lastVerdict() {
         return verdicts.isEmpty() ? null : facts(Fact.Verified.class).getLast();
     }

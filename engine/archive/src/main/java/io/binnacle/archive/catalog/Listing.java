@@ -25,7 +25,7 @@ import java.util.TreeMap;
 final class Listing {
     private static final long ABSENT = -1;
 
-    /** Names are up to ten minutes late when they are taken. */
+    /** The time in a name can be ten minutes ahead, since a writer adds a second for each name that is taken. */
     private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(15);
 
     private static final Comparator<ObjectName> ORDER = Comparator.comparingLong(ObjectName::last)
@@ -117,7 +117,7 @@ final class Listing {
         return chunks;
     }
 
-    /** No base or delta is empty. Otherwise a size counts only if it was recorded with the object's hash. */
+    /** Notes an object that is empty or has the wrong size. Only a record with a hash has a reliable size. */
     private void compare(Item item, StoredObject object) {
         boolean resized = item.sha256() != null && object.bytes() > 0 && object.bytes() != item.storedBytes();
         if (resized || object.bytes() == 0) flawed.put(item, object.bytes());

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * another profile, which counts once its {@link #facts} are in the journal.
  */
 public final class Profile {
-    /** That of an archive without a journal. */
+    /** The profile of an archive without a journal. */
     public static final Profile NONE = new Profile(Fact.Configured.NONE, Map.of(), null);
 
     private static final String MEMBERS = "members";
@@ -43,7 +43,6 @@ public final class Profile {
         this.tip = tip;
     }
 
-    /** As the journal has it. */
     public static Profile of(Ledger ledger) {
         return of(ledger.configured(), ledger.tip());
     }
@@ -101,7 +100,6 @@ public final class Profile {
         }
     }
 
-    /** With these rules. */
     public Profile withRetention(Retention retention) {
         return with(BASES, retention.policy().encoded())
                 .with(DELTAS, retention.deltas().toString())
@@ -109,7 +107,10 @@ public final class Profile {
                 .with(OLD_TIMELINES, retention.oldTimelines().toString());
     }
 
-    /** Objects named up to this Unix time were kept by rules that nobody recorded; 0 if there are none. */
+    /**
+     * Objects up to this Unix time are <em>inherited</em>: they predate the recorded retention, so pruning spares them.
+     * 0 if there are none.
+     */
     public long inheritedSeconds() {
         return number(INHERITED);
     }
@@ -119,7 +120,7 @@ public final class Profile {
         return with(INHERITED, 0);
     }
 
-    /** Ready for a change: if it is the first, all that was stored until now is inherited. */
+    /** If the archive has recorded no settings yet, marks everything that it holds as inherited. */
     public Profile inheriting(Instant now) {
         if (recorded.serial() > 0) return this;
         long newest = tip == null
@@ -138,17 +139,17 @@ public final class Profile {
         return retention == null ? kept : kept.withRetention(retention);
     }
 
-    /** The first timeline that a stranger began since anybody vouched for one; 0 if there is none. */
+    /** The first timeline that an unrelated cluster began after the last accepted one; 0 if there is none. */
     public long stranger() {
         return number(STRANGER);
     }
 
-    /** The last timeline that somebody vouched for. If it has not begun yet, any cluster may begin it. */
+    /** The last timeline that an operator accepted or a restore explains. Any cluster may begin one that is to come. */
     public long accepted() {
         return number(ACCEPTED);
     }
 
-    /** With somebody's word for a timeline. */
+    /** Records that an operator has accepted a timeline. */
     public Profile accepting(long timeline) {
         Profile accepting = with(ACCEPTED, Math.max(timeline, accepted()));
         return tip != null && timeline <= tip.timeline() ? accepting.with(STRANGER, 0) : accepting;
@@ -168,7 +169,7 @@ public final class Profile {
         return foreign && stranger() == 0 ? begun.with(STRANGER, timeline) : begun;
     }
 
-    /** What records this profile; nothing if the journal has it already. */
+    /** The facts to append for this profile; none if the journal has it already. */
     public List<Fact> facts() {
         boolean known = recorded.serial() > 0 && values.equals(recorded.values());
         return known ? List.of() : List.of(new Fact.Configured(recorded.serial() + 1, values));

@@ -9,22 +9,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells what is recent although clocks step. A step forward looks like a time without backups, so the longest such
- * silence does not count towards a period. Immutable.
+ * Measures retention periods so that a step of the clock does not expire backups. A step forward looks like a
+ * <em>silence</em>, a time in which nothing was stored, so each period is extended by its longest silence. Immutable.
  */
 final class Recency {
     private final Instant now;
 
-    /** Later times come from a clock that was ahead. This clock may be behind, so the store's has a say. */
+    /** The later of our time and the store's. An object that is dated after it was written with a fast clock. */
     private final Instant present;
 
     /** When anything was stored or seen until now, in ascending Unix seconds. */
-    private final long[] signs;
+    private final long[] activitySeconds;
 
     Recency(Catalog catalog, Instant now) {
         this.now = now;
         present = catalog.lastBaseArrival().isAfter(now) ? catalog.lastBaseArrival() : now;
-        signs = catalog.timelines().stream()
+        activitySeconds = catalog.timelines().stream()
                 .flatMap(timeline -> Stream.concat(
                         Stream.concat(timeline.bases().stream(), timeline.deltas().stream())
                                 .map(Item::time),
@@ -44,20 +44,22 @@ final class Recency {
         return now.minus(period).minus(longestSilence(period));
     }
 
-    /** The longest silence that ends within the period, if that is lengthened by it. */
+    /** The longest silence that ends within the period, once the period has been extended by that silence. */
     Duration longestSilence(Duration period) {
         long longest = 0;
         long end = now.getEpochSecond();
-        for (int i = signs.length - 1; i >= 0 && now.getEpochSecond() - end - longest < period.toSeconds(); i--) {
-            longest = Math.max(longest, end - signs[i]);
-            end = signs[i];
+        for (int i = activitySeconds.length - 1;
+                i >= 0 && now.getEpochSecond() - end - longest < period.toSeconds();
+                i--) {
+            longest = Math.max(longest, end - activitySeconds[i]);
+            end = activitySeconds[i];
         }
         return Duration.ofSeconds(longest);
     }
 
     /**
-     * The last base from before a time. One that is dated earlier than what precedes it was dated by a clock that had
-     * stepped back, and may be much younger.
+     * The last sound base from before {@code start}. A base that is dated earlier than its predecessor is skipped: the
+     * clock had stepped back, and the base may be much younger than it seems.
      */
     @Nullable
     Item anchor(Timeline timeline, Instant start, Predicate<Item> sound) {

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operator wants to keep. {@link Selection} adds what safety demands.
+ * What an operator wants to keep. {@link PruneSelection} adds what safety demands.
  *
  * @param policy which bases to keep
  * @param deltas how far back every revision stays restorable
@@ -37,15 +37,10 @@ public record Retention(Policy policy, Duration deltas, Duration window, Duratio
 
     /** A calendar period in UTC. Weeks begin on Monday. */
     public enum Period {
-        /** An hour. */
         HOURLY,
-        /** A day. */
         DAILY,
-        /** A week. */
         WEEKLY,
-        /** A month. */
         MONTHLY,
-        /** A year. */
         YEARLY;
 
         /** The name in flags and reports. */
@@ -73,21 +68,19 @@ public record Retention(Policy policy, Duration deltas, Duration window, Duratio
      * @param counts the last of each of a number of periods; those without a base do not count
      */
     public record Policy(boolean exponential, long newest, Map<Period, Long> counts) {
-        /** The policy {@code Exponential}. */
         public static final Policy EXPONENTIAL = new Policy(true, 0, Map.of());
 
         private static final int DAYS = 7;
         private static final int WEEKS = 5;
         private static final String THINNING = "exponential";
         private static final String NEWEST = "newest";
-        private static final Pattern RULE = Pattern.compile("([a-z]+):([1-9]\\d{0,17}|[1-8]\\d{18})");
+        private static final Pattern RULE = Pattern.compile("([a-z]+):([1-9]\\d{0,18})");
 
         /** The policy {@code LimitBased}. */
         public static Policy limit(long newest) {
             return new Policy(false, newest, Map.of());
         }
 
-        /** Only rules for periods. */
         public static Policy periodic(Map<Period, Long> counts) {
             return new Policy(false, 0, Map.copyOf(counts));
         }
@@ -97,7 +90,8 @@ public record Retention(Policy policy, Duration deltas, Duration window, Duratio
             Map<String, Long> rules = new HashMap<>();
             for (String word : text.split(",", -1)) {
                 Matcher rule = RULE.matcher(word);
-                if (rule.matches()) rules.put(rule.group(1), Long.parseLong(rule.group(2)));
+                // A count that overflows turns negative, and fails the comparison with the text below.
+                if (rule.matches()) rules.put(rule.group(1), Long.parseUnsignedLong(rule.group(2)));
             }
             Map<Period, Long> counts = new EnumMap<>(Period.class);
             for (Period period : Period.values()) counts.compute(period, (key, old) -> rules.get(period.word()));

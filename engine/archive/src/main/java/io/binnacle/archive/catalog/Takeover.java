@@ -6,7 +6,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A history that became the newest although no restore led to it and nobody vouched for it.
+ * A timeline of an unrelated cluster that became the newest, without a restore or {@code etcdbrctl accept}.
  *
  * @param displaced the last timeline before it
  * @param newest the timeline that a restore would choose
@@ -20,7 +20,8 @@ public record Takeover(Timeline displaced, Timeline newest, boolean certain) {
         for (Timeline older : timelines.reversed()) {
             if (older.id() < profile.stranger()) return new Takeover(older, newest, true);
         }
-        // Programs that mark no strangers let one take over in the time that old timelines are kept.
+        // Older releases and etcd-backup-restore do not record a change of cluster, so it is inferred here. The
+        // objection lapses once the new timeline has run for as long as old timelines are kept.
         Timeline before = timelines.get(timelines.size() - 2);
         Fact.Began origin = newest.origin();
         Retention retention = Objects.requireNonNullElse(profile.retention(), Retention.DEFAULT);
@@ -35,7 +36,6 @@ public record Takeover(Timeline displaced, Timeline newest, boolean certain) {
                 : null;
     }
 
-    /** What happened. */
     public String what() {
         return describe(newest) + " does not descend from " + describe(displaced)
                 + ", so it may be of an emptied or another cluster";

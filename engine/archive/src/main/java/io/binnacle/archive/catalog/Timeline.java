@@ -65,7 +65,6 @@ public record Timeline(long id, Fact.Began origin, List<Item> bases, List<Item> 
                 .orElse(origin.time());
     }
 
-    /** The deltas that hold later revisions. */
     public List<Item> deltasAfter(long revision) {
         return deltas.stream().filter(delta -> delta.last() > revision).toList();
     }

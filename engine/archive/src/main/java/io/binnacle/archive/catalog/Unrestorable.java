@@ -8,7 +8,6 @@ public final class Unrestorable extends IOException {
 
     private final boolean empty;
 
-    /** Takes the message and whether the archive is empty. */
     public Unrestorable(String message, boolean empty) {
         super(message);
         this.empty = empty;

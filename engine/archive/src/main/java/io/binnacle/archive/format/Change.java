@@ -11,7 +11,6 @@ import io.binnacle.api.kv.KeyValue;
  */
 public record Change(boolean delete, KeyValue pair, long timeNanos) {
 
-    /** The revision that made the change. */
     public long revision() {
         return pair.modRevision();
     }

@@ -8,7 +8,6 @@ import java.io.OutputStream;
 
 /** How an object is compressed. Levels favour speed, because backups share their cores with a member. */
 public enum Codec {
-    /** Not compressed. */
     NONE(""),
     /** One gzip member. */
     GZIP(".gz"),

@@ -10,7 +10,6 @@ public final class DamagedObject extends IOException {
 
     private final String object;
 
-    /** Takes the object's path and what is wrong with it. */
     public DamagedObject(String object, String flaw, @Nullable Throwable cause) {
         super(object + " is damaged: " + flaw, cause);
         this.object = object;

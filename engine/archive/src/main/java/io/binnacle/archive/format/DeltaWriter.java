@@ -159,7 +159,6 @@ public final class DeltaWriter implements Closeable {
         Channels.newInputStream(file.position(0)).transferTo(out);
     }
 
-    /** The number of changes. */
     public long events() {
         return events;
     }

@@ -10,7 +10,6 @@ public final class HashedOutput extends OutputStream {
     private final MessageDigest digest = Sha256.digest();
     private long bytes;
 
-    /** Writes to this target. */
     public HashedOutput(OutputStream out) {
         this.out = out;
     }
@@ -27,7 +26,6 @@ public final class HashedOutput extends OutputStream {
         bytes += length;
     }
 
-    /** The number of bytes so far. */
     public long bytes() {
         return bytes;
     }

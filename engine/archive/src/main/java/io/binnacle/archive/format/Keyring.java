@@ -19,7 +19,6 @@ public final class Keyring {
     /** Supplies the keys for each object anew, so that they can change while a program runs. Thread-safe. */
     @FunctionalInterface
     public interface Source {
-        /** The current keys. */
         Keyring keys() throws IOException;
     }
 
@@ -60,7 +59,6 @@ public final class Keyring {
         return new Keyring(keys);
     }
 
-    /** Whether there is no key. */
     public boolean isEmpty() {
         return keys.isEmpty();
     }
@@ -75,7 +73,6 @@ public final class Keyring {
         return isEmpty() ? this : new Keyring(Map.of(currentId(), Check.present(keys.get(currentId()))));
     }
 
-    /** Whether the key with this id is here. */
     public boolean has(String id) {
         return keys.containsKey(id);
     }

@@ -35,12 +35,10 @@ public record ObjectName(String folder, boolean base, long first, long last, lon
         suffix = suffix.intern();
     }
 
-    /** The name of a new base. */
     public static ObjectName ofBase(long revision, Instant now, Codec codec, boolean isFinal) {
         return new ObjectName(FOLDER, true, 0, revision, now.getEpochSecond(), codec.suffix() + (isFinal ? FINAL : ""));
     }
 
-    /** The name of a new delta. */
     public static ObjectName ofDelta(long first, long last, Instant now, Codec codec) {
         return new ObjectName(FOLDER, false, first, last, now.getEpochSecond(), codec.suffix());
     }
@@ -98,7 +96,6 @@ public record ObjectName(String folder, boolean base, long first, long last, lon
         return suffix.endsWith(FINAL);
     }
 
-    /** Whether reading it takes a key. */
     public boolean encrypted() {
         return (suffix + ".").startsWith(ENCRYPTED + ".");
     }
@@ -114,7 +111,6 @@ public record ObjectName(String folder, boolean base, long first, long last, lon
         return null;
     }
 
-    /** The name of this object once encrypted. */
     public ObjectName withEncryption() {
         return encrypted() ? this : new ObjectName(folder, base, first, last, seconds, ENCRYPTED + suffix);
     }

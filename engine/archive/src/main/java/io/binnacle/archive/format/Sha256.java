@@ -8,10 +8,8 @@ import java.security.NoSuchAlgorithmException;
 /** A SHA-256 hash as four big-endian words. */
 public record Sha256(long first, long second, long third, long fourth) {
 
-    /** The length of a hash. */
     public static final int BYTES = 32;
 
-    /** A new digest. */
     public static MessageDigest digest() {
         try {
             return MessageDigest.getInstance("SHA-256");
@@ -24,12 +22,10 @@ public record Sha256(long first, long second, long third, long fourth) {
         return decode(Bytes.of(digest.digest()));
     }
 
-    /** Reads a hash from its 32 bytes. */
     public static Sha256 decode(Bytes hash) {
         return new Sha256(hash.longAt(0), hash.longAt(8), hash.longAt(16), hash.longAt(24));
     }
 
-    /** The 32 bytes. */
     public Bytes encoded() {
         return Bytes.of(ByteBuffer.allocate(BYTES)
                 .putLong(first)

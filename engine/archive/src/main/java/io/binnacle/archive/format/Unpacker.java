@@ -98,7 +98,6 @@ public final class Unpacker implements Closeable {
         return read;
     }
 
-    /** Writes all that is left. */
     public void transferTo(OutputStream out) throws IOException {
         byte[] block = new byte[Codec.BUFFER_BYTES];
         for (int read; (read = read(block, 0, block.length)) > 0; ) out.write(block, 0, read);

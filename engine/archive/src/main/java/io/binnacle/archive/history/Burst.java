@@ -28,9 +28,7 @@ public record Burst(Entry.Kind kind, Group group, Stamp first, Stamp last, long 
     public enum Type {
         /** All that were looked at. */
         ALL,
-        /** Those with a prefix. */
         PREFIX,
-        /** Those in a namespace. */
         NAMESPACE,
         /** A namespace that Kubernetes was told to delete, from the mark on its Namespace object. */
         WHOLE_NAMESPACE

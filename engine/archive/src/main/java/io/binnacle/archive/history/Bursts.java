@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the bursts in a log, in bounded memory: by namespace or first part of the key, and over all keys. Kubernetes'
- * events and the renewals of its leases come by themselves, and count only as part of a namespace's deletion.
+ * Finds the bursts in a change log, in bounded memory: per namespace or top-level prefix, and over all keys. Kubernetes
+ * Events and Lease renewals are background noise, and count only as part of a namespace's deletion.
  */
 public final class Bursts {
     private static final int SERIES_MAX = 30_000;
@@ -25,7 +25,7 @@ public final class Bursts {
     private static final int NAME_CHARS_MAX = 256;
     private static final long MARKS_BYTES_MAX = 16 << 20;
     private static final int MARK_BYTES = 200;
-    /** An object that was marked longer before it went was stuck, and does not tell when a burst began. */
+    /** An object that was terminating for longer than this was stuck, so its mark is not the start of a burst. */
     private static final double GRACE_SECONDS_MAX = 300;
     /** The deletion of even a small namespace is worth showing. */
     private static final long NAMESPACE_WEIGHT_MIN = 50;
@@ -39,7 +39,7 @@ public final class Bursts {
     private record Subject(Entry.Kind kind, Burst.Group group) {}
 
     private final String kubernetesPrefix;
-    private final Map<Subject, Series> series = new HashMap<>();
+    private final Map<Subject, BurstDetector> series = new HashMap<>();
     private final Map<Burst.Group, Long> podsGone = new HashMap<>();
     private final PriorityQueue<Burst> found = new PriorityQueue<>(BY_WEIGHT);
     private final NamespaceDeletions namespaces = new NamespaceDeletions(this::keep);
@@ -48,12 +48,10 @@ public final class Bursts {
 
     private long marksBytes;
 
-    /** Takes the scope whose entries will be added. */
     public Bursts(Scope scope) {
         kubernetesPrefix = scope.kubernetesPrefix();
     }
 
-    /** Takes the next change. */
     public void add(Entry.Edit edit) {
         KubernetesKey object = edit.object();
         if (object != null && !object.namespace().isEmpty() && namespaces.add(edit, object)) return;
@@ -77,9 +75,9 @@ public final class Bursts {
         if (object != null && group != null && object.kind().equals("pods")) followPods(group, edit.kind());
     }
 
-    /** A pod that is replaced is no loss. */
+    /** Offsets a deleted pod against one created in its namespace, so that a rollout is no burst of deletions. */
     private void followPods(Burst.Group group, Entry.Kind kind) {
-        Series deletions = series.get(new Subject(Entry.Kind.DELETED, group));
+        BurstDetector deletions = series.get(new Subject(Entry.Kind.DELETED, group));
         if (deletions == null) return;
         if (kind == Entry.Kind.DELETED) podsGone.merge(group, 1L, Long::sum);
         if (kind != Entry.Kind.CREATED || !podsGone.containsKey(group)) return;
@@ -118,7 +116,7 @@ public final class Bursts {
         Subject subject = new Subject(edit.kind(), group);
         boolean fits = series.size() < SERIES_MAX && group.name().length() <= NAME_CHARS_MAX;
         if (fits || group.equals(Burst.Group.ALL) || series.containsKey(subject)) {
-            series.computeIfAbsent(subject, unused -> new Series(edit.kind(), group, this::keep))
+            series.computeIfAbsent(subject, unused -> new BurstDetector(edit.kind(), group, this::keep))
                     .add(origin, edit.at());
         }
     }
@@ -162,12 +160,12 @@ public final class Bursts {
 
     /** The last two runs of deletions outside a namespace's, however small. */
     List<Burst> lastDeletions() {
-        Series deletions = series.get(new Subject(Entry.Kind.DELETED, Burst.Group.ALL));
+        BurstDetector deletions = series.get(new Subject(Entry.Kind.DELETED, Burst.Group.ALL));
         return deletions == null ? List.of() : deletions.lastRuns();
     }
 
     private List<Burst> end(ChangeLog.Extent extent) {
-        series.values().forEach(Series::end);
+        series.values().forEach(BurstDetector::end);
         namespaces.end();
         double seconds = extent.last() == null ? 0 : extent.last().elapsedSeconds();
         List<Burst> whole = found.stream().filter(Burst::isWholeNamespace).toList();

@@ -21,7 +21,6 @@ public final class ChangeLog {
     /** Receives entries. */
     @FunctionalInterface
     public interface Visitor {
-        /** Takes the next entry. */
         void accept(Entry entry) throws IOException;
     }
 
@@ -55,11 +54,6 @@ public final class ChangeLog {
         this.timeline = timeline;
         this.bases = bases;
         this.scratch = scratch;
-    }
-
-    /** The timeline. */
-    public Timeline timeline() {
-        return timeline;
     }
 
     /**
@@ -99,6 +93,6 @@ public final class ChangeLog {
 
     /** Visits a span's changes of some keys, and the places where changes or their times are missing. */
     public Extent read(Span span, Scope scope, Visitor visitor) throws IOException {
-        return new Reading(reader, timeline, bases, scratch, new Narrator(span, scope, visitor)).run(span);
+        return new TimelineScan(reader, timeline, bases, scratch, new EntryEmitter(span, scope, visitor)).run(span);
     }
 }

@@ -10,18 +10,22 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds where the deletion of a key, range or namespace began. It reads the last hour of a log, and further back only
- * while that tells too little.
+ * Finds where the deletion of a key, range or namespace began. For a Kubernetes object that is its <em>mark</em>, the
+ * write that set its {@code deletionTimestamp}.
  *
- * <p>A Kubernetes object's deletion begins with its mark. Among many keys it is a namespace's deletion or a burst, or
- * without either the last run of deletions. Where that leaves doubt, all candidates are returned.
+ * <ol>
+ *   <li>Read the last hour of the change log.
+ *   <li>For one key, take its last deletion. For many, take a namespace's deletion or a burst, or else the last run of
+ *       deletions. If several are plausible, return them all.
+ *   <li>If the result is inconclusive or may have begun earlier, repeat with a day, a week and the whole log.
+ * </ol>
  */
 public final class DeletionSearch {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final List<Duration> WINDOWS = List.of(HOUR, Duration.ofDays(1), Duration.ofDays(7));
     /** A deletion this close to a window's start may have begun before it. Also covers clocks that differ. */
     private static final Duration MARGIN = Duration.ofMinutes(6);
-    /** A burst this many times smaller than another is churn beside it. */
+    /** A burst this many times smaller than the largest counts as routine churn. */
     private static final int CHURN_FACTOR = 10;
 
     /**
@@ -31,7 +35,7 @@ public final class DeletionSearch {
      * @param lesser the other bursts of deletions in the same time
      * @param gap the newest place where changes are missing, if any
      */
-    public record Finding(List<Burst> candidates, List<Burst> lesser, Entry.@Nullable Gap gap) {}
+    public record Result(List<Burst> candidates, List<Burst> lesser, Entry.@Nullable Gap gap) {}
 
     private final Scope scope;
     private final Bursts bursts;
@@ -51,7 +55,7 @@ public final class DeletionSearch {
      *
      * @param widening told each time that did not reach back far enough, since the next pass takes much longer
      */
-    public static Finding find(ChangeLog log, Scope scope, long revision, Instant time, Consumer<Instant> widening)
+    public static Result find(ChangeLog log, Scope scope, long revision, Instant time, Consumer<Instant> widening)
             throws IOException {
         Target until = new Target.Revision(revision);
         for (Duration window : WINDOWS) {
@@ -59,34 +63,34 @@ public final class DeletionSearch {
             ChangeLog.Span span = log.span(new Target.Time(since), until);
             if (span.first() == ChangeLog.FIRST_REVISION) break;
             DeletionSearch search = new DeletionSearch(scope);
-            Finding finding = search.read(log, span);
-            boolean begun = finding.candidates.stream()
+            Result found = search.read(log, span);
+            boolean begun = found.candidates.stream()
                     .allMatch(burst -> burst.requested().isAfter(since.plus(MARGIN)));
-            if (begun && search.suffices(finding, window)) return finding;
+            if (begun && search.suffices(found, window)) return found;
             widening.accept(since);
         }
         return new DeletionSearch(scope).read(log, log.span(new Target.Revision(1), until));
     }
 
-    /** What looks like churn in the last hour may follow the real deletion, so that takes a day's comparison. */
-    private boolean suffices(Finding finding, Duration window) {
-        if (finding.candidates.isEmpty()) return false;
+    /** Whether to stop searching. A few deletions in the last hour may be churn that followed the real accident. */
+    private boolean suffices(Result found, Duration window) {
+        if (found.candidates.isEmpty()) return false;
         return !window.equals(HOUR)
                 || switch (scope.shape()) {
                     case KEY -> true;
-                    case NAMESPACE -> finding.candidates.stream().anyMatch(Burst::isWholeNamespace);
-                    case RANGE -> finding.candidates.stream().anyMatch(Series::couldBeBurst);
+                    case NAMESPACE -> found.candidates.stream().anyMatch(Burst::isWholeNamespace);
+                    case RANGE -> found.candidates.stream().anyMatch(BurstDetector::couldBeBurst);
                 };
     }
 
-    private Finding read(ChangeLog log, ChangeLog.Span span) throws IOException {
+    private Result read(ChangeLog log, ChangeLog.Span span) throws IOException {
         ChangeLog.Extent extent = log.read(span, scope, this::add);
         if (scope.shape() == Scope.Shape.KEY) {
-            return new Finding(ofKey == null ? List.of() : List.of(ofKey), List.of(), gap);
+            return new Result(ofKey == null ? List.of() : List.of(ofKey), List.of(), gap);
         }
         List<Burst> all = bursts.deletions(extent);
         List<Burst> candidates = choose(all, bursts.lastDeletions());
-        return new Finding(
+        return new Result(
                 candidates,
                 all.stream().filter(one -> !candidates.contains(one)).toList(),
                 gap);
@@ -110,26 +114,26 @@ public final class DeletionSearch {
         keyTerminating = terminating;
     }
 
-    /** The newest deletion of weight, and with it every other that has as good a claim. */
+    /** The newest significant deletion, and any other that the operator could just as well mean. */
     private static List<Burst> choose(List<Burst> all, List<Burst> lastRuns) {
         if (all.isEmpty()) {
-            // Where keys go every now and then, the last to go need not be the one that is missed.
+            // If keys are deleted now and then, the operator may not mean the very last deletion.
             return lastRuns.stream()
                     .filter(run -> isWithin(HOUR, run, lastRuns.getLast()))
                     .toList();
         }
         long largest = all.stream().mapToLong(Burst::count).max().orElseThrow();
-        List<Burst> weighty = all.stream()
+        List<Burst> significant = all.stream()
                 .filter(one -> one.isWholeNamespace() || CHURN_FACTOR * one.count() >= largest)
                 .toList();
-        Burst newest = weighty.getLast();
-        List<Burst> candidates = new ArrayList<>(weighty.stream()
+        Burst newest = significant.getLast();
+        List<Burst> candidates = new ArrayList<>(significant.stream()
                 .filter(one -> one.equals(newest) || rivals(one, newest))
                 .toList());
         if (!newest.isWholeNamespace() && !isWithin(HOUR, newest, lastRuns.getLast())) {
             candidates.add(lastRuns.getLast());
         }
-        return candidates;
+        return List.copyOf(candidates);
     }
 
     private static boolean isWithin(Duration pause, Burst older, Burst newer) {

@@ -12,7 +12,6 @@ public sealed interface Entry {
     enum Kind {
         /** It was put and did not exist before. */
         CREATED,
-        /** It was put again. */
         UPDATED,
         /** It was put as a Kubernetes object that is marked for deletion. */
         TERMINATING,

@@ -53,7 +53,6 @@ public record ObjectMeta(
         return meta != null && meta.deletionRequested != null;
     }
 
-    /** Whether the API server encrypted the value. */
     public static boolean isEncrypted(Bytes value) {
         return value.startsWith(ENCRYPTED);
     }

@@ -14,11 +14,9 @@ public record Scope(Predicate<Bytes> keys, Shape shape, String kubernetesPrefix)
 
     /** How keys are named. */
     public enum Shape {
-        /** One key. */
         KEY,
         /** A prefix or another range. */
         RANGE,
-        /** A Kubernetes namespace. */
         NAMESPACE
     }
 }

@@ -42,7 +42,6 @@ public final class Times {
         }
     }
 
-    /** Says what is accepted. */
     public static final String EXAMPLES =
             "a time such as 2026-05-04T03:00:00Z, \"2026-05-04 05:00 +02:00\", @1777863600 or \"10m ago\"";
 
@@ -70,8 +69,11 @@ public final class Times {
 
     private static final Pattern SECONDS = pattern("@?(\\d{9,10}(?:\\.\\d{1,9})?)");
     private static final Pattern MILLIS = pattern("@?(\\d{13})");
+
+    /** A capital {@code M} is no unit here, because Grafana and others use it for months. */
     private static final String AMOUNT = "(\\d{1,9}(?:\\.\\d{1,9})?) ?"
-            + "(s(?:ec(?:ond)?s?)?|m(?:in(?:ute)?s?)?|h(?:(?:ou)?rs?)?|d(?:ays?)?|w(?:eeks?)?)(?![a-z]) ?";
+            + "(s(?:ec(?:ond)?s?)?|(?-i:m)|min(?:ute)?s?|h(?:(?:ou)?rs?)?|d(?:ays?)?|w(?:eeks?)?)(?![a-z]) ?";
+
     private static final Pattern AMOUNTS = pattern(AMOUNT);
     private static final Pattern AGO = pattern("(?:(?:now)?-)?(?:" + AMOUNT + ")+(?:ago)?");
     private static final Map<Character, Long> UNIT_SECONDS =
@@ -90,7 +92,6 @@ public final class Times {
         return Pattern.compile(regex, Pattern.CASE_INSENSITIVE);
     }
 
-    /** The instant that a text names. */
     public Instant parse(String text) throws Unclear {
         String plain = text.strip().replaceAll("[\\s\\p{Z}]+", " ");
         if (plain.length() > TEXT_CHARS_MAX) throw new Unknown(text);

@@ -31,7 +31,7 @@ public final class WriteOrder implements Closeable {
     private static final int DEPTH_MAX = 32;
 
     private static final int PLAIN = 1;
-    /** After every kind that usually owns, for objects whose owners cannot be seen, and still before the pods. */
+    /** The rank of an object whose owners are unknown: after all kinds that usually own others, but before pods. */
     private static final int MAYBE_OWNED = 4;
 
     private static final int DELETE = 100;
@@ -129,7 +129,7 @@ public final class WriteOrder implements Closeable {
         for (int wanted : ranks.stream().toArray()) scan(visitor, (uid, node) -> rank(uid, node, 0) == wanted);
     }
 
-    /** The same for every call, because an owner's rank is settled once. */
+    /** Ranks an object after all its owners. An owner's rank is cached, so every pass agrees even on a cycle. */
     private int rank(long uid, Node node, int depth) {
         boolean owns = node.equals(owners.get(uid));
         Integer known = owns ? ownerRanks.putIfAbsent(uid, node.rank) : null;

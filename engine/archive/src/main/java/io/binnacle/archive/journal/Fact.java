@@ -82,7 +82,6 @@ public sealed interface Fact
     /** A base and its deltas up to a revision were restored as a test. The failure is empty if they passed. */
     record Verified(ObjectName base, long revision, Instant time, String failure) implements Fact {
 
-        /** Whether the test found nothing wrong. */
         public boolean passed() {
             return failure.isEmpty();
         }
@@ -108,7 +107,6 @@ public sealed interface Fact
     /** Objects have left the archive and may be deleted. The same id comes again with those that are left. */
     record Pruned(long id, List<ObjectName> names) implements Fact {
 
-        /** A new fact about these objects. */
         public static Pruned of(List<ObjectName> names) {
             return new Pruned(new SecureRandom().nextLong(), List.copyOf(names));
         }

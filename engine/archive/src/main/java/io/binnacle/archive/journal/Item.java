@@ -66,17 +66,14 @@ public record Item(
         return name.first();
     }
 
-    /** The last revision. */
     public long last() {
         return name.last();
     }
 
-    /** The path in the store. */
     public String path() {
         return name.path();
     }
 
-    /** The time of its first change. */
     public Instant firstTime() {
         return Instant.EPOCH.plusNanos(firstNanos);
     }

@@ -80,7 +80,8 @@ public final class Journal {
         for (int read = 0; read < UNLISTED_MAX && exists(head.number() + 1); read++) refresh(head.number() + 1);
         long lost = known && problems.isEmpty() ? firstUnlisted() : 0;
         // Another process may have trimmed the record while it was being listed.
-        if (lost > 0 && !exists(lost) && firstUnlisted() == lost) problems.add(Shelf.recordName(lost) + " is missing");
+        if (lost > 0 && !exists(lost) && firstUnlisted() == lost)
+            problems.add(JournalListing.recordName(lost) + " is missing");
         return snapshot();
     }
 
@@ -90,14 +91,15 @@ public final class Journal {
 
     /** The first record that a new reader needs and the store does not list; 0 if there is none. */
     private long firstUnlisted() throws IOException {
-        Shelf shelf = Shelf.list(store, 0);
-        long number = shelf.checkpoints().isEmpty() ? 1 : shelf.checkpoints().getLast() + 1;
-        while (shelf.records().contains(number)) number++;
+        JournalListing listing = JournalListing.list(store, 0);
+        long number =
+                listing.checkpoints().isEmpty() ? 1 : listing.checkpoints().getLast() + 1;
+        while (listing.records().contains(number)) number++;
         return number <= head.number() ? number : 0;
     }
 
     private boolean exists(long number) throws IOException {
-        try (InputStream in = store.read(Shelf.recordName(number), 0)) {
+        try (InputStream in = store.read(JournalListing.recordName(number), 0)) {
             in.transferTo(OutputStream.nullOutputStream());
             return true;
         } catch (NoSuchFileException absent) {
@@ -129,13 +131,13 @@ public final class Journal {
             if (facts == null || facts.isEmpty()) return facts != null;
             checkpointIfDue();
             number = head.number() + 1;
-            String name = Shelf.recordName(number);
+            String name = JournalListing.recordName(number);
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            Sha256 hash = new Page(facts, head.hash(), head.facts()).write(name, bytes);
+            Sha256 hash = new JournalPage(facts, head.hash(), head.facts()).write(name, bytes);
             boolean created = store.create(name, bytes::writeTo) || holds(name, hash);
-            Shelf shelf = created ? Shelf.list(store, number) : null;
-            if (shelf != null && shelf.checkpoints().isEmpty()) {
-                headEntry = shelf.entries().get(number);
+            JournalListing listing = created ? JournalListing.list(store, number) : null;
+            if (listing != null && listing.checkpoints().isEmpty()) {
+                headEntry = listing.entries().get(number);
                 ledger.apply(facts);
                 head = new Tail.Head(number, hash, List.copyOf(facts));
                 return true;
@@ -147,7 +149,7 @@ public final class Journal {
     /** Whether a taken name was taken by our own request, whose response was lost. */
     private boolean holds(String name, Sha256 hash) throws IOException {
         try {
-            return Page.read(store, name).hash().equals(hash);
+            return JournalPage.read(store, name).hash().equals(hash);
         } catch (DamagedObject foreign) {
             return false;
         }
@@ -164,8 +166,8 @@ public final class Journal {
     }
 
     private void checkpoint() throws IOException {
-        String name = Shelf.checkpointName(head.number());
-        Page page = new Page(ledger.facts(), head.hash(), head.facts());
+        String name = JournalListing.checkpointName(head.number());
+        JournalPage page = new JournalPage(ledger.facts(), head.hash(), head.facts());
         if (store.create(name, out -> page.write(name, out))) {
             checkpointed = head.number();
             problems.clear();
@@ -213,15 +215,15 @@ public final class Journal {
         Set<String> found = Collections.synchronizedSet(new TreeSet<>(state().problems()));
         Parallel.Task<String> reading = name -> {
             try {
-                Page.read(store, name);
+                JournalPage.read(store, name);
             } catch (DamagedObject damaged) {
                 boolean trimmed = damaged.getCause() instanceof NoSuchFileException;
                 if (!trimmed) found.add(damaged.getMessage());
             }
         };
-        Shelf shelf = Shelf.list(store, 0);
-        Parallel.each(shelf.records().stream().map(Shelf::recordName).toList(), Tail.REQUESTS_MAX, reading);
-        for (long number : shelf.checkpoints()) reading.run(Shelf.checkpointName(number));
+        JournalListing listing = JournalListing.list(store, 0);
+        Parallel.each(listing.records().stream().map(JournalListing::recordName).toList(), Tail.REQUESTS_MAX, reading);
+        for (long number : listing.checkpoints()) reading.run(JournalListing.checkpointName(number));
         return List.copyOf(found);
     }
 
@@ -232,15 +234,15 @@ public final class Journal {
             refresh(0);
             newest = checkpointed;
         }
-        Shelf shelf = Shelf.list(store, 0);
-        Long spare = shelf.checkpoints().lower(newest);
+        JournalListing listing = JournalListing.list(store, 0);
+        Long spare = listing.checkpoints().lower(newest);
         if (spare == null) return List.of();
         return List.of(
-                shelf.checkpoints().headSet(spare).stream()
-                        .map(Shelf::checkpointName)
+                listing.checkpoints().headSet(spare).stream()
+                        .map(JournalListing::checkpointName)
                         .toList(),
-                shelf.records().headSet(spare, true).stream()
-                        .map(Shelf::recordName)
+                listing.records().headSet(spare, true).stream()
+                        .map(JournalListing::recordName)
                         .toList());
     }
 }

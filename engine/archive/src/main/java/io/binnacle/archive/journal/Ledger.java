@@ -187,7 +187,6 @@ public final class Ledger {
         return generation;
     }
 
-    /** The settings in force. */
     public Fact.Configured configured() {
         return configured;
     }
@@ -197,7 +196,6 @@ public final class Ledger {
         return timeline;
     }
 
-    /** The recorded object of this name. */
     public @Nullable Item item(ObjectName name) {
         return holder(name).get(name);
     }
@@ -268,12 +266,9 @@ public final class Ledger {
         Item delta = lastDeltas.get(timeline);
         Item last = delta != null ? delta : base;
         long revision = last == null ? 0 : last.last();
-        Instant time = last == null ? Instant.EPOCH : last.time();
         long authRevision = 0;
         for (Fact.Seen one : seen) {
-            if (one.timeline() != timeline) continue;
-            if (one.revision() >= revision) time = one.time();
-            if (one.authRevision() != 0) authRevision = one.authRevision();
+            if (one.timeline() == timeline && one.authRevision() != 0) authRevision = one.authRevision();
         }
         Fact.Digest digest = digests.values().stream()
                 .max(Comparator.comparingLong(Fact.Digest::revision))
@@ -287,7 +282,6 @@ public final class Ledger {
                 authRevision,
                 digest.revision(),
                 digest.blinded(),
-                time,
                 List.copyOf(restores));
     }
 }

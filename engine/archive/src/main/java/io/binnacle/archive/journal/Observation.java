@@ -25,10 +25,8 @@ public record Observation(
         @Nullable LiveHash hash,
         Bytes digest) {
 
-    /** Nothing was learnt. */
     public static final Observation NONE = new Observation(Map.of(), Set.of(), false, 0, 0, null, Bytes.EMPTY);
 
-    /** Copies the collections. */
     public Observation {
         granted = Map.copyOf(granted);
         ended = Set.copyOf(ended);

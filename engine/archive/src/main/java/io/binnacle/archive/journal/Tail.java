@@ -24,7 +24,7 @@ final class Tail {
 
     /** The checkpoint to start over from. */
     @Nullable
-    Page checkpoint;
+    JournalPage checkpoint;
 
     /** The number of the newest checkpoint that is not known to be damaged, or 0. */
     long checkpointed;
@@ -49,22 +49,22 @@ final class Tail {
     /** Reads all after {@code known}, including record {@code taken}, which a listing may not show yet. */
     Tail(ObjectStore store, Head known, @Nullable StoredObject knownEntry, long taken) throws IOException {
         head = known;
-        Shelf shelf = Shelf.list(store, known.number());
+        JournalListing listing = JournalListing.list(store, known.number());
         boolean vouched = known.hash() == null
-                || !shelf.checkpoints().isEmpty()
-                || (knownEntry != null && knownEntry.equals(shelf.entries().get(known.number())));
+                || !listing.checkpoints().isEmpty()
+                || (knownEntry != null && knownEntry.equals(listing.entries().get(known.number())));
         if (!vouched && replaced(store, known)) {
             disowned = true;
             return;
         }
-        shelf.records().add(taken);
-        shelf.records().addAll(shelf.checkpoints());
-        readCheckpoint(store, shelf);
-        Map<Long, Page.Hashed> records = new ConcurrentHashMap<>();
-        Set<Long> numbers = shelf.records().tailSet(head.number(), false);
+        listing.records().add(taken);
+        listing.records().addAll(listing.checkpoints());
+        readCheckpoint(store, listing);
+        Map<Long, JournalPage.Hashed> records = new ConcurrentHashMap<>();
+        Set<Long> numbers = listing.records().tailSet(head.number(), false);
         Parallel.each(numbers, REQUESTS_MAX, number -> {
             try {
-                records.put(number, Page.read(store, Shelf.recordName(number)));
+                records.put(number, JournalPage.read(store, JournalListing.recordName(number)));
             } catch (DamagedObject damaged) {
                 problems.add(damaged.getMessage());
             }
@@ -73,29 +73,32 @@ final class Tail {
         for (long number : numbers) {
             if (number > head.number() + 1) {
                 String more = number > head.number() + 2 ? ", as are all up to " + (number - 1) : "";
-                problems.add(Shelf.recordName(head.number() + 1) + " is missing" + more);
+                problems.add(JournalListing.recordName(head.number() + 1) + " is missing" + more);
                 take(number - 1, records);
             }
             take(number, records);
         }
-        headEntry = shelf.entries().get(head.number());
+        headEntry = listing.entries().get(head.number());
     }
 
     /** The store may have been emptied, and another journal begun in it. Mere damage leaves what was read true. */
     private static boolean replaced(ObjectStore store, Head known) throws IOException {
         try {
-            return !Page.read(store, Shelf.recordName(known.number())).hash().equals(known.hash());
+            return !JournalPage.read(store, JournalListing.recordName(known.number()))
+                    .hash()
+                    .equals(known.hash());
         } catch (DamagedObject damaged) {
             return damaged.getCause() instanceof NoSuchFileException;
         }
     }
 
     /** Records below a checkpoint may have been deleted and their numbers used again, so the checkpoint comes first. */
-    private void readCheckpoint(ObjectStore store, Shelf shelf) throws IOException {
-        for (long number : shelf.checkpoints().descendingSet()) {
+    private void readCheckpoint(ObjectStore store, JournalListing listing) throws IOException {
+        for (long number : listing.checkpoints().descendingSet()) {
             try {
                 if (number > head.number()) {
-                    checkpoint = Page.read(store, Shelf.checkpointName(number)).page();
+                    checkpoint = JournalPage.read(store, JournalListing.checkpointName(number))
+                            .page();
                     head = new Head(number, checkpoint.link(), checkpoint.echo());
                 }
                 checkpointed = number;
@@ -106,20 +109,21 @@ final class Tail {
         }
     }
 
-    private void take(long number, Map<Long, Page.Hashed> records) {
-        Page.Hashed own = records.get(number);
-        Page.Hashed next = records.get(number + 1);
+    private void take(long number, Map<Long, JournalPage.Hashed> records) {
+        JournalPage.Hashed own = records.get(number);
+        JournalPage.Hashed next = records.get(number + 1);
         head = own == null
                 ? new Head(number, null, List.of())
                 : new Head(number, own.hash(), own.page().facts());
         if (next != null && disowns(next, head.hash())) {
-            if (own != null) problems.add(Shelf.recordName(number) + " is not the record that the next one follows");
+            if (own != null)
+                problems.add(JournalListing.recordName(number) + " is not the record that the next one follows");
             head = new Head(number, next.page().link(), next.page().echo());
         }
         facts.addAll(head.facts());
     }
 
-    private static boolean disowns(Page.@Nullable Hashed next, @Nullable Sha256 hash) {
+    private static boolean disowns(JournalPage.@Nullable Hashed next, @Nullable Sha256 hash) {
         return next != null
                 && next.page().link() != null
                 && !Objects.equals(next.page().link(), hash);

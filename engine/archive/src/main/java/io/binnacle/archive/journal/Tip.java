@@ -1,7 +1,6 @@
 package io.binnacle.archive.journal;
 
 import io.binnacle.base.Bytes;
-import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param authRevision the revision of users and roles at the newest base that stated one
  * @param digestRevision the highest revision with a digest; 0 if there is none
  * @param digest blinded if the archive is encrypted
- * @param time the last sign of a writer, which after a step of its clock is not the latest
  * @param restores those since the timeline began, oldest first; some may have been drills
  */
 public record Tip(
@@ -28,7 +26,6 @@ public record Tip(
         long authRevision,
         long digestRevision,
         Bytes digest,
-        Instant time,
         List<Fact.Restored> restores) {
 
     /** The last restore that can have led to a cluster which is at this revision. */

@@ -93,6 +93,7 @@ final class TimesTest {
                 "yesterday",
                 "53",
                 "10 months ago",
+                "now-1M",
                 "10ms ago",
                 "999999999w ago",
                 "2026-12-26",

@@ -30,12 +30,12 @@ import com.azure.storage.blob.specialized.BlockBlobClient;
 import com.azure.storage.common.StorageSharedKeyCredential;
 import com.azure.storage.common.policy.StorageSharedKeyCredentialPolicy;
 import io.binnacle.base.Bytes;
-import io.binnacle.cloud.bucket.Access;
 import io.binnacle.cloud.bucket.Bucket;
+import io.binnacle.cloud.bucket.BucketAccess;
 import io.binnacle.cloud.bucket.Credentials;
 import io.binnacle.cloud.bucket.Pages;
 import io.binnacle.cloud.http.Body;
-import io.binnacle.cloud.http.Refusal;
+import io.binnacle.cloud.http.HttpError;
 import io.binnacle.cloud.http.Retries;
 import io.binnacle.objects.StoredObject;
 import java.io.IOException;
@@ -59,7 +59,7 @@ public final class AzureBucket implements Bucket {
     private final AtomicBoolean tagsReadable = new AtomicBoolean(true);
 
     /** Checks the credentials' form. Sends no request. */
-    public AzureBucket(Access access) throws IOException {
+    public AzureBucket(BucketAccess access) throws IOException {
         Credentials credentials = access.credentials().withDefault("domain", "blob.core.windows.net");
         String own = access.settings().endpoint().isEmpty()
                 ? credentials.get("serviceEndpoint", "")
@@ -83,7 +83,7 @@ public final class AzureBucket implements Bucket {
                 .getBlobContainerClient(access.settings().container());
     }
 
-    private static HttpPipelinePolicy login(Access access, String endpoint) throws IOException {
+    private static HttpPipelinePolicy login(BucketAccess access, String endpoint) throws IOException {
         Credentials credentials = access.credentials();
         if (!access.settings().machineLogin() && !credentials.has("storageKey") && credentials.has("sasToken")) {
             String signature = credentials.get("sasToken");
@@ -115,15 +115,15 @@ public final class AzureBucket implements Bucket {
         return new BlobRequestConditions().setIfNoneMatch("*");
     }
 
-    private static boolean isTaken(Refusal refusal) {
+    private static boolean isTaken(HttpError refusal) {
         return refusal.is("BlobAlreadyExists") || refusal.is("ConditionNotMet") || isRetained(refusal);
     }
 
-    private static boolean isRetained(Refusal refusal) {
+    private static boolean isRetained(HttpError refusal) {
         return refusal.is("BlobImmutableDueToPolicy") || refusal.is("BlobImmutableDueToLegalHold");
     }
 
-    private static boolean isMissing(Refusal refusal) {
+    private static boolean isMissing(HttpError refusal) {
         return refusal.is("BlobNotFound");
     }
 
@@ -170,7 +170,7 @@ public final class AzureBucket implements Bucket {
             try {
                 retries.run(() -> blob.commitBlockListWithResponse(commit, null, Context.NONE));
                 return true;
-            } catch (Refusal e) {
+            } catch (HttpError e) {
                 // Another writer's commit discards our blocks.
                 if (isTaken(e) || (e.is("InvalidBlockList") && exists())) return false;
                 throw e;
@@ -210,7 +210,7 @@ public final class AzureBucket implements Bucket {
         if (tagsReadable.get()) {
             try {
                 return listAll(options.setDetails(new BlobListDetails().setRetrieveTags(true)));
-            } catch (Refusal e) {
+            } catch (HttpError e) {
                 if (!e.is(400) && !e.is("AuthorizationPermissionMismatch")) throw e;
             }
         }
@@ -247,7 +247,7 @@ public final class AzureBucket implements Bucket {
         try {
             retries.unless(AzureBucket::isMissing, () -> blob(key).deleteWithResponse(null, null, null, Context.NONE));
             return true;
-        } catch (Refusal e) {
+        } catch (HttpError e) {
             // A snapshot or a lease is somebody's wish to keep the blob.
             if (isRetained(e) || e.is("SnapshotsPresent") || e.is("LeaseIdMissing")) return false;
             throw e;

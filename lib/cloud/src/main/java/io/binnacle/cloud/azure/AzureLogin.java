@@ -3,7 +3,7 @@ package io.binnacle.cloud.azure;
 import com.azure.core.http.HttpHeaderName;
 import com.azure.core.http.HttpPipelineCallContext;
 import com.azure.core.http.policy.HttpPipelineSyncPolicy;
-import io.binnacle.cloud.bucket.Access;
+import io.binnacle.cloud.bucket.BucketAccess;
 import io.binnacle.cloud.bucket.Credentials;
 import io.binnacle.cloud.bucket.Login;
 import io.binnacle.cloud.http.Retries;
@@ -22,11 +22,11 @@ final class AzureLogin extends HttpPipelineSyncPolicy {
 
     private final Login<String> login;
 
-    AzureLogin(Access access) throws IOException {
+    AzureLogin(BucketAccess access) throws IOException {
         login = new Login<>(access.clock(), access.settings().machineLogin() ? machine(access) : workload(access));
     }
 
-    private static Retries.Call<Login.Grant<String>> machine(Access access) throws IOException {
+    private static Retries.Call<Login.Grant<String>> machine(BucketAccess access) throws IOException {
         String variable = "AZURE_POD_IDENTITY_AUTHORITY_HOST";
         String host = access.settings().environment().variable(variable);
         String client = access.credentials().get("clientID", "");
@@ -36,7 +36,7 @@ final class AzureLogin extends HttpPipelineSyncPolicy {
         return () -> access.machineToken(url, Map.of("Metadata", "true"));
     }
 
-    private static Retries.Call<Login.Grant<String>> workload(Access access) throws IOException {
+    private static Retries.Call<Login.Grant<String>> workload(BucketAccess access) throws IOException {
         Credentials credentials = access.credentials();
         if (!credentials.has("tokenPath") && !credentials.has("clientSecret")) {
             throw credentials.invalid("set storageKey, sasToken, or clientID and tenantID with token or clientSecret");

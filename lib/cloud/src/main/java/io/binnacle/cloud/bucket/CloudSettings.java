@@ -28,7 +28,6 @@ public record CloudSettings(
         boolean overlap,
         Environment environment) {
 
-    /** These settings with another prefix. */
     public CloudSettings under(String other) {
         return new CloudSettings(
                 container, other, endpoint, authorities, machineLogin, timeout, partBytesMin, overlap, environment);

@@ -39,7 +39,6 @@ public record Credentials(String origin, Map<String, String> values) {
         return new Credentials(values.isEmpty() ? others.origin : origin, more);
     }
 
-    /** Whether there is such a value. */
     public boolean has(String name) {
         return values.containsKey(name);
     }

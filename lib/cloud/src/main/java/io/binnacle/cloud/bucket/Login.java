@@ -1,6 +1,6 @@
 package io.binnacle.cloud.bucket;
 
-import io.binnacle.cloud.http.Refusal;
+import io.binnacle.cloud.http.HttpError;
 import io.binnacle.cloud.http.Retries;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -40,8 +40,8 @@ public final class Login<T> {
             token = grant.token();
             renewal = now.plus(Duration.between(now, grant.expires()).dividedBy(2));
             return grant.token();
-        } catch (Refusal e) {
-            if (e.isPassing()) throw e;
+        } catch (HttpError e) {
+            if (e.isTransient()) throw e;
             throw new AccessDeniedException(null, null, "the login was refused: " + e.getMessage());
         }
     }

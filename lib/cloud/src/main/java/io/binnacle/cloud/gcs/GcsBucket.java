@@ -9,12 +9,12 @@ import com.google.api.client.json.gson.GsonFactory;
 import com.google.api.services.storage.Storage;
 import com.google.api.services.storage.model.StorageObject;
 import io.binnacle.base.Bytes;
-import io.binnacle.cloud.bucket.Access;
 import io.binnacle.cloud.bucket.Bucket;
+import io.binnacle.cloud.bucket.BucketAccess;
 import io.binnacle.cloud.bucket.Login;
 import io.binnacle.cloud.bucket.Pages;
 import io.binnacle.cloud.http.Body;
-import io.binnacle.cloud.http.Refusal;
+import io.binnacle.cloud.http.HttpError;
 import io.binnacle.cloud.http.Retries;
 import io.binnacle.cloud.http.Transport;
 import io.binnacle.cloud.http.Urls;
@@ -39,7 +39,7 @@ public final class GcsBucket implements Bucket {
     private final Storage client;
 
     /** Checks the credentials' form. Sends no request. An endpoint without TLS is an emulator and gets no token. */
-    public GcsBucket(Access access) throws IOException {
+    public GcsBucket(BucketAccess access) throws IOException {
         String root = access.endpoint(access.credentials().get("serviceEndpoint", Storage.DEFAULT_ROOT_URL))
                 .replaceFirst("/storage/v1$", "");
         this.bucket = access.settings().container();
@@ -151,7 +151,7 @@ public final class GcsBucket implements Bucket {
                     refusal -> refusal.is(404),
                     () -> client.objects().delete(bucket, key).executeUnparsed().parseAsString());
             return true;
-        } catch (Refusal e) {
+        } catch (HttpError e) {
             if (e.is(403) && (e.says("retention policy") || e.says("object retention") || e.says("under active"))) {
                 return false;
             }

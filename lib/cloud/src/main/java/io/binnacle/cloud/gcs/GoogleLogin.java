@@ -9,7 +9,7 @@ import com.google.auth.oauth2.ServiceAccountCredentials;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.json.Json;
-import io.binnacle.cloud.bucket.Access;
+import io.binnacle.cloud.bucket.BucketAccess;
 import io.binnacle.cloud.bucket.Credentials;
 import io.binnacle.cloud.bucket.Login;
 import io.binnacle.cloud.http.Body;
@@ -26,7 +26,7 @@ import java.util.Set;
 final class GoogleLogin {
     private GoogleLogin() {}
 
-    static Login<String> of(Access access) throws IOException {
+    static Login<String> of(BucketAccess access) throws IOException {
         if (access.settings().machineLogin()) {
             String host = access.settings().environment().variable("GCE_METADATA_HOST");
             String url = "http://" + (host.isEmpty() ? "metadata.google.internal" : host)
@@ -49,7 +49,7 @@ final class GoogleLogin {
     }
 
     /** The login that gcloud stores for a person. */
-    private static Login<String> user(Access access, Credentials credentials) throws IOException {
+    private static Login<String> user(BucketAccess access, Credentials credentials) throws IOException {
         String url = Urls.endpoint("token_uri", credentials.get("token_uri", "https://oauth2.googleapis.com/token"));
         StringBuilder form = new StringBuilder("grant_type=refresh_token");
         for (String field : List.of("client_id", "client_secret", "refresh_token")) {

@@ -4,7 +4,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.cloud.bucket.Bucket;
 import io.binnacle.cloud.http.Body;
 import io.binnacle.cloud.http.BrokenTransfer;
-import io.binnacle.cloud.http.Refusal;
+import io.binnacle.cloud.http.HttpError;
 import io.binnacle.cloud.http.Response;
 import io.binnacle.cloud.http.Retries;
 import io.binnacle.cloud.http.Transport;
@@ -73,7 +73,7 @@ final class ResumableUpload implements Bucket.Upload {
                 throw partlyStored();
             });
             return true;
-        } catch (Refusal e) {
+        } catch (HttpError e) {
             // A session may end with an attempt that succeeded, but whose response was lost.
             if (e.is(412) || (e.is(404) && exists.run())) return false;
             throw e;

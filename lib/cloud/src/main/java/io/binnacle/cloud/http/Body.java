@@ -15,7 +15,6 @@ import java.util.function.Supplier;
  * @param source opens it from the start
  */
 public record Body(long length, Supplier<InputStream> source) {
-    /** No body. */
     public static final Body NONE = of(Bytes.EMPTY);
 
     /** A body that reads the bytes without copying them. */

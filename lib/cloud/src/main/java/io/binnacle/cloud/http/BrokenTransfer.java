@@ -4,7 +4,6 @@ import java.io.IOException;
 
 /** A request that got no complete response. It may have taken effect, and is worth repeating. */
 public final class BrokenTransfer extends IOException {
-    /** Takes the reason. */
     public BrokenTransfer(String message) {
         super(message);
     }

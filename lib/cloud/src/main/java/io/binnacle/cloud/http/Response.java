@@ -21,7 +21,7 @@ public record Response(int status, HttpHeaders headers, InputStream body) {
         return headers.firstValue(name).orElse("");
     }
 
-    /** Returns this response, or throws a {@link Refusal} if it is not a success. */
+    /** Returns this response, or throws a {@link HttpError} if it is not a success. */
     public Response accepted() throws IOException {
         return accepted("");
     }
@@ -29,7 +29,7 @@ public record Response(int status, HttpHeaders headers, InputStream body) {
     /** The same, for a provider that puts its error code in a header. */
     public Response accepted(String codeHeader) throws IOException {
         if (status >= 200 && status < 300) return this;
-        throw new Refusal(status, header(codeHeader), document().toUtf8().replaceAll("<[^<>]*>", " "));
+        throw new HttpError(status, header(codeHeader), document().toUtf8().replaceAll("<[^<>]*>", " "));
     }
 
     /** Reads the body of a success to its end, which frees the connection. */

@@ -20,7 +20,6 @@ public final class Retries {
 
     /** One attempt. */
     public interface Call<T> {
-        /** Sends the request. */
         T run() throws IOException;
     }
 
@@ -57,10 +56,10 @@ public final class Retries {
     }
 
     /** Like {@link #run}, but an expected refusal gives an empty result. */
-    public <T> Optional<T> unless(Predicate<Refusal> expected, Call<T> call) throws IOException {
+    public <T> Optional<T> unless(Predicate<HttpError> expected, Call<T> call) throws IOException {
         try {
             return Optional.of(run(call));
-        } catch (Refusal e) {
+        } catch (HttpError e) {
             if (!expected.test(e)) throw e;
             return Optional.empty();
         }
@@ -69,7 +68,7 @@ public final class Retries {
     /** Waits after a failed attempt, counted from 1, or throws its failure if there is to be no other. */
     public void backOff(int attempt, IOException failure) throws IOException {
         boolean passing =
-                failure instanceof BrokenTransfer || (failure instanceof Refusal refusal && refusal.isPassing());
+                failure instanceof BrokenTransfer || (failure instanceof HttpError refusal && refusal.isTransient());
         if (!passing || attempt >= ATTEMPTS) throw failure;
         long nanos = FIRST_PAUSE.toNanos() << (attempt - 1);
         pause.waitNanos(nanos + ThreadLocalRandom.current().nextLong(nanos / 2));
@@ -83,7 +82,7 @@ public final class Retries {
             if (Thread.currentThread().isInterrupted()) throw Pause.interrupted();
             for (Throwable cause : causes(e)) {
                 if (cause instanceof BrokenTransfer
-                        || cause instanceof Refusal
+                        || cause instanceof HttpError
                         || cause instanceof FileSystemException) {
                     throw (IOException) cause;
                 }

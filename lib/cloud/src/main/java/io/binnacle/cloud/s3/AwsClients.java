@@ -1,10 +1,10 @@
 package io.binnacle.cloud.s3;
 
-import io.binnacle.cloud.bucket.Access;
+import io.binnacle.cloud.bucket.BucketAccess;
 import io.binnacle.cloud.bucket.Credentials;
 import io.binnacle.cloud.bucket.Environment;
 import io.binnacle.cloud.bucket.Login;
-import io.binnacle.cloud.http.Refusal;
+import io.binnacle.cloud.http.HttpError;
 import io.binnacle.cloud.http.Retries;
 import io.binnacle.cloud.http.Urls;
 import java.io.IOException;
@@ -39,11 +39,11 @@ import software.amazon.awssdk.services.sts.StsClientBuilder;
 final class AwsClients {
     private static final ProfileFile NO_PROFILES = ProfileFile.aggregator().build();
 
-    private final Access access;
+    private final BucketAccess access;
     private final Credentials credentials;
     private final Environment environment;
 
-    AwsClients(Access access) {
+    AwsClients(BucketAccess access) {
         this.access = access;
         this.credentials = access.credentials();
         this.environment = access.settings().environment();
@@ -56,7 +56,7 @@ final class AwsClients {
     private static @Nullable IOException translate(Exception thrown) {
         if (thrown instanceof AwsServiceException refused) {
             AwsErrorDetails details = refused.awsErrorDetails();
-            return new Refusal(refused.statusCode(), details.errorCode(), details.errorMessage());
+            return new HttpError(refused.statusCode(), details.errorCode(), details.errorMessage());
         }
         return thrown instanceof SdkException failed ? new IOException(failed.rawMessage(), failed) : null;
     }

@@ -19,7 +19,7 @@ import software.amazon.awssdk.profiles.ProfileFile;
 /** Completes credentials as Amazon's tools do: from their variables, and then from a profile. */
 public final class AwsSettings {
     private static final Pattern LINE = Pattern.compile("on line \\d+");
-    /** A host without a domain, or with a port, is unlikely to have a name for each bucket. */
+    /** A host without a domain, or with a port. It is unlikely to have DNS names for buckets, so it gets path style. */
     private static final Pattern PLAIN_SERVER = Pattern.compile("(https?://)?([^./:]+|[^/]+:\\d+)(/.*)?");
 
     private static final Map<String, String> LOGIN = Map.of(
@@ -45,7 +45,7 @@ public final class AwsSettings {
                 .equalsIgnoreCase("true");
     }
 
-    /** Fills in what is missing. A profile that nobody named is read only if the rest would not do. */
+    /** Fills in missing values. The default profile is read only if the login or the region is still missing. */
     public Credentials complete(Credentials given) throws IOException {
         Credentials found = given.withDefault("region", environment.variable("AWS_REGION", "AWS_DEFAULT_REGION"))
                 .withDefault("s3ForcePathStyle", environment.variable("AWS_S3_FORCE_PATH_STYLE"))

@@ -1,11 +1,11 @@
 package io.binnacle.cloud.s3;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.cloud.bucket.Access;
 import io.binnacle.cloud.bucket.Bucket;
+import io.binnacle.cloud.bucket.BucketAccess;
 import io.binnacle.cloud.bucket.Pages;
 import io.binnacle.cloud.http.Body;
-import io.binnacle.cloud.http.Refusal;
+import io.binnacle.cloud.http.HttpError;
 import io.binnacle.cloud.http.Retries;
 import io.binnacle.objects.StoredObject;
 import java.io.IOException;
@@ -57,7 +57,7 @@ public final class S3Bucket implements Bucket {
     private final AtomicBoolean conditional = new AtomicBoolean(true);
 
     /** Checks the credentials' form. Sends no request. */
-    public S3Bucket(Access access, Condition condition) throws IOException {
+    public S3Bucket(BucketAccess access, Condition condition) throws IOException {
         var clients = new AwsClients(access);
         this.bucket = access.settings().container();
         this.customerKey = new CustomerKey(access.credentials());
@@ -104,7 +104,7 @@ public final class S3Bucket implements Bucket {
                 versions.created(retries.run(() -> creation.apply(
                         headers.putHeader(condition.header, condition.value).build())));
                 return true;
-            } catch (Refusal e) {
+            } catch (HttpError e) {
                 if (e.is(412) || e.is("FileAlreadyExists")) return false;
                 if (e.is("NoSuchUpload") && exists(key)) {
                     return false; // an attempt succeeded, but its response was lost
@@ -120,7 +120,7 @@ public final class S3Bucket implements Bucket {
         return true;
     }
 
-    static boolean isUnsupported(Refusal refusal) {
+    static boolean isUnsupported(HttpError refusal) {
         return refusal.is(501) || refusal.is("NotImplemented");
     }
 
@@ -134,7 +134,7 @@ public final class S3Bucket implements Bucket {
         boolean hidden = versions.areHidden();
         try {
             return retries.run(() -> isFound(key, hidden));
-        } catch (Refusal e) {
+        } catch (HttpError e) {
             if (e.is(403)) return isListed(key);
             throw e;
         }
@@ -225,7 +225,7 @@ public final class S3Bucket implements Bucket {
         String version = versions.areEnabled() ? versions.oldest(key).orElse(null) : null;
         try {
             return download(key, version, range);
-        } catch (Refusal e) {
+        } catch (HttpError e) {
             if (e.is("AccessDenied") && !isListed(key)) return Optional.empty();
             throw e;
         }
@@ -243,7 +243,7 @@ public final class S3Bucket implements Bucket {
         });
     }
 
-    private static boolean isMissing(Refusal refusal) {
+    private static boolean isMissing(HttpError refusal) {
         return refusal.is("NoSuchKey") || refusal.is("NoSuchVersion");
     }
 
@@ -284,16 +284,16 @@ public final class S3Bucket implements Bucket {
                     () -> client.deleteObject(
                             request -> request.bucket(bucket).key(key).versionId(version)));
             return true;
-        } catch (Refusal e) {
+        } catch (HttpError e) {
             if (e.is("FileImmutable") || e.says("object lock") || e.says("worm protected")) return false;
-            if (version != null && !e.isPassing() && isLocked(key, version)) return false;
+            if (version != null && !e.isTransient() && isLocked(key, version)) return false;
             throw e;
         }
     }
 
     /** Stores refuse in words of their own, but all show a lock on the object, if the credentials may see it. */
     private boolean isLocked(String key, String version) throws IOException {
-        return retries.unless(refusal -> !refusal.isPassing(), () -> head(key, version))
+        return retries.unless(refusal -> !refusal.isTransient(), () -> head(key, version))
                 .filter(object -> object.objectLockLegalHoldStatus() == ObjectLockLegalHoldStatus.ON
                         || (object.objectLockRetainUntilDate() != null
                                 && object.objectLockRetainUntilDate().isAfter(clock.instant())))

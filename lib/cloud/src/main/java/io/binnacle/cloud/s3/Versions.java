@@ -3,7 +3,7 @@ package io.binnacle.cloud.s3;
 import io.binnacle.cloud.bucket.Bucket;
 import io.binnacle.cloud.bucket.CloudSettings;
 import io.binnacle.cloud.bucket.Pages;
-import io.binnacle.cloud.http.Refusal;
+import io.binnacle.cloud.http.HttpError;
 import io.binnacle.cloud.http.Retries;
 import io.binnacle.objects.StoredObject;
 import java.io.IOException;
@@ -89,7 +89,7 @@ final class Versions {
             var status = retries.run(() -> client.getBucketVersioning(request -> request.bucket(bucket)))
                     .status();
             return status == BucketVersioningStatus.ENABLED ? Mode.VERSIONED : Mode.PLAIN;
-        } catch (Refusal e) {
+        } catch (HttpError e) {
             if (e.is("AccessDenied")) return infer();
             if (e.is(405) || S3Bucket.isUnsupported(e)) return Mode.PLAIN;
             throw e;

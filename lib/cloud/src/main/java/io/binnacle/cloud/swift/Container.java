@@ -3,7 +3,7 @@ package io.binnacle.cloud.swift;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.Json;
 import io.binnacle.base.json.JsonObject;
-import io.binnacle.cloud.bucket.Access;
+import io.binnacle.cloud.bucket.BucketAccess;
 import io.binnacle.cloud.bucket.Login;
 import io.binnacle.cloud.bucket.Pages;
 import io.binnacle.cloud.http.Body;
@@ -32,7 +32,7 @@ final class Container {
     private final Retries retries;
     private final Login<Keystone.Session> login;
 
-    Container(Access access) throws IOException {
+    Container(BucketAccess access) throws IOException {
         this.name = access.settings().container();
         this.transport = access.transport();
         this.retries = new Retries(access.pause());

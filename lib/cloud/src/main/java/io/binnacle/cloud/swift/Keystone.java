@@ -4,11 +4,11 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.json.Json;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.text.GoQuote;
-import io.binnacle.cloud.bucket.Access;
+import io.binnacle.cloud.bucket.BucketAccess;
 import io.binnacle.cloud.bucket.Credentials;
 import io.binnacle.cloud.bucket.Login;
 import io.binnacle.cloud.http.Body;
-import io.binnacle.cloud.http.Refusal;
+import io.binnacle.cloud.http.HttpError;
 import io.binnacle.cloud.http.Response;
 import io.binnacle.cloud.http.Urls;
 import java.io.IOException;
@@ -22,12 +22,12 @@ final class Keystone {
     /** A token, and the URL of the account that it opens. */
     record Session(String token, String account) {}
 
-    private final Access access;
+    private final BucketAccess access;
     private final Credentials credentials;
     private final String url;
     private final Body request;
 
-    Keystone(Access access) throws IOException {
+    Keystone(BucketAccess access) throws IOException {
         this.access = access;
         this.credentials = access.credentials();
         this.url = Urls.endpoint("authURL", credentials.get("authURL")).replaceFirst("/v3$", "") + "/v3/auth/tokens";
@@ -83,7 +83,7 @@ final class Keystone {
         Response response = access.transport().send("POST", url, Map.of("Content-Type", "application/json"), request);
         if (response.status() == 400) {
             response.document();
-            throw new Refusal(400, null, "Keystone finds the credentials malformed"); // its own words quote them
+            throw new HttpError(400, null, "Keystone finds the credentials malformed"); // its own words quote them
         }
         Json token = response.json().get("token");
         String account = access.endpoint(access.settings().endpoint().isEmpty() ? inCatalog(token) : "");

@@ -3,8 +3,8 @@ package io.binnacle.cloud.swift;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.cloud.bucket.Access;
 import io.binnacle.cloud.bucket.Bucket;
+import io.binnacle.cloud.bucket.BucketAccess;
 import io.binnacle.cloud.http.Response;
 import io.binnacle.objects.ObjectNames;
 import io.binnacle.objects.StoredObject;
@@ -47,7 +47,7 @@ public final class SwiftBucket implements Bucket {
     private final InstantSource clock;
 
     /** Checks the credentials' form. Sends no request. */
-    public SwiftBucket(Access access) throws IOException {
+    public SwiftBucket(BucketAccess access) throws IOException {
         this.container = new Container(access);
         this.keyPrefix = access.settings().keyPrefix();
         this.claims = new Claims(container, keyPrefix + ObjectNames.UPLOADS + "/claims/");

@@ -1,6 +1,6 @@
 package io.binnacle.cloud.s3;
 
-import io.binnacle.cloud.bucket.Access;
+import io.binnacle.cloud.bucket.BucketAccess;
 import java.io.IOException;
 import software.amazon.awssdk.services.s3.S3Client;
 
@@ -8,7 +8,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 public final class S3Admin {
     private S3Admin() {}
 
-    public static S3Client client(Access access) throws IOException {
+    public static S3Client client(BucketAccess access) throws IOException {
         return new AwsClients(access).s3();
     }
 }

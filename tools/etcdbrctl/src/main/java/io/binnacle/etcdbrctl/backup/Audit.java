@@ -1,6 +1,6 @@
 package io.binnacle.etcdbrctl.backup;
 
-import io.binnacle.archive.Health;
+import io.binnacle.archive.ArchiveHealth;
 import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.journal.Fact;
@@ -12,41 +12,41 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the store whether its newest state can be restored, and has a new base taken if that would help. What the writer
- * remembers is no proof: a mount may be lost, or a bucket's rule may expire objects. Thread-safe.
+ * Checks periodically that the newest state in the store can be restored, and requests a base if that would help.
+ * Having stored an object is no proof: a mount may be lost, or a lifecycle rule may expire objects. Thread-safe.
  */
 final class Audit implements Routine.Step {
-    /** How often to look if nothing is pruned. */
+    /** The time between audits if pruning is off. Otherwise they follow the pruning period. */
     private static final Duration PERIOD = Duration.ofMinutes(1);
 
     /** Why a base must be replaced, if it is still the newest. */
-    record Distrust(Item base, String reason) {}
+    record BadBase(Item base, String reason) {}
 
     private final Context context;
-    private final Signals signals;
-    private volatile @Nullable Distrust distrust;
+    private final Wakeups wakeups;
+    private volatile @Nullable BadBase badBase;
 
-    Audit(Context context, Signals signals) {
+    Audit(Context context, Wakeups wakeups) {
         this.context = context;
-        this.signals = signals;
+        this.wakeups = wakeups;
     }
 
     @Nullable
-    Distrust distrust() {
-        return distrust;
+    BadBase badBase() {
+        return badBase;
     }
 
     /** Fails unless the newest state can be restored, or the first base is still to come. */
     @Override
     public Instant run() throws IOException {
         boolean expected = context.admitted().get();
-        Health health = survey().health();
+        ArchiveHealth health = survey().health();
         List<String> faults = health.faults().stream()
-                .filter(fault -> expected || fault.kind() != Health.Kind.EMPTY)
-                .map(Health.Fault::toString)
+                .filter(fault -> expected || fault.kind() != ArchiveHealth.Kind.EMPTY)
+                .map(ArchiveHealth.Fault::toString)
                 .toList();
         if (!faults.isEmpty()) {
-            signals.verifier().ring(); // another writer may have left a base that only needs its verification
+            wakeups.verifier().wake(); // another writer may have left a base that only needs its verification
             throw new IOException(String.join("; ", faults));
         }
         Duration period = context.settings().prunePeriod();
@@ -54,14 +54,14 @@ final class Audit implements Routine.Step {
     }
 
     /** One look at the store. */
-    record Survey(Catalog catalog, Health health) {}
+    record Survey(Catalog catalog, ArchiveHealth health) {}
 
-    /** Lists the store and reports what it holds. Callers take turns, so that no older finding comes last. */
+    /** Lists the store and reports what it holds. Synchronized, so that an old result never replaces a newer one. */
     synchronized Survey survey() throws IOException {
         Catalog catalog = context.archive().catalog();
-        Health health = context.archive().health(catalog);
+        ArchiveHealth health = context.archive().health(catalog);
         Timeline timeline = catalog.current();
-        Distrust found = null;
+        BadBase found = null;
         if (timeline != null && !timeline.bases().isEmpty()) {
             Item base = timeline.bases().getLast();
             Fact.Verified verdict = catalog.lastVerdict();
@@ -73,12 +73,12 @@ final class Audit implements Routine.Step {
             // A base that awaits its verification may be the cure already.
             boolean pending = catalog.verdict(base) == null && !catalog.missing(base);
             if (health.needsBase() && !pending) {
-                found = new Distrust(base, health.faults().getFirst().what());
+                found = new BadBase(base, health.faults().getFirst().what());
             }
         }
-        distrust = found;
+        badBase = found;
         context.report(new BackupEvent.Audited(health.restorable()));
-        if (health.needsBase()) signals.bases().ring();
+        if (health.needsBase()) wakeups.bases().wake();
         return new Survey(catalog, health);
     }
 }

@@ -17,8 +17,8 @@ public final class Backup implements AutoCloseable {
     private static final Duration STOP_STEP_MAX = Duration.ofSeconds(9);
 
     private final Context context;
-    private final Signals signals;
-    private final Follower follower;
+    private final Wakeups wakeups;
+    private final SessionRunner sessions;
     private final Audit audit;
     private final Bases bases;
     private final Routine taking;
@@ -37,16 +37,16 @@ public final class Backup implements AutoCloseable {
             listener.on(event);
             if (event instanceof BackupEvent.Crashed) refuseRequests(event.message());
         });
-        signals = Signals.create(context.scheduler());
-        follower = new Follower(context, signals);
-        audit = new Audit(context, signals);
-        bases = new Bases(context, signals, follower, audit);
-        taking = new Routine(context, BackupEvent.Duty.BASE, signals.bases(), bases);
+        wakeups = Wakeups.create(context.scheduler());
+        sessions = new SessionRunner(context, wakeups);
+        audit = new Audit(context, wakeups);
+        bases = new Bases(context, wakeups, sessions, audit);
+        taking = new Routine(context, BackupEvent.Duty.BASE, wakeups.bases(), bases);
         verifying = new Routine(
-                context, BackupEvent.Duty.VERIFY, signals.verifier(), new Verifier(context, signals, audit));
-        auditing = new Routine(context, BackupEvent.Duty.AUDIT, new Signal(context.scheduler()), audit);
+                context, BackupEvent.Duty.VERIFY, wakeups.verifier(), new Verifier(context, wakeups, audit));
+        auditing = new Routine(context, BackupEvent.Duty.AUDIT, new Wakeups.Wakeup(context.scheduler()), audit);
         upkeep = new Upkeep(context, secondary).routines();
-        following = context.settings().takesDeltas() ? context.start("session", follower::run) : null;
+        following = context.settings().takesDeltas() ? context.start("session", sessions::run) : null;
     }
 
     void startRoutines() {
@@ -62,11 +62,11 @@ public final class Backup implements AutoCloseable {
             abandoned = true;
             return false;
         }
-        Routine first = full ? new Routine(context, taking.duty(), taking.bell(), bases::takeNow) : taking;
+        Routine first = full ? new Routine(context, taking.duty(), taking.wakeup(), bases::takeNow) : taking;
         boolean succeeded = first.attempt() != null;
         if (!context.admitted().get()) return false;
         succeeded &= verifying.attempt() != null;
-        if (audit.distrust() != null) succeeded &= taking.attempt() != null && verifying.attempt() != null;
+        if (audit.badBase() != null) succeeded &= taking.attempt() != null && verifying.attempt() != null;
         for (Routine routine : upkeep) succeeded &= routine.attempt() != null;
         return auditing.attempt() != null && succeeded;
     }
@@ -85,7 +85,7 @@ public final class Backup implements AutoCloseable {
      * Returns once all that the cluster has acknowledged is stored: with the last delta, or null if none was needed.
      */
     public @Nullable Stored delta() throws IOException, InterruptedException {
-        return following == null ? null : signals.flushes().await(REQUEST_MAX);
+        return following == null ? null : wakeups.flushes().await(REQUEST_MAX);
     }
 
     /** Stores the last changes and stops, even if the thread has been interrupted. */
@@ -94,8 +94,8 @@ public final class Backup implements AutoCloseable {
         boolean interrupted = Thread.interrupted();
         tasks.forEach(Scheduler.Task::interrupt);
         try (Scheduler.Task deltas = following) {
-            if (follower.attached() && !abandoned) flushLast();
-            if (follower.stop() && deltas != null && !abandoned) deltas.join(STOP_STEP_MAX.toNanos());
+            if (sessions.attached() && !abandoned) flushLast();
+            if (sessions.stop() && deltas != null && !abandoned) deltas.join(STOP_STEP_MAX.toNanos());
         } catch (InterruptedException again) {
             interrupted = true;
         }
@@ -105,14 +105,14 @@ public final class Backup implements AutoCloseable {
     }
 
     private void refuseRequests(String why) {
-        signals.flushes().refuse(Long.MAX_VALUE, why);
+        wakeups.flushes().refuse(Long.MAX_VALUE, why);
         bases.refuseAll(why);
     }
 
     private void flushLast() throws InterruptedException {
         long began = context.nanoTime();
         try {
-            signals.flushes().await(STOP_STEP_MAX);
+            wakeups.flushes().await(STOP_STEP_MAX);
         } catch (IOException e) {
             context.failed(BackupEvent.Duty.DELTA, new IOException("while stopping: " + e.getMessage(), e), began);
         }

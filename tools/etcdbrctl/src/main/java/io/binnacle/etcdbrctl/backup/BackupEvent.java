@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What a running backup reports. */
 public sealed interface BackupEvent {
-    /** A line for the log. */
-    String message();
 
     /** The parts of the work, which fail independently. */
     enum Duty {
@@ -28,48 +26,23 @@ public sealed interface BackupEvent {
     }
 
     /** The watch runs, and continues the backup after this revision. */
-    record Following(String endpoint, long revision) implements BackupEvent {
-        @Override
-        public String message() {
-            return "following " + endpoint + " after revision " + revision;
-        }
-    }
+    record Following(String endpoint, long revision) implements BackupEvent {}
 
     /** A base is about to be taken. It is unexpected after a gap, a change of history or a failed verification. */
     record BaseNeeded(String reason, boolean unexpected) implements BackupEvent {
         static BaseNeeded after(Relation.Break relation) {
             return new BaseNeeded(relation.reason(), relation.unexpected());
         }
-
-        @Override
-        public String message() {
-            return "taking a full snapshot: " + reason;
-        }
     }
 
     /** An object and its record are durable. */
-    record Saved(Stored object, long nanos) implements BackupEvent {
-        @Override
-        public String message() {
-            return "saved " + object.name() + " (" + HumanBytes.format(object.storedBytes()) + ")";
-        }
-    }
+    record Saved(Stored object, long nanos) implements BackupEvent {}
 
     /** Sent each period in which the cluster responds, even while the store does not. */
-    record Observed(long clusterRevision, long storedRevision) implements BackupEvent {
-        @Override
-        public String message() {
-            return "the cluster is at revision " + clusterRevision + ", the backup at " + storedRevision;
-        }
-    }
+    record Observed(long clusterRevision, long storedRevision) implements BackupEvent {}
 
     /** Everything that the cluster had acknowledged at that moment is in the store. */
-    record Fresh(long revision, Instant asOf) implements BackupEvent {
-        @Override
-        public String message() {
-            return "the backup is complete as of " + asOf + ", at revision " + revision;
-        }
-    }
+    record Fresh(long revision, Instant asOf) implements BackupEvent {}
 
     /**
      * What the store holds; sent after each look at it.
@@ -83,61 +56,51 @@ public sealed interface BackupEvent {
             Stored base,
             List<Stored> deltas,
             long storedBytes,
-            @Nullable Instant verified) implements BackupEvent {
-        @Override
-        public String message() {
-            return "the newest full snapshot is " + base.name() + "; deltas after it: " + deltas.size();
-        }
-    }
+            @Nullable Instant verified) implements BackupEvent {}
 
     /** Whether the store's journal and listing say that its newest state can be restored. */
-    record Audited(boolean restorable) implements BackupEvent {
-        @Override
-        public String message() {
-            return "the newest state in the store " + (restorable ? "can" : "cannot") + " be restored";
-        }
-    }
+    record Audited(boolean restorable) implements BackupEvent {}
 
     /** Something that is no failure, but that the operator should know. */
-    record Warning(String message) implements BackupEvent {}
+    record Warning(String text) implements BackupEvent {}
 
     /** A trial restore passed. */
-    record Verified(long revision, long nanos) implements BackupEvent {
-        @Override
-        public String message() {
-            return "verified that revision " + revision + " can be restored";
-        }
-    }
+    record Verified(long revision) implements BackupEvent {}
 
     /** Old objects were deleted. */
-    record Pruned(int fulls, int deltas) implements BackupEvent {
-        @Override
-        public String message() {
-            return "deleted old backups: " + fulls + " full, " + deltas + " delta";
-        }
-    }
+    record Pruned(int fulls, int deltas) implements BackupEvent {}
 
     /** The secondary store has caught up. */
-    record Synced(int objects, long bytes) implements BackupEvent {
-        @Override
-        public String message() {
-            return "objects copied to the secondary store: " + objects + " (" + HumanBytes.format(bytes) + ")";
-        }
-    }
+    record Synced(int objects, long bytes) implements BackupEvent {}
 
     /** An attempt failed after this much time. */
-    record Failed(Duty duty, String reason, long nanos) implements BackupEvent {
-        @Override
-        public String message() {
-            return "failed to " + duty.task + ": " + reason;
-        }
-    }
+    record Failed(Duty duty, String reason, long nanos) implements BackupEvent {}
 
     /** A thread died of a bug, so the process must end. */
-    record Crashed(String reason, Throwable cause) implements BackupEvent {
-        @Override
-        public String message() {
-            return reason + ": " + cause;
-        }
+    record Crashed(String reason, Throwable cause) implements BackupEvent {}
+
+    /** A line for the log. */
+    default String message() {
+        return switch (this) {
+            case Following watch -> "following " + watch.endpoint + " after revision " + watch.revision;
+            case BaseNeeded need -> "taking a full snapshot: " + need.reason;
+            case Saved saved ->
+                "saved " + saved.object.name() + " (" + HumanBytes.format(saved.object.storedBytes()) + ")";
+            case Observed observed ->
+                "the cluster is at revision " + observed.clusterRevision + ", the backup at " + observed.storedRevision;
+            case Fresh fresh -> "the backup is complete as of " + fresh.asOf + ", at revision " + fresh.revision;
+            case Surveyed survey ->
+                "the newest full snapshot is " + survey.base.name() + "; deltas after it: " + survey.deltas.size();
+            case Audited audit ->
+                "the newest state in the store " + (audit.restorable ? "can" : "cannot") + " be restored";
+            case Warning warning -> warning.text;
+            case Verified verified -> "verified that revision " + verified.revision + " can be restored";
+            case Pruned pruned -> "deleted old backups: " + pruned.fulls + " full, " + pruned.deltas + " delta";
+            case Synced synced ->
+                "objects copied to the secondary store: " + synced.objects + " (" + HumanBytes.format(synced.bytes)
+                        + ")";
+            case Failed failed -> "failed to " + failed.duty.task + ": " + failed.reason;
+            case Crashed crashed -> crashed.reason + ": " + crashed.cause;
+        };
     }
 }

@@ -36,7 +36,6 @@ public record BackupSettings(
         RetentionRequest retention,
         Backoff backoff,
         Path tempDirectory) {
-    /** Whether changes are stored between bases. */
     public boolean takesDeltas() {
         return deltaPeriod.isPositive();
     }

@@ -2,8 +2,8 @@ package io.binnacle.etcdbrctl.backup;
 
 import io.binnacle.archive.Archive;
 import io.binnacle.etcdbrctl.schedule.Scheduler;
+import io.binnacle.etcdbrctl.source.BackupSource;
 import io.binnacle.etcdbrctl.source.MemberConnection;
-import io.binnacle.etcdbrctl.source.Source;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -23,7 +23,7 @@ public final class Backups implements Closeable {
      */
     public Backups(
             BackupSettings settings,
-            Source source,
+            BackupSource source,
             Archive archive,
             @Nullable Archive secondary,
             InstantSource clock,
@@ -35,7 +35,7 @@ public final class Backups implements Closeable {
                 archive,
                 clock,
                 scheduler,
-                new Workspace(settings.tempDirectory()),
+                new Context.Workspace(settings.tempDirectory()),
                 _ -> {},
                 new AtomicBoolean());
         this.secondary = secondary;
@@ -46,14 +46,13 @@ public final class Backups implements Closeable {
         return context.archive();
     }
 
-    /** What the backups go by. */
     public BackupSettings settings() {
         return context.settings();
     }
 
     /** Throws unless a member serves linearizable reads. */
     public void requireCluster() throws IOException, InterruptedException {
-        try (MemberConnection member = new Members(context.source()).open()) {
+        try (MemberConnection member = new MemberPicker(context.source()).open()) {
             member.head();
         }
     }

@@ -68,7 +68,7 @@ final class Base implements Closeable {
 
     private Relation confirm(Relation presumed, Database snapshot) throws IOException, InterruptedException {
         try {
-            return new Continuity(context, member).confirm(presumed, snapshot);
+            return new ContinuityCheck(context, member).confirm(presumed, snapshot);
         } catch (IOException refused) {
             askHash(); // a damaged member looks like a stranger
             throw refused;
@@ -96,19 +96,19 @@ final class Base implements Closeable {
         return file.revision();
     }
 
-    /** Asks for the hash to verify against. If the member has just died, the snapshot is all the more worth storing. */
-    void askHash() throws HashVote.Outvoted, InterruptedException {
-        HashVote vote;
+    /** Fetches the hash to verify against. If the member has just died, the snapshot is stored without a hash. */
+    void askHash() throws HashCrossCheck.Outvoted, InterruptedException {
+        HashCrossCheck check;
         long began = context.nanoTime();
         try {
-            vote = HashVote.take(context, member, revision());
+            check = HashCrossCheck.take(context, member, revision());
         } catch (IOException e) {
             context.failed(
                     BackupEvent.Duty.WATCH, new IOException("no hash for the snapshot: " + e.getMessage(), e), began);
             return;
         }
-        vote.requireTrust(member);
-        hash = vote.hash();
+        check.requireNotOutvoted(member);
+        hash = check.hash();
     }
 
     /** Uploads the snapshot; null if another writer began a timeline meanwhile. May be repeated after a failure. */

@@ -16,25 +16,25 @@ final class Bases implements Routine.Step {
     private static final Duration SKEW_MAX = Duration.ofHours(1);
 
     private final Context context;
-    private final Signals signals;
-    private final Follower follower;
+    private final Wakeups wakeups;
+    private final SessionRunner sessions;
     private final Audit audit;
-    private final Members members;
-    private final Requests ordinary;
-    private final Requests finals;
+    private final MemberPicker members;
+    private final StoreWaiters ordinary;
+    private final StoreWaiters finals;
     private volatile String requestReason = "";
 
     private long extraAllowedNanos;
     private boolean tookAny;
 
-    Bases(Context context, Signals signals, Follower follower, Audit audit) {
+    Bases(Context context, Wakeups wakeups, SessionRunner sessions, Audit audit) {
         this.context = context;
-        this.signals = signals;
-        this.follower = follower;
+        this.wakeups = wakeups;
+        this.sessions = sessions;
         this.audit = audit;
-        this.members = new Members(context.source());
-        this.ordinary = new Requests(context.scheduler(), signals.bases()::ring);
-        this.finals = new Requests(context.scheduler(), signals.bases()::ring);
+        this.members = new MemberPicker(context.source());
+        this.ordinary = new StoreWaiters(context.scheduler(), wakeups.bases()::wake);
+        this.finals = new StoreWaiters(context.scheduler(), wakeups.bases()::wake);
         this.extraAllowedNanos = context.nanoTime();
     }
 
@@ -53,7 +53,7 @@ final class Bases implements Routine.Step {
     @Override
     public Instant run() throws IOException, InterruptedException {
         boolean isFinal = ordinary.open() == 0 && finals.open() != 0;
-        Requests requests = isFinal ? finals : ordinary;
+        StoreWaiters requests = isFinal ? finals : ordinary;
         long ticket = requests.open();
         if (ticket == 0) return withMember(this::takeIfDue);
         try {
@@ -87,7 +87,7 @@ final class Bases implements Routine.Step {
                 return work.with(member);
             } catch (IOException e) {
                 members.failed();
-                if (!(first && e instanceof HashVote.Outvoted && members.hasChoice())) throw e;
+                if (!(first && e instanceof HashCrossCheck.Outvoted && members.hasChoice())) throw e;
                 context.failed(BackupEvent.Duty.BASE, e, began);
             }
         }
@@ -96,7 +96,7 @@ final class Bases implements Routine.Step {
     private Item takeRequested(MemberConnection member, String reason, boolean isFinal)
             throws IOException, InterruptedException {
         Tip tip = context.archive().tip();
-        Relation relation = new Continuity(context, member).check(tip);
+        Relation relation = new ContinuityCheck(context, member).check(tip);
         Item newest = tip == null ? null : tip.base();
         if (isFinal
                 && tip != null
@@ -113,7 +113,7 @@ final class Bases implements Routine.Step {
 
     private Instant takeIfDue(MemberConnection member) throws IOException, InterruptedException {
         boolean takesDeltas = context.settings().takesDeltas();
-        boolean attaching = takesDeltas && !follower.settled();
+        boolean attaching = takesDeltas && !sessions.settled();
         Tip tip = context.archive().tip();
         Item newest = tip == null ? null : tip.base();
         Instant now = context.now();
@@ -125,15 +125,15 @@ final class Bases implements Routine.Step {
         boolean waits = need == null || (extra && now.isBefore(allowed));
         Instant later = need != null && allowed.isBefore(scheduled) ? allowed : scheduled;
         if (waits && takesDeltas) return later;
-        // Without deltas there is no follower to notice another history.
-        Relation relation = new Continuity(context, member).check(tip);
+        // Without deltas there is no session to notice another history.
+        Relation relation = new ContinuityCheck(context, member).check(tip);
         if (waits && (relation instanceof Relation.Continues || relation instanceof Relation.Gap)) {
             Item base = Check.present(newest);
             context.report(new BackupEvent.Fresh(base.last(), base.time()));
             return later;
         }
         if (attaching && !(relation instanceof Relation.Continues)) {
-            return now.plus(context.settings().deltaPeriod()); // the follower takes this one
+            return now.plus(context.settings().deltaPeriod()); // the session that is starting takes this base
         }
         take(member, relation, need == null ? BackupEvent.BaseNeeded.after((Relation.Break) relation) : need, false);
         if (extra) {
@@ -153,9 +153,9 @@ final class Bases implements Routine.Step {
     }
 
     private BackupEvent.@Nullable BaseNeeded extraNeed(MemberConnection member, Tip tip) throws IOException {
-        Audit.Distrust distrust = audit.distrust();
-        if (distrust != null && distrust.base().equals(tip.base())) {
-            return new BackupEvent.BaseNeeded(distrust.reason(), true);
+        Audit.BadBase badBase = audit.badBase();
+        if (badBase != null && badBase.base().equals(tip.base())) {
+            return new BackupEvent.BaseNeeded(badBase.reason(), true);
         }
         if (member.authState() == tip.authRevision()) return null;
         String why = tip.authRevision() == 0 ? "the stored users and roles may be outdated" : "users or roles changed";
@@ -177,7 +177,7 @@ final class Bases implements Routine.Step {
             Item item = base.store();
             if (item == null) throw new IOException("a new timeline began while the snapshot was being taken");
             tookAny = true;
-            signals.verifier().ring();
+            wakeups.verifier().wake();
             if (!context.settings().takesDeltas()) {
                 context.archive().recordMembers(clusterId, voters);
                 context.report(new BackupEvent.Fresh(item.last(), asOf));

@@ -5,7 +5,7 @@ import io.binnacle.archive.format.DeltaWriter;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import io.binnacle.etcdbrctl.source.Changes;
+import io.binnacle.etcdbrctl.source.WatchFeed;
 import io.binnacle.toolkit.cli.Log;
 import java.io.Closeable;
 import java.io.IOException;
@@ -41,7 +41,7 @@ final class Capture implements Closeable {
     /** Whether {@link #revision} is known to have no more changes. */
     private boolean whole = true;
 
-    private @Nullable Mark mark;
+    private Batch.@Nullable Mark mark;
     private boolean closed;
 
     /** Captures what comes after {@code storedRevision}. */
@@ -54,10 +54,10 @@ final class Capture implements Closeable {
     }
 
     /** Reads until the watch fails, is closed, or withholds revisions that the cluster has. */
-    void read(Changes changes) throws IOException, InterruptedException {
+    void read(WatchFeed changes) throws IOException, InterruptedException {
         for (long silentNanos = 0; silentNanos <= context.source().callNanos(); ) {
             spool.awaitRoom();
-            Changes.Response response = changes.next(POLL_NANOS);
+            WatchFeed.Response response = changes.next(POLL_NANOS);
             if (response != null) accept(response);
             sealIfDue();
             silentNanos = response == null && behind() ? silentNanos + POLL_NANOS : 0;
@@ -65,11 +65,11 @@ final class Capture implements Closeable {
         throw new IOException("the member's watch is silent, although the cluster has newer revisions");
     }
 
-    synchronized void accept(Changes.Response response) throws IOException {
+    synchronized void accept(WatchFeed.Response response) throws IOException {
         if (closed) return;
         long arrivalNanos = wallNanos();
         // If the connection ends among fragments, the open delta is lost, so nothing older may be in it.
-        if (response.fragment() && whole && delta != null) seal(LeaseLedger.News.NONE, null);
+        if (response.fragment() && whole && delta != null) seal(LeaseLedger.Update.NONE, null);
         for (Change change : response.changes()) {
             if (change.revision() <= storedRevision) continue;
             if (change.revision() != revision || whole) begin(change, arrivalNanos);
@@ -124,7 +124,7 @@ final class Capture implements Closeable {
     }
 
     /** Ends a batch as soon as the watch has reached the mark. */
-    synchronized void mark(Mark next) throws IOException {
+    synchronized void mark(Batch.Mark next) throws IOException {
         Check.that(mark == null, "the last mark has not been reached");
         mark = next;
         sealIfDue();
@@ -140,11 +140,11 @@ final class Capture implements Closeable {
             boolean overdue = context.nanoTime() - openedNanos
                     > context.settings().deltaPeriod().toNanos() + POLL_NANOS;
             boolean full = delta.rawBytes() >= context.settings().deltaBytesMax();
-            if ((full && spool.hasRoom()) || (overdue && !spool.backlogged())) seal(LeaseLedger.News.NONE, null);
+            if ((full && spool.hasRoom()) || (overdue && !spool.backlogged())) seal(LeaseLedger.Update.NONE, null);
         }
     }
 
-    private void seal(LeaseLedger.News news, @Nullable Mark reached) throws IOException {
+    private void seal(LeaseLedger.Update news, Batch.@Nullable Mark reached) throws IOException {
         try {
             if (delta != null) delta.finish();
         } catch (IOException e) {

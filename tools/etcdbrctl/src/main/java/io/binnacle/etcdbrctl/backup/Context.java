@@ -3,9 +3,12 @@ package io.binnacle.etcdbrctl.backup;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.etcdbrctl.schedule.Scheduler;
-import io.binnacle.etcdbrctl.source.Source;
+import io.binnacle.etcdbrctl.source.BackupSource;
 import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.store.Scratch;
+import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -19,13 +22,36 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 record Context(
         BackupSettings settings,
-        Source source,
+        BackupSource source,
         Archive archive,
         InstantSource clock,
         Scheduler scheduler,
         Workspace workspace,
         BackupListener listener,
         AtomicBoolean admitted) {
+    /** The writer's scratch directory. It is made again if it vanishes, as old ones in {@code /tmp} do. Thread-safe. */
+    static final class Workspace implements Closeable {
+        private final Path parent;
+        private Scratch scratch;
+
+        Workspace(Path parent) throws IOException {
+            this.parent = parent;
+            this.scratch = Scratch.in(parent);
+        }
+
+        synchronized Path path() throws IOException {
+            if (!Files.isDirectory(scratch.path())) {
+                scratch.close();
+                scratch = Scratch.in(parent);
+            }
+            return scratch.path();
+        }
+
+        @Override
+        public synchronized void close() throws IOException {
+            scratch.close();
+        }
+    }
 
     /** The wall clock, which dates what is stored and may step either way. */
     Instant now() {

@@ -13,8 +13,8 @@ final class LeaseLedger {
     private static final int LEASES_MAX = 200_000;
 
     /** What the journal has not been told yet. If {@code all}, every lease that exists is among the granted. */
-    record News(Map<Long, Long> granted, Set<Long> ended, boolean all) {
-        static final News NONE = new News(Map.of(), Set.of(), false);
+    record Update(Map<Long, Long> granted, Set<Long> ended, boolean all) {
+        static final Update NONE = new Update(Map.of(), Set.of(), false);
     }
 
     private final Runnable wake;
@@ -59,19 +59,19 @@ final class LeaseLedger {
     }
 
     /** The news after a listing. The first that can name every lease does, since the journal's state is unknown. */
-    synchronized News news(long[] listed, Set<Long> ended) {
+    synchronized Update news(long[] listed, Set<Long> ended) {
         boolean all = !toldAll
                 && seconds.size() + unasked.size() < LEASES_MAX
                 && Arrays.stream(listed).noneMatch(unasked::contains);
         if (all) granted.putAll(seconds);
         toldAll |= all;
         ended.removeIf(seconds::containsKey); // granted again under the same id
-        return new News(grants().granted(), ended, all);
+        return new Update(grants().granted(), ended, all);
     }
 
     /** The news without a listing. */
-    synchronized News grants() {
-        News news = new News(granted, Set.of(), false);
+    synchronized Update grants() {
+        Update news = new Update(granted, Set.of(), false);
         granted = new HashMap<>();
         return news;
     }

@@ -9,7 +9,7 @@ public final class Readiness implements BackupListener {
     private boolean keepsUp;
     private boolean restorable;
 
-    /** Red until the events say otherwise. */
+    /** Starts out not ready. */
     public Readiness(boolean takesDeltas) {
         this.takesDeltas = takesDeltas;
     }
@@ -31,7 +31,6 @@ public final class Readiness implements BackupListener {
         }
     }
 
-    /** As of the last event. */
     public boolean isGreen() {
         return keepsUp && restorable;
     }

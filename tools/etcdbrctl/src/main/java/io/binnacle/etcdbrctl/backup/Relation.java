@@ -10,11 +10,11 @@ sealed interface Relation {
     /** The cluster continues the timeline, and still has everything after this revision. */
     record Continues(long timeline, long revision) implements Relation {}
 
-    /** Only a base can go on from the timeline. */
+    /** Deltas cannot continue the timeline, so the backup needs a new base. */
     sealed interface Break extends Relation {
         String reason();
 
-        /** Whether someone should hear of it. */
+        /** Whether the break is reported as a failure, in the metrics and to the webhook. */
         boolean unexpected();
     }
 

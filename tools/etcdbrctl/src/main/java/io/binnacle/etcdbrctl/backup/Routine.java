@@ -7,10 +7,10 @@ import java.time.Instant;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Repeats a duty whenever it is due or its bell rings, and retries it with growing pauses. */
-record Routine(Context context, BackupEvent.Duty duty, Signal bell, Step step) {
+/** Repeats a duty whenever it is due or woken up, and retries it with growing pauses. */
+record Routine(Context context, BackupEvent.Duty duty, Wakeups.Wakeup wakeup, Step step) {
     /** The wall clock can step, so it is read at least this often. */
-    private static final Duration NAP_MAX = Duration.ofMinutes(1);
+    private static final Duration SLEEP_MAX = Duration.ofMinutes(1);
 
     @FunctionalInterface
     interface Step {
@@ -28,7 +28,7 @@ record Routine(Context context, BackupEvent.Duty duty, Signal bell, Step step) {
             Instant began = context.now();
             Instant due = attempt();
             if (due == null) {
-                bell.await(context.settings().backoff().nanos(++failures));
+                wakeup.await(context.settings().backoff().nanos(++failures));
             } else {
                 failures = 0;
                 sleep(began, due);
@@ -53,7 +53,7 @@ record Routine(Context context, BackupEvent.Duty duty, Signal bell, Step step) {
         Instant last = since;
         for (Instant now = context.now(); now.isBefore(due) && !now.isBefore(last); now = context.now()) {
             Duration left = Duration.between(now, due);
-            if (bell.await((left.compareTo(NAP_MAX) < 0 ? left : NAP_MAX).toNanos())) return;
+            if (wakeup.await((left.compareTo(SLEEP_MAX) < 0 ? left : SLEEP_MAX).toNanos())) return;
             last = now;
         }
     }

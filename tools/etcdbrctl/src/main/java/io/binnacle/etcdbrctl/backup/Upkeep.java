@@ -11,14 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Deletes old backups and keeps the secondary store up to date. A stranger's flags must touch neither store. */
+/**
+ * Deletes old backups and keeps the secondary store up to date. Both wait until the cluster has proved to be the
+ * archive's, so that a writer that was pointed at the wrong store cannot apply its retention flags there.
+ */
 record Upkeep(Context context, @Nullable Archive secondary) {
     private static final Duration ADMISSION_POLL = Duration.ofSeconds(1);
 
     /** Each upload has buffers of its own, and the deltas need their share of the heap. */
     private static final int COPIES_MAX = 2;
 
-    /** The routines that the settings ask for. */
     List<Routine> routines() {
         List<Routine> routines = new ArrayList<>();
         Archive second = secondary;
@@ -37,7 +39,7 @@ record Upkeep(Context context, @Nullable Archive secondary) {
         return new Routine(
                 context,
                 duty,
-                new Signal(context.scheduler()),
+                new Wakeups.Wakeup(context.scheduler()),
                 () -> context.admitted().get() ? step.run() : context.now().plus(ADMISSION_POLL));
     }
 

@@ -21,7 +21,7 @@ final class Uploader {
     }
 
     private final Context context;
-    private final Signals signals;
+    private final Wakeups wakeups;
     private final long clusterId;
     private long timeline;
     private long recordedNanos;
@@ -30,10 +30,10 @@ final class Uploader {
     private volatile long revision;
     private volatile boolean caughtUp;
 
-    Uploader(Context context, Signals signals, Relation relation, long clusterId) {
+    Uploader(Context context, Wakeups wakeups, Relation relation, long clusterId) {
         this.recordedNanos = context.nanoTime() - IDLE_RECORD_NANOS_MIN;
         this.context = context;
-        this.signals = signals;
+        this.wakeups = wakeups;
         this.clusterId = clusterId;
         this.timeline = relation.timeline();
         this.revision = relation instanceof Relation.Continues from ? from.revision() : 0;
@@ -56,8 +56,8 @@ final class Uploader {
             if (item == null) return false;
             timeline = item.timeline();
             revision = item.last();
-            signals.verifier().ring();
-            signals.bases().ring();
+            wakeups.verifier().wake();
+            wakeups.bases().wake();
             return true;
         });
     }
@@ -66,15 +66,15 @@ final class Uploader {
     void drain(Spool spool) throws IOException, InterruptedException {
         while (true) {
             try (Batch batch = spool.take()) {
-                signals.session().ring();
+                wakeups.session().wake();
                 if (batch == null || !persist(BackupEvent.Duty.DELTA, repeated -> store(batch, repeated))) return;
                 revision = batch.revision();
-                Mark mark = batch.mark();
+                Batch.Mark mark = batch.mark();
                 if (mark != null) {
                     caughtUp = true;
                     compactRevision = mark.compactRevision();
                     context.report(new BackupEvent.Fresh(revision, mark.asOf()));
-                    signals.flushes().serve(mark.ticket());
+                    wakeups.flushes().serve(mark.ticket());
                 }
             }
         }
@@ -82,7 +82,7 @@ final class Uploader {
 
     private boolean store(Batch batch, boolean repeated) throws IOException {
         long began = context.nanoTime();
-        Mark mark = batch.mark();
+        Batch.Mark mark = batch.mark();
         if (mark != null && mark.voters() != voters) {
             context.archive().recordMembers(mark.clusterId(), mark.voters());
             voters = mark.voters();
@@ -97,15 +97,15 @@ final class Uploader {
         } else if (!context.archive().idle(timeline, clusterId, batch.revision(), batch.seen())) {
             return false;
         }
-        if (item != null) signals.flushes().stored(context.saved(item, began));
+        if (item != null) wakeups.flushes().stored(context.saved(item, began));
         return item != null;
     }
 
     private boolean worthRecording(Batch idle) {
-        Mark mark = Check.present(idle.mark());
+        Batch.Mark mark = Check.present(idle.mark());
         return mark.ticket() != 0
                 || mark.hash() != null
-                || !mark.leases().equals(LeaseLedger.News.NONE)
+                || !mark.leases().equals(LeaseLedger.Update.NONE)
                 || mark.compactRevision() != compactRevision
                 || context.nanoTime() - recordedNanos >= IDLE_RECORD_NANOS_MIN;
     }
@@ -121,14 +121,14 @@ final class Uploader {
     private boolean persist(BackupEvent.Duty duty, Attempt attempt) throws InterruptedException {
         for (int failures = 0; ; ) {
             long began = context.nanoTime();
-            long ticket = signals.flushes().open();
+            long ticket = wakeups.flushes().open();
             try {
                 return attempt.run(failures > 0);
             } catch (IOException e) {
                 context.failed(duty, e, began);
-                signals.flushes().refuse(ticket, Log.describe(e));
+                wakeups.flushes().refuse(ticket, Log.describe(e));
             }
-            signals.retry().await(context.settings().backoff().nanos(++failures));
+            wakeups.retry().await(context.settings().backoff().nanos(++failures));
         }
     }
 }

@@ -7,7 +7,6 @@ import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.catalog.Unrestorable;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
-import io.binnacle.etcdbrctl.restore.Verdict;
 import io.binnacle.etcdbrctl.restore.Verification;
 import io.binnacle.etcdbrctl.schedule.Schedule;
 import io.binnacle.etcdbrctl.source.MemberConnection;
@@ -25,16 +24,16 @@ final class Verifier implements Routine.Step {
     private static final int BACKLOG_MAX = 3;
 
     private final Context context;
-    private final Signals signals;
+    private final Wakeups wakeups;
     private final Audit audit;
-    private final Members members;
+    private final MemberPicker members;
     private @Nullable Instant chainVerified;
 
-    Verifier(Context context, Signals signals, Audit audit) {
+    Verifier(Context context, Wakeups wakeups, Audit audit) {
         this.context = context;
-        this.signals = signals;
+        this.wakeups = wakeups;
         this.audit = audit;
-        this.members = new Members(context.source());
+        this.members = new MemberPicker(context.source());
     }
 
     @Override
@@ -76,26 +75,23 @@ final class Verifier implements Routine.Step {
     /** Records the cluster's hash, and stores the changes up to it. */
     private void recordHash() throws IOException, InterruptedException {
         try (MemberConnection member = members.open()) {
-            signals.hash()
-                    .set(HashVote.take(context, member, member.head().revision())
+            wakeups.hash()
+                    .set(HashCrossCheck.take(context, member, member.head().revision())
                             .hash());
         }
-        signals.flushes().await(Duration.ofNanos(context.source().snapshotNanos()));
+        wakeups.flushes().await(Duration.ofNanos(context.source().snapshotNanos()));
     }
 
     /** Returns what is wrong, or nothing. Throws if it cannot tell. */
     private String verify(Target target, Item base) throws IOException, InterruptedException {
-        long began = context.nanoTime();
         String failure;
         try {
             Plan plan = context.archive().plan(target, base.timeline(), Set.of());
-            Verdict verdict = new Verification(context.archive(), context.scratch()).replay(plan);
+            Verification.Result verdict = new Verification(context.archive(), context.scratch()).replay(plan);
             if (Thread.interrupted()) throw new InterruptedException(); // a closed file may have looked like damage
             if (!verdict.sound() && replaced(base)) return "";
             context.archive().verified(plan, verdict.failure());
-            if (verdict.sound()) {
-                context.report(new BackupEvent.Verified(verdict.revision(), context.nanoTime() - began));
-            }
+            if (verdict.sound()) context.report(new BackupEvent.Verified(verdict.revision()));
             failure = verdict.failure();
         } catch (Unrestorable e) {
             failure = replaced(base) ? "" : Log.describe(e);

@@ -22,7 +22,6 @@ import java.util.List;
  * @param nanos the timeout of the login and of the call
  */
 public record Calls(Cluster cluster, List<String> urls, long nanos) {
-    /** Calls with the cluster's usual timeout. */
     public Calls(Cluster cluster, List<String> urls) {
         this(cluster, urls, cluster.callNanos());
     }
@@ -39,7 +38,6 @@ public record Calls(Cluster cluster, List<String> urls, long nanos) {
         }
     }
 
-    /** What a member says about itself. */
     public StatusResponse status() throws IOException, InterruptedException {
         return call(Rpc.status(), StatusRequest.getDefaultInstance());
     }

@@ -20,7 +20,6 @@ public final class ClusterFlags {
 
     private ClusterFlags() {}
 
-    /** The flags that {@link #read} needs. */
     public static Flag[] flags() {
         return new Flag[] {
             Flag.of(FlagType.STRINGS, "endpoints", "http://127.0.0.1:2379", "client URLs of the members")

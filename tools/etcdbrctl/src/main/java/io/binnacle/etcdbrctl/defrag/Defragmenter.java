@@ -50,7 +50,6 @@ public final class Defragmenter {
         this.monitor = monitor;
     }
 
-    /** The flags that the constructor reads. */
     public static Flag[] flags() {
         return new Flag[] {
             Flag.of(FlagType.STRING, SCHEDULE, "0 0 */3 * *", "when to defragment the members, in cron syntax")

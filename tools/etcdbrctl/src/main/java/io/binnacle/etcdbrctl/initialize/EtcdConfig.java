@@ -55,7 +55,6 @@ public final class EtcdConfig {
         return present ? read(console) : new EtcdConfig(new YamlValue(null), console);
     }
 
-    /** This member's name. */
     public String name() {
         if (!isShared()) return setting("name");
         String prefix = setting("member-name-prefix");

@@ -26,7 +26,6 @@ public final class InitializeCommand {
 
     private InitializeCommand() {}
 
-    /** The command and its flags. */
     public static Command command() {
         return new Command("initialize", "Check a member's data directory, and replace its data if it is unusable")
                 .flags(MODE)

@@ -6,15 +6,15 @@ import io.binnacle.base.Volumes;
 import io.binnacle.base.text.GoNumbers;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
 import io.binnacle.command.FlagValues;
 import io.binnacle.command.Invocation;
+import io.binnacle.etcdbrctl.report.BackupMetrics;
 import io.binnacle.etcdbrctl.report.Metric;
-import io.binnacle.etcdbrctl.report.Metrics;
 import io.binnacle.etcdbrctl.report.Monitor;
 import io.binnacle.etcdbrctl.restore.Restore;
 import io.binnacle.etcdbrctl.restore.RestoreFlags;
 import io.binnacle.etcdbrctl.restore.RestoreSettings;
-import io.binnacle.etcdbrctl.restore.Restored;
 import io.binnacle.io.DataLayout;
 import io.binnacle.restore.DataDirectory;
 import io.binnacle.restore.Database;
@@ -29,12 +29,51 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Leaves a data directory in a state on which its member can safely start, or fails. One thread at a time runs it. */
+/**
+ * Leaves a data directory in a state on which its member can safely start, or fails. One thread at a time runs it.
+ *
+ * <ol>
+ *   <li>Check that the volume belongs to this pod's namespace.
+ *   <li>Validate the files. If they are sound and the cluster still has the member, there is nothing to do.
+ *   <li>Otherwise a member of a larger cluster sets its data aside and rejoins as a learner.
+ *   <li>A sole member is restored, provided that the backup is its own.
+ *   <li>Without a quorum to join or a backup, the member starts empty if {@code --empty-start} allows it.
+ * </ol>
+ */
 public final class Initializer {
+    /** When a member may start without data, if neither the cluster nor a backup can supply any. */
+    private enum EmptyStart {
+        /** If nothing shows that there ever was data. */
+        AUTO,
+        /** Never: the cluster is known to have been running. */
+        NEVER,
+        /** Also if its data is unusable, or its cluster has a backup but no quorum. */
+        ALWAYS;
+
+        private static final String VARIABLE = "ETCDBRCTL_EMPTY_START";
+
+        static final Flag FLAG = Flag.of(
+                        FlagType.STRING,
+                        "empty-start",
+                        "auto",
+                        "when a member may start without data: auto (if there never was any), never or always; also "
+                                + VARIABLE)
+                .offering("auto", "never", "always");
+
+        static EmptyStart read(Invocation call) throws CommandFailure {
+            return valueOf(Options.choice(call, FLAG, VARIABLE).toUpperCase(Locale.ROOT));
+        }
+
+        boolean allows(boolean hadData) {
+            return this == ALWAYS || (this == AUTO && !hadData);
+        }
+    }
+
     private static final String KEEP_VARIABLE = "ETCDBRCTL_KEEP_DATA";
     private static final Flag KEEP_DATA = Flag.bool(
             "keep-data", "start on sound data even if the backup or the cluster is ahead of it; also " + KEEP_VARIABLE);
@@ -50,7 +89,7 @@ public final class Initializer {
     private final DataDirectory directory;
     private final @Nullable Archive archive;
     private final OwnMembership membership;
-    private final Metrics metrics;
+    private final BackupMetrics metrics;
     private final Log log;
     private volatile RestoreProgress progress = new RestoreProgress();
 
@@ -78,7 +117,6 @@ public final class Initializer {
         this.log = monitor.log();
     }
 
-    /** The flags that the constructor reads. */
     public static Flag[] flags() {
         return Stream.concat(Stream.of(RestoreFlags.flags()), Stream.of(EmptyStart.FLAG, KEEP_DATA))
                 .toArray(Flag[]::new);
@@ -115,31 +153,35 @@ public final class Initializer {
         checkVolume();
         boolean namedAlone = config.size() == 1 && flagsNameOneMember;
         long backupRevision = namedAlone && !keepData ? backupRevisionIfKnown() : 0; // a follower may trail the backup
-        Finding finding = metrics.timed(
+        Validation.Result validation = metrics.timed(
                 Metric.VALIDATION_DURATION_SECONDS, () -> new Validation(database, wal).examine(full, backupRevision));
-        if (finding instanceof Finding.Valid) {
+        if (validation instanceof Validation.Result.Valid) {
             log.info("Data directory valid.");
             if (keepData || !membership.wasRemoved(config)) return;
-            finding = new Finding.Unusable("the cluster no longer has this member");
+            validation = new Validation.Result.Unusable("the cluster no longer has this member");
         }
-        Provenance own = finding instanceof Finding.Blank ? Provenance.UNKNOWN : Provenance.read(database, wal);
-        if (finding instanceof Finding.Behind && own.members() > 1) {
+        MembershipOnDisk own = validation instanceof Validation.Result.Blank
+                ? MembershipOnDisk.UNKNOWN
+                : MembershipOnDisk.read(database, wal);
+        if (validation instanceof Validation.Result.Behind && own.members() > 1) {
             log.info("Data directory valid. It trails the backup, and will catch up as one of " + own.members());
             return;
         }
-        if (finding instanceof Finding.Behind behind) log.warn("Data directory invalid: " + behind.reason());
-        if (finding instanceof Finding.Unusable(String reason)) log.warn("Data directory invalid: " + reason);
-        boolean hadData = !(finding instanceof Finding.Blank) || directory.isRestoreUnfinished();
+        if (validation instanceof Validation.Result.Behind behind)
+            log.warn("Data directory invalid: " + behind.reason());
+        if (validation instanceof Validation.Result.Unusable(String reason))
+            log.warn("Data directory invalid: " + reason);
+        boolean hadData = !(validation instanceof Validation.Result.Blank) || directory.isRestoreUnfinished();
         if (!namedAlone) {
             rejoin(config, own, hadData);
             return;
         }
         if (own.members() > 1) throw oneOfSeveral("its data directory", own.members());
-        Lineage backup = backup();
+        LatestBackup backup = backup();
         if (backup == null) {
             startEmpty(hadData, archive == null ? "no store is configured" : archive.location() + " holds no backup");
         } else {
-            checkRestorable(config, finding, own, backup);
+            checkRestorable(config, validation, own, backup);
             restore(backup.archive());
         }
     }
@@ -164,7 +206,7 @@ public final class Initializer {
     /** An outage of the store must not keep a member with sound files down. */
     private long backupRevisionIfKnown() {
         try {
-            Lineage backup = archive == null ? null : Lineage.of(archive.source(), tempDirectory);
+            LatestBackup backup = archive == null ? null : LatestBackup.of(archive.source(), tempDirectory);
             return backup == null ? 0 : backup.revision();
         } catch (IOException e) {
             log.warn("cannot compare the data directory with the backup: " + Log.describe(e));
@@ -173,11 +215,11 @@ public final class Initializer {
     }
 
     /** The backup to restore. While the first store is merely away, its copy would lose the latest changes. */
-    private @Nullable Lineage backup() throws IOException {
+    private @Nullable LatestBackup backup() throws IOException {
         if (archive == null) return null;
         try {
-            Lineage first = Lineage.of(archive, tempDirectory);
-            return first != null ? first : Lineage.of(archive.source(), tempDirectory);
+            LatestBackup first = LatestBackup.of(archive, tempDirectory);
+            return first != null ? first : LatestBackup.of(archive.source(), tempDirectory);
         } catch (IOException e) {
             throw unreadable(e);
         }
@@ -194,46 +236,48 @@ public final class Initializer {
     }
 
     /** Fails unless the backup is of this member alone, and continues whatever sound data it has. */
-    private void checkRestorable(EtcdConfig config, Finding finding, Provenance own, Lineage backup)
+    private void checkRestorable(
+            EtcdConfig config, Validation.Result validation, MembershipOnDisk own, LatestBackup backup)
             throws IOException, InterruptedException {
-        boolean unused = finding instanceof Finding.Behind behind && behind.revisionMax() == 1;
+        boolean unused = validation instanceof Validation.Result.Behind behind && behind.revisionMax() == 1;
         if (!unused && backup.isOfAnother(own.clusterId())) {
             if (backup.restoresSince().stream().noneMatch(restore -> restore.clusterId() == own.clusterId())) {
                 throw inDoubt(
-                        finding,
+                        validation,
                         "it is of cluster %x, and the backup in %s of cluster %x"
                                 .formatted(own.clusterId(), backup.archive().location(), backup.clusterId()));
             }
         } else {
             checkSize(config, backup);
         }
-        if (unused || !(finding instanceof Finding.Behind)) return;
+        if (unused || !(validation instanceof Validation.Result.Behind)) return;
         if (!backup.restoresSince().isEmpty() && Files.notExists(directory.work())) {
-            throw inDoubt(finding, "it is behind the backup, but may have been put back to undo a restore");
+            throw inDoubt(validation, "it is behind the backup, but may have been put back to undo a restore");
         }
         try (Database files = Database.open(database)) {
-            if (!backup.continues(files)) throw inDoubt(finding, "nothing shows that the backup continues its history");
+            if (!backup.continues(files))
+                throw inDoubt(validation, "nothing shows that the backup continues its history");
         }
     }
 
     /** etcd-druid restores a cluster by scaling it down to one member, and says so in the shared configuration. */
-    private void checkSize(EtcdConfig config, Lineage backup) throws IOException, InterruptedException {
+    private void checkSize(EtcdConfig config, LatestBackup backup) throws IOException, InterruptedException {
         int members = config.isShared() ? backup.recordedMembers() : backup.members();
         if (members <= 1) return;
         if (!config.isShared() || membership.runningCluster(config) != 0) throw oneOfSeveral("the backup", members);
         log.warn("The backup is of " + members + " members, but the cluster has been scaled down to one");
     }
 
-    private IOException oneOfSeveral(String witness, int members) {
+    private IOException oneOfSeveral(String evidence, int members) {
         return refusal(
-                "refusing to restore " + settings.dataDir() + " as a cluster of one: " + witness + " shows " + members
+                "refusing to restore " + settings.dataDir() + " as a cluster of one: " + evidence + " shows " + members
                         + " members",
                 "While a majority works, replace this member with etcdctl member remove and member add, and start it"
                         + " with the settings that those print; otherwise run etcdbrctl restore");
     }
 
-    private IOException inDoubt(Finding finding, String why) {
-        String keep = finding instanceof Finding.Behind
+    private IOException inDoubt(Validation.Result validation, String why) {
+        String keep = validation instanceof Validation.Result.Behind
                 ? "; to start on it as it is, pass --keep-data or set " + KEEP_VARIABLE + "=true"
                 : "";
         return refusal(
@@ -244,14 +288,15 @@ public final class Initializer {
     private void restore(Archive source) throws IOException, InterruptedException {
         progress = new RestoreProgress();
         Restore restore = new Restore(source, settings, progress, log::warn);
-        Restored restored = metrics.timed(Metric.RESTORATION_DURATION_SECONDS, restore::latest, "single_node")
+        Restore.Result restored = metrics.timed(Metric.RESTORATION_DURATION_SECONDS, restore::latest, "single_node")
                 .orElseThrow(() -> refusal("the backup in " + source.location() + " is gone", "See etcdbrctl status"));
         log.info("Restored revision " + restored.revision() + " into " + settings.dataDir());
         restored.quarantines().forEach(this::mention);
     }
 
     /** One member of several never restores by itself: it would differ from the others. */
-    private void rejoin(EtcdConfig config, Provenance own, boolean hadData) throws IOException, InterruptedException {
+    private void rejoin(EtcdConfig config, MembershipOnDisk own, boolean hadData)
+            throws IOException, InterruptedException {
         if (!config.describesThisMember()) {
             throw refusal(
                     "a member of several can rejoin only if ETCD_CONF and POD_NAME give its peer URLs",

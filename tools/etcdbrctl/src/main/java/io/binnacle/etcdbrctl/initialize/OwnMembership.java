@@ -10,8 +10,8 @@ import io.binnacle.client.Code;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.etcdbrctl.cluster.Calls;
+import io.binnacle.etcdbrctl.report.BackupMetrics;
 import io.binnacle.etcdbrctl.report.Metric;
-import io.binnacle.etcdbrctl.report.Metrics;
 import io.binnacle.etcdbrctl.report.Monitor;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cluster.Cluster;
@@ -35,7 +35,7 @@ public final class OwnMembership {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final Cluster cluster;
-    private final Metrics metrics;
+    private final BackupMetrics metrics;
     private final Log log;
     private volatile boolean joining;
 

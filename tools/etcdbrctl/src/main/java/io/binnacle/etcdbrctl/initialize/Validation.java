@@ -7,7 +7,6 @@ import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.api.wire.ProtoFormatException;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import io.binnacle.bolt.BoltException;
 import io.binnacle.io.Disk;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.restore.Database;
@@ -28,6 +27,25 @@ import java.util.List;
  * permission or a failed read is an exception, and no reason to replace them.
  */
 final class Validation {
+    /** What validation makes of a data directory. */
+    sealed interface Result {
+        /** A member can start on it. */
+        record Valid() implements Result {}
+
+        /** It is sound, but even with its log it ends before the backup. */
+        record Behind(long revisionMax, long backupRevision) implements Result {
+            String reason() {
+                return "it reaches revision " + revisionMax + " at most, but the backup reaches " + backupRevision;
+            }
+        }
+
+        /** No key was ever stored there, so starting empty loses nothing. */
+        record Blank() implements Result {}
+
+        /** It holds a member's data, but a member must not start on it. */
+        record Unusable(String reason) implements Result {}
+    }
+
     private final Disk disk = new SystemDisk();
     private final Path snapshots;
     private final Path database;
@@ -45,34 +63,29 @@ final class Validation {
      * @param full whether to read every page of the database and every record of the log
      * @param backupRevision the revision that the files must reach, or 0
      */
-    Finding examine(boolean full, long backupRevision) throws IOException {
+    Result examine(boolean full, long backupRevision) throws IOException {
         boolean hasLog = !Files.notExists(wal) && WalReading.exists(disk, wal);
         if (Files.notExists(database) || Files.size(database) == 0) {
-            return hasLog ? new Finding.Unusable(database + " is missing or empty") : new Finding.Blank();
+            return hasLog ? new Result.Unusable(database + " is missing or empty") : new Result.Blank();
         }
         try (Database opened = Database.open(database)) {
             DatabaseFacts facts = opened.facts();
             if (!hasLog) {
                 boolean unused = facts.revision() <= 1 && facts.authRevision() <= 1;
-                return unused ? new Finding.Blank() : new Finding.Unusable("there is no log in " + wal);
+                return unused ? new Result.Blank() : new Result.Unusable("there is no log in " + wal);
             }
-            if (!full && facts.revision() >= backupRevision) return new Finding.Valid();
+            if (!full && facts.revision() >= backupRevision) return new Result.Valid();
             List<String> faults = full ? opened.check() : List.of();
-            if (!faults.isEmpty()) return new Finding.Unusable(database + ": " + faults.getFirst());
+            if (!faults.isEmpty()) return new Result.Unusable(database + ": " + faults.getFirst());
             return examineLog(opened.appliedIndex(), facts.revision(), backupRevision);
         } catch (IOException e) {
             if (!isDamage(e)) throw e;
-            return new Finding.Unusable(Log.describe(e));
+            return new Result.Unusable(Log.describe(e));
         }
     }
 
     static boolean isDamage(IOException failure) {
-        if (failure.getCause() instanceof BoltException bolt) {
-            return switch (bolt.kind()) {
-                case INVALID_DATABASE, VERSION_MISMATCH, CHECKSUM_ERROR, CORRUPT_PAGE, TRUNCATED -> true;
-                case LOCKED, DISK_FAILED, CLOSED -> false;
-            };
-        }
+
         return failure instanceof WalException
                 || failure instanceof MalformedDatabase
                 || failure instanceof SnapFiles.Damaged
@@ -80,14 +93,14 @@ final class Validation {
     }
 
     /** The database trails the log after a crash. Each write that it has yet to apply adds one revision at most. */
-    private Finding examineLog(long applied, long revision, long backupRevision) throws IOException {
+    private Result examineLog(long applied, long revision, long backupRevision) throws IOException {
         WalSnapshot start = WalReading.newestSnapshot(disk, wal);
         String name = SnapFiles.name(start.term(), start.index());
         if (Files.exists(snapshots.resolve(name))) new SnapFiles(disk, snapshots).read(name);
         if (applied < start.index()) {
             // A member that has received a database puts it in place when it starts.
-            if (Files.exists(snapshots.resolve(SnapFiles.databaseName(start.index())))) return new Finding.Valid();
-            return new Finding.Unusable(
+            if (Files.exists(snapshots.resolve(SnapFiles.databaseName(start.index())))) return new Result.Valid();
+            return new Result.Unusable(
                     "the database ends at index " + applied + ", before the snapshot at " + start.index());
         }
         WalContents log = WalReading.readOnly(
@@ -101,15 +114,15 @@ final class Validation {
                         entry.index(),
                         entry.index() > applied && mayWrite(entry) ? Bytes.EMPTY : null));
         if (log.lastIndex() < applied) {
-            return new Finding.Unusable(
+            return new Result.Unusable(
                     "the log ends at index " + log.lastIndex() + ", before the database at " + applied);
         }
         long revisionMax = revision
                 + log.entries().stream().filter(entry -> entry.data() != null).count();
         // A member's first election begins term 2. Before it, an earlier revision is one that somebody restored.
         boolean justRestored = start.term() == 1 && log.entries().isEmpty();
-        if (justRestored || revisionMax >= backupRevision) return new Finding.Valid();
-        return new Finding.Behind(revisionMax, backupRevision);
+        if (justRestored || revisionMax >= backupRevision) return new Result.Valid();
+        return new Result.Behind(revisionMax, backupRevision);
     }
 
     private static boolean mayWrite(Entry entry) {

@@ -7,11 +7,12 @@ import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
 import io.binnacle.command.FlagType;
 import io.binnacle.command.Invocation;
+import io.binnacle.etcdbrctl.restore.ArchiveAction;
 import io.binnacle.toolkit.cli.Options;
 import io.binnacle.toolkit.store.ArchiveFlags;
 import java.io.IOException;
 
-/** {@code accept}: an operator's word for a change that the archive would otherwise refuse. */
+/** {@code accept}: lets an operator approve a change of cluster or key that the archive would otherwise refuse. */
 public final class AcceptCommand {
     private static final String TIMELINE = "timeline";
     private static final String OTHER_KEY = "other-key";
@@ -19,18 +20,17 @@ public final class AcceptCommand {
     private AcceptCommand() {}
 
     public static Command command() {
-        return ArchiveFlags.with(
-                new Command("accept", "Let another cluster or another key take over the store")
-                        .exactly(0)
-                        .flags(
-                                Flag.of(
-                                        FlagType.UINT32,
-                                        TIMELINE,
-                                        "0",
-                                        "the newest timeline, to vouch for it, or the next, to let any cluster begin"
-                                                + " it"),
-                                Flag.bool(OTHER_KEY, "let the next backup use another encryption key, or none")),
-                AcceptCommand::run);
+        return new Command("accept", "Let another cluster or another key take over the store")
+                .exactly(0)
+                .flags(
+                        Flag.of(
+                                FlagType.UINT32,
+                                TIMELINE,
+                                "0",
+                                "the newest timeline, to vouch for it, or the next, to let any cluster begin it"),
+                        Flag.bool(OTHER_KEY, "let the next backup use another encryption key, or none"))
+                .flags(ArchiveFlags.flags())
+                .runs(ArchiveAction.ofExisting(AcceptCommand::run));
     }
 
     private static void run(Invocation call, Archive archive) throws IOException, CommandFailure {

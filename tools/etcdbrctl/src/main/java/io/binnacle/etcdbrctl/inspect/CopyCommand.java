@@ -1,8 +1,8 @@
 package io.binnacle.etcdbrctl.inspect;
 
 import io.binnacle.archive.Archive;
+import io.binnacle.archive.ArchiveHealth;
 import io.binnacle.archive.Copier;
-import io.binnacle.archive.Health;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.format.Codec;
 import io.binnacle.archive.format.Keyring;
@@ -80,7 +80,7 @@ public final class CopyCommand {
         Keyring.Source keys = KeyFlags.PRIMARY.read(call, () -> Keyring.NONE);
         Log log = Log.of(call).actor("copier");
         Copier.Result result;
-        List<Health.Fault> faults = List.of();
+        List<ArchiveHealth.Fault> faults = List.of();
         try (Archive from = open(call, StoreFlags.SOURCE, KeyFlags.SOURCE.read(call, keys));
                 Archive to = open(call, StoreFlags.PRIMARY, keys)) {
             if (from.location().equals(to.location())) {
@@ -112,7 +112,7 @@ public final class CopyCommand {
         report(result, faults, log);
     }
 
-    private static void report(Copier.Result result, List<Health.Fault> faults, Log log) throws CommandFailure {
+    private static void report(Copier.Result result, List<ArchiveHealth.Fault> faults, Log log) throws CommandFailure {
         String summary = result.copied() + " new (" + HumanBytes.format(result.bytes()) + "), " + result.present()
                 + " already there";
         for (String reason : result.passedOver()) log.warn("left out, but the newest state does without it: " + reason);
@@ -121,7 +121,7 @@ public final class CopyCommand {
             throw CommandFailure.of(
                     1,
                     "the copy is incomplete: " + summary + ", "
-                            + result.damaged().size() + " left out; in the source, " + Health.NEW_BASE);
+                            + result.damaged().size() + " left out; in the source, " + ArchiveHealth.NEW_BASE);
         }
         if (!faults.isEmpty()) {
             throw CommandFailure.of(1, "the copy (" + summary + ") cannot be relied on: " + faults.getFirst());

@@ -1,7 +1,7 @@
 package io.binnacle.etcdbrctl.inspect;
 
 import io.binnacle.archive.Archive;
-import io.binnacle.archive.Health;
+import io.binnacle.archive.ArchiveHealth;
 import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Profile;
 import io.binnacle.archive.catalog.Timeline;
@@ -16,6 +16,7 @@ import io.binnacle.command.Flag;
 import io.binnacle.command.FlagType;
 import io.binnacle.command.Invocation;
 import io.binnacle.command.Output;
+import io.binnacle.etcdbrctl.restore.ArchiveAction;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.OutputFormat;
 import io.binnacle.toolkit.store.ArchiveFlags;
@@ -25,19 +26,19 @@ import java.util.Objects;
 
 /** {@code list}: the timelines, what can be restored of each, and their objects. */
 public final class ListCommand {
-    /** Why a writer begins an empty store's first timeline. Above a list of backups it would mislead. */
+    /** The reason that older writers recorded for a first timeline. Above a list of backups it would mislead. */
     private static final String FIRST = "the store has none";
 
     private ListCommand() {}
 
     public static Command command() {
-        return ArchiveFlags.with(
-                new Command("list", "List the backups and the revisions that can be restored")
-                        .exactly(0)
-                        .flags(
-                                Flag.bool("deltas", "list each delta too"),
-                                Flag.of(FlagType.UINT32, "timeline", "0", "list only this timeline")),
-                ListCommand::run);
+        return new Command("list", "List the backups and the revisions that can be restored")
+                .exactly(0)
+                .flags(
+                        Flag.bool("deltas", "list each delta too"),
+                        Flag.of(FlagType.UINT32, "timeline", "0", "list only this timeline"))
+                .flags(ArchiveFlags.flags())
+                .runs(ArchiveAction.ofExisting(ListCommand::run));
     }
 
     private static void run(Invocation call, Archive archive) throws IOException, CommandFailure {
@@ -63,9 +64,9 @@ public final class ListCommand {
             printSettings(call.out(), catalog.profile());
             printTable(call.out(), catalog, items);
         }
-        Health health = archive.health(catalog);
+        ArchiveHealth health = archive.health(catalog);
         if (!health.restorable()) {
-            throw CommandFailure.of(1, Shown.text(health.faults().getFirst().toString()));
+            throw CommandFailure.of(1, ItemText.text(health.faults().getFirst().toString()));
         }
     }
 
@@ -76,16 +77,16 @@ public final class ListCommand {
                 ? ""
                 : ", from revision " + origin.parentRevision() + " of timeline " + origin.parent();
         out.line("Timeline " + timeline.id() + cluster + parent);
-        String reason = origin.reason().equals(FIRST) ? "the first backup" : Shown.text(origin.reason());
-        out.line("  began: " + Shown.time(origin.time()) + " (" + reason + ")");
+        String reason = origin.reason().equals(FIRST) ? "the first backup" : ItemText.text(origin.reason());
+        out.line("  began: " + ItemText.time(origin.time()) + " (" + reason + ")");
         long bytes = timeline.items().stream().mapToLong(Item::storedBytes).sum();
         out.line("  bases: " + timeline.bases().size() + ", deltas: "
                 + timeline.deltas().size() + ", size: " + HumanBytes.format(bytes));
         for (Timeline.Span span : timeline.spans(item -> !catalog.missing(item))) {
             String until = span.from().equals(span.to())
                     ? ""
-                    : " to " + Shown.time(span.to().time());
-            out.line("  restorable: " + span + " (" + Shown.time(span.from().time()) + until + ")");
+                    : " to " + ItemText.time(span.to().time());
+            out.line("  restorable: " + span + " (" + ItemText.time(span.from().time()) + until + ")");
         }
         for (Timeline.Rewind rewind : timeline.rewinds(item -> !catalog.missing(item))) {
             out.line("  by revision only: " + rewind + " (the history inside "
@@ -108,9 +109,9 @@ public final class ListCommand {
                     out,
                     item.timeline(),
                     item.last(),
-                    Shown.time(item.time()),
+                    ItemText.time(item.time()),
                     HumanBytes.format(item.storedBytes()),
-                    Shown.state(catalog, item),
+                    ItemText.state(catalog, item),
                     item.path());
         }
     }
@@ -132,7 +133,7 @@ public final class ListCommand {
                 .field("members", catalog.profile().members());
         json.name("objects").open('[');
         for (Item item : items) {
-            out.print(json.value(Shown.json(catalog, item)).toString());
+            out.print(json.value(ItemText.json(catalog, item)).toString());
             buffer.setLength(0);
         }
         out.line(json.close(']').close('}').toString());

@@ -1,7 +1,7 @@
 package io.binnacle.etcdbrctl.inspect;
 
 import io.binnacle.archive.Archive;
-import io.binnacle.archive.Health;
+import io.binnacle.archive.ArchiveHealth;
 import io.binnacle.archive.Pruner;
 import io.binnacle.archive.RetentionRequest;
 import io.binnacle.archive.format.ObjectName;
@@ -13,6 +13,7 @@ import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
 import io.binnacle.command.Invocation;
 import io.binnacle.command.Output;
+import io.binnacle.etcdbrctl.restore.ArchiveAction;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.OutputFormat;
 import io.binnacle.toolkit.store.ArchiveFlags;
@@ -28,17 +29,14 @@ public final class PruneCommand {
     private PruneCommand() {}
 
     public static Command command() {
-        return ArchiveFlags.with(
-                new Command("prune", "Delete the backups that no rule keeps and a verified base replaces")
-                        .exactly(0)
-                        .flags(RetentionFlags.flags())
-                        .flags(
-                                Flag.bool("dry-run", "say what would be deleted, and change nothing"),
-                                Flag.bool(
-                                        SET,
-                                        "record the retention flags even if they keep less than the store's own"
-                                                + " rules")),
-                PruneCommand::run);
+        return new Command("prune", "Delete the backups that no rule keeps and a verified base replaces")
+                .exactly(0)
+                .flags(RetentionFlags.flags())
+                .flags(
+                        Flag.bool("dry-run", "say what would be deleted, and change nothing"),
+                        Flag.bool(SET, "record the retention flags even if they keep less than the store's own rules"))
+                .flags(ArchiveFlags.flags())
+                .runs(ArchiveAction.ofExisting(PruneCommand::run));
     }
 
     private static void run(Invocation call, Archive archive) throws IOException, CommandFailure {
@@ -57,7 +55,7 @@ public final class PruneCommand {
                     "objects that could not be deleted: " + result.failures().size()
                             + "; remove what protects them in the store, and run prune again");
         }
-        Health health = archive.health();
+        ArchiveHealth health = archive.health();
         if (!health.restorable()) {
             throw CommandFailure.of(1, health.faults().getFirst().toString());
         }
@@ -90,9 +88,9 @@ public final class PruneCommand {
         List<ObjectName> bases =
                 result.deleted().stream().filter(ObjectName::base).toList();
         out.line("Retention: " + result.retention() + ".");
-        for (ObjectName base : bases) out.line("delete  " + Shown.time(base.created()) + "  " + base);
+        for (ObjectName base : bases) out.line("delete  " + ItemText.time(base.created()) + "  " + base);
         for (Map.Entry<Item, String> base : kept) {
-            out.line("keep    " + Shown.time(base.getKey().time()) + "  "
+            out.line("keep    " + ItemText.time(base.getKey().time()) + "  "
                     + base.getKey().path() + "  " + base.getValue());
         }
         out.line((dryRun ? "Would delete " : "Deleted ") + HumanBytes.format(result.bytes()) + " (bases: "

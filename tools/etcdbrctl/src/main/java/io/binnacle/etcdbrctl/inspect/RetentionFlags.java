@@ -24,7 +24,6 @@ public final class RetentionFlags {
 
     private RetentionFlags() {}
 
-    /** The flags, to be added to a command. */
     public static Flag[] flags() {
         List<Flag> flags = new ArrayList<>(List.of(
                 Flag.of(FlagType.STRING, POLICY, "Exponential", "which bases to keep: Exponential or LimitBased")

@@ -14,6 +14,7 @@ import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
 import io.binnacle.command.Invocation;
+import io.binnacle.etcdbrctl.restore.ArchiveAction;
 import io.binnacle.toolkit.cli.OutputFormat;
 import io.binnacle.toolkit.store.ArchiveFlags;
 import java.io.IOException;
@@ -28,12 +29,11 @@ public final class ShowCommand {
     private ShowCommand() {}
 
     public static Command command() {
-        return ArchiveFlags.with(
-                new Command("show OBJECT|REVISION|latest", "Describe a base or delta")
-                        .exactly(1)
-                        .flags(Flag.bool(
-                                "changes", "print a delta's changes instead, one a line, without their values")),
-                ShowCommand::run);
+        return new Command("show OBJECT|REVISION|latest", "Describe a base or delta")
+                .exactly(1)
+                .flags(Flag.bool("changes", "print a delta's changes instead, one a line, without their values"))
+                .flags(ArchiveFlags.flags())
+                .runs(ArchiveAction.ofExisting(ShowCommand::run));
     }
 
     private static void run(Invocation call, Archive archive) throws IOException, CommandFailure {
@@ -56,11 +56,11 @@ public final class ShowCommand {
                 }
             }
         } else if (json) {
-            call.out().line(Shown.json(catalog, item).toString());
+            call.out().line(ItemText.json(catalog, item).toString());
         } else {
-            Shown.fields(catalog, item).forEach((name, value) -> {
+            ItemText.fields(catalog, item).forEach((name, value) -> {
                 String words = name.replaceAll("[A-Z]", " $0").toLowerCase(Locale.ROOT);
-                call.out().line("%-22s %s".formatted(words + ":", Shown.text(value.toString())));
+                call.out().line("%-22s %s".formatted(words + ":", ItemText.text(value.toString())));
             });
         }
     }

@@ -1,7 +1,7 @@
 package io.binnacle.etcdbrctl.inspect;
 
 import io.binnacle.archive.Archive;
-import io.binnacle.archive.Health;
+import io.binnacle.archive.ArchiveHealth;
 import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Profile;
@@ -17,6 +17,7 @@ import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
 import io.binnacle.command.FlagType;
 import io.binnacle.command.Invocation;
+import io.binnacle.etcdbrctl.restore.ArchiveAction;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.OutputFormat;
 import io.binnacle.toolkit.store.ArchiveFlags;
@@ -38,21 +39,21 @@ public final class StatusCommand {
     private StatusCommand() {}
 
     public static Command command() {
-        return ArchiveFlags.with(
-                new Command("status", "Check that the backups are fresh, whole and verified; exit with 1 if not")
-                        .exactly(0)
-                        .flags(
-                                Flag.of(
-                                        FlagType.DURATION,
-                                        AGE,
-                                        "10m0s",
-                                        "longest time without a sign of the writer; 0 for any"),
-                                Flag.of(
-                                        FlagType.DURATION,
-                                        VERIFICATION_AGE,
-                                        "48h0m0s",
-                                        "longest time without a verification; 0 to need none")),
-                StatusCommand::run);
+        return new Command("status", "Check that the backups are fresh, whole and verified; exit with 1 if not")
+                .exactly(0)
+                .flags(
+                        Flag.of(
+                                FlagType.DURATION,
+                                AGE,
+                                "10m0s",
+                                "longest time without a sign of the writer; 0 for any"),
+                        Flag.of(
+                                FlagType.DURATION,
+                                VERIFICATION_AGE,
+                                "48h0m0s",
+                                "longest time without a verification; 0 to need none"))
+                .flags(ArchiveFlags.flags())
+                .runs(ArchiveAction.ofExisting(StatusCommand::run));
     }
 
     private static void run(Invocation call, Archive archive) throws IOException, CommandFailure {
@@ -77,7 +78,8 @@ public final class StatusCommand {
         } else {
             for (Condition one : conditions) {
                 call.out()
-                        .line("%-14s  %-6s  %s".formatted(one.name, one.met ? "ok" : "FAILED", Shown.text(one.detail)));
+                        .line("%-14s  %-6s  %s"
+                                .formatted(one.name, one.met ? "ok" : "FAILED", ItemText.text(one.detail)));
             }
         }
         if (!healthy) throw CommandFailure.silent(1);
@@ -92,26 +94,26 @@ public final class StatusCommand {
             return List.of(new Condition(
                     "StoreReachable", false, Log.describe(failed) + "; check the store's flags and credentials"));
         }
-        Health health = archive.health(catalog);
+        ArchiveHealth health = archive.health(catalog);
         Condition reachable = new Condition(
                 "StoreReachable", true, archive.location() + " holds " + HumanBytes.format(catalog.storedBytes()));
         Timeline current = catalog.current();
-        if (current == null) return List.of(reachable, unless(health, Health.Kind.EMPTY, "BackupFresh", ""));
+        if (current == null) return List.of(reachable, unless(health, ArchiveHealth.Kind.EMPTY, "BackupFresh", ""));
         String whole = health.notes().isEmpty()
                 ? "the store has all that the journal names"
                 : "the newest state is whole, but not every earlier one: " + String.join("; ", health.notes());
         return List.of(
                 reachable,
                 fresh(current, ageMax),
-                unless(health, Health.Kind.CHAIN, "ChainComplete", chain(health.plan())),
-                unless(health, Health.Kind.DAMAGE, "NothingMissing", whole),
+                unless(health, ArchiveHealth.Kind.CHAIN, "ChainComplete", chain(health.plan())),
+                unless(health, ArchiveHealth.Kind.DAMAGE, "NothingMissing", whole),
                 verified(health, catalog.newestVerdict(current), verificationAgeMax),
-                unless(health, Health.Kind.KEY, "KeyUsable", keys(catalog, archive.keys())),
-                unless(health, Health.Kind.STRANGER, "SameCluster", owner(catalog.profile())));
+                unless(health, ArchiveHealth.Kind.KEY, "KeyUsable", keys(catalog, archive.keys())),
+                unless(health, ArchiveHealth.Kind.STRANGER, "SameCluster", owner(catalog.profile())));
     }
 
     /** A condition that is met, with this detail, unless there is a fault of a kind. */
-    private static Condition unless(Health health, Health.Kind kind, String name, String detail) {
+    private static Condition unless(ArchiveHealth health, ArchiveHealth.Kind kind, String name, String detail) {
         return health.faults().stream()
                 .filter(fault -> fault.kind() == kind)
                 .map(fault -> new Condition(name, false, fault.toString()))
@@ -128,10 +130,10 @@ public final class StatusCommand {
                 "start the backup, or see its log");
     }
 
-    private static Condition verified(Health health, Fact.@Nullable Verified verdict, Duration ageMax) {
+    private static Condition verified(ArchiveHealth health, Fact.@Nullable Verified verdict, Duration ageMax) {
         String name = "LastVerified";
         if (verdict == null) return new Condition(name, ageMax.isZero(), "never; run verify");
-        if (!verdict.passed()) return unless(health, Health.Kind.VERDICT, name, "");
+        if (!verdict.passed()) return unless(health, ArchiveHealth.Kind.VERDICT, name, "");
         return aged(name, "revision " + verdict.revision(), verdict.time(), ageMax, "run verify");
     }
 

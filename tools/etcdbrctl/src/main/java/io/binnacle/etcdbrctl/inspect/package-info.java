@@ -1,8 +1,6 @@
 /**
- * Opens archives from flags, and holds the commands that need nothing but a store.
- *
- * <p>Entry point: {@link io.binnacle.toolkit.store.ArchiveFlags}. Runs on the command's thread and never talks to a
- * cluster.
+ * The commands that need nothing but a store: {@code list}, {@code show}, {@code status}, {@code prune}, {@code copy}
+ * and {@code accept}. They run on the command's thread and never talk to a cluster.
  */
 @NullMarked
 package io.binnacle.etcdbrctl.inspect;

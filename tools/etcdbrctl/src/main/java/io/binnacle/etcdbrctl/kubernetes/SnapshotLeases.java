@@ -25,7 +25,6 @@ public final class SnapshotLeases {
                 call.console(), ApiServer.SERVICE_ACCOUNT, call.flags().string(DELTA));
     }
 
-    /** The flags that {@link #open} reads. */
     public static Flag[] flags() {
         return new Flag[] {
             Flag.bool(ENABLED, "record the revisions of snapshots in Kubernetes Leases"),

@@ -13,7 +13,7 @@ public final class BackupReport implements BackupListener {
     private static final String DELTA = "Incr";
 
     private final Monitor monitor;
-    private final Metrics metrics;
+    private final BackupMetrics metrics;
     private final String location;
 
     // Guarded by this.
@@ -33,7 +33,6 @@ public final class BackupReport implements BackupListener {
         monitor.log().info("backing up to " + location);
     }
 
-    /** See {@link Readiness}. */
     public synchronized boolean isGreen() {
         return readiness.isGreen();
     }

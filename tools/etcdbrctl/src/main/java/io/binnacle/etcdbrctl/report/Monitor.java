@@ -24,7 +24,7 @@ public final class Monitor implements AutoCloseable {
     private static final String ADDRESS = "metrics-address";
 
     private final Log log;
-    private final Metrics metrics = new Metrics(InstantSource.system(), System::nanoTime);
+    private final BackupMetrics metrics = new BackupMetrics(InstantSource.system(), System::nanoTime);
     private final BlockingQueue<String> firstCrash = new ArrayBlockingQueue<>(1);
 
     // Set only while opening.
@@ -35,7 +35,6 @@ public final class Monitor implements AutoCloseable {
         this.log = log;
     }
 
-    /** The flags that {@link #open} reads. */
     public static Flag[] flags() {
         return new Flag[] {
             Flag.of(FlagType.STRING, WEBHOOK, "", "file with a URL to which failures are posted as JSON"),
@@ -70,13 +69,11 @@ public final class Monitor implements AutoCloseable {
         return new Webhook(file, source, new WebClient(Tls.SYSTEM, environment), InstantSource.system(), Log.of(call));
     }
 
-    /** The command's log. */
     public Log log() {
         return log;
     }
 
-    /** The command's metrics. */
-    public Metrics metrics() {
+    public BackupMetrics metrics() {
         return metrics;
     }
 

@@ -9,7 +9,6 @@ public final class Worker implements AutoCloseable {
     /** One piece of work, including the wait before or after it. */
     @FunctionalInterface
     public interface Step {
-        /** Works and waits. */
         void run() throws InterruptedException;
     }
 

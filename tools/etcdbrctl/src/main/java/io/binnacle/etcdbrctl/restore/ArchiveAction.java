@@ -14,13 +14,12 @@ import java.nio.file.Path;
 
 /** A command's work with the archive that its flags name. */
 @FunctionalInterface
-interface ArchiveAction {
+public interface ArchiveAction {
     /** For commands that can be told to take an empty store for success. */
     Flag ALLOW_EMPTY = Flag.bool("allow-empty-store", "exit with 0 and do nothing if the store holds no backup");
 
     void run(Invocation call, Archive archive) throws IOException, CommandFailure, InterruptedException;
 
-    /** Where the command makes its scratch directory. */
     static Path tempDirectory(Invocation call) throws CommandFailure {
         return StoreFlags.PRIMARY.read(call.flags(), call.console()).tempDirectory();
     }
@@ -38,6 +37,17 @@ interface ArchiveAction {
                     throw CommandFailure.of(1, Log.describe(e));
                 }
                 Log.of(call).info("No base snapshot found. Will do nothing.");
+            }
+        };
+    }
+
+    /** Like {@link #of}, for a command to which a missing folder is a mistake and not an empty store. */
+    static Command.Action ofExisting(ArchiveAction action) {
+        return call -> {
+            try (Archive archive = ArchiveFlags.openExisting(call)) {
+                action.run(call, archive);
+            } catch (IOException e) {
+                throw CommandFailure.of(1, Log.describe(e));
             }
         };
     }

@@ -19,11 +19,10 @@ import io.binnacle.restore.Rewrite;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.Options;
 import io.binnacle.toolkit.restore.LeasePolicy;
-import io.binnacle.toolkit.restore.Moment;
+import io.binnacle.toolkit.restore.PlanReplayer;
 import io.binnacle.toolkit.restore.Replayed;
-import io.binnacle.toolkit.restore.Replayer;
+import io.binnacle.toolkit.restore.RestorePoint;
 import io.binnacle.toolkit.restore.RestoreProgress;
-import io.binnacle.toolkit.restore.Summary;
 import io.binnacle.toolkit.store.ArchiveFlags;
 import io.binnacle.toolkit.store.Scratch;
 import java.io.IOException;
@@ -45,16 +44,16 @@ public final class CompactCommand {
     private final Archive archive;
     private final Log log;
     private final RestoreSettings settings;
-    private final Moment moment;
-    private final Summary summary;
+    private final RestorePoint moment;
+    private final CommandResult summary;
 
     private CompactCommand(Invocation call, Archive archive) throws CommandFailure {
         this.call = call;
         this.archive = archive;
         log = Log.of(call);
         settings = RestoreFlags.read(call.flags(), call.console());
-        moment = Moment.read(call.flags());
-        summary = new Summary(call);
+        moment = RestorePoint.read(call.flags());
+        summary = new CommandResult(call);
     }
 
     public static Command command() {
@@ -65,7 +64,7 @@ public final class CompactCommand {
                     """)
                 .flags(ArchiveFlags.flags())
                 .flags(RestoreFlags.withoutBump())
-                .flags(Moment.flags())
+                .flags(RestorePoint.flags())
                 .flags(SnapshotLeases.flags())
                 .flags(
                         ArchiveAction.ALLOW_EMPTY,
@@ -89,7 +88,7 @@ public final class CompactCommand {
     }
 
     private void toStore() throws IOException, CommandFailure, InterruptedException {
-        if (!moment.equals(Moment.LATEST) || settings.leases().drop()) {
+        if (!moment.equals(RestorePoint.LATEST) || settings.leases().drop()) {
             throw Options.invalid("an earlier moment, --timeline and --leases=drop need --" + FILE);
         }
         Optional<SnapshotLeases> leases = SnapshotLeases.open(call);
@@ -148,11 +147,11 @@ public final class CompactCommand {
     }
 
     private DatabaseFacts fold(Plan plan, Scratch scratch, Path database) throws IOException {
-        Replayer.Mode mode = new Replayer.Mode(settings.fetchers(), settings.skipHashCheck(), true);
+        PlanReplayer.Mode mode = new PlanReplayer.Mode(settings.fetchers(), settings.skipHashCheck(), true);
         try (Replayed past =
-                new Replayer(archive, scratch.path(), mode, new RestoreProgress(), log::warn).reach(moment, plan)) {
+                new PlanReplayer(archive, scratch.path(), mode, new RestoreProgress(), log::warn).reach(moment, plan)) {
             // Afterwards the history that the cluster hashed is gone, and a wrong base could never be found out.
-            Verdict verdict = Verification.judge(past.plan(), past.database(), scratch.path());
+            Verification.Result verdict = Verification.judge(past.plan(), past.database(), scratch.path());
             if (!verdict.sound()) throw new IOException(verdict.failure());
             LeasePolicy leases = settings.leases();
             Rewrite.Goal goal =

@@ -14,12 +14,10 @@ import io.binnacle.toolkit.restore.Difference;
 import io.binnacle.toolkit.restore.KeySelection;
 import io.binnacle.toolkit.restore.LiveCluster;
 import io.binnacle.toolkit.restore.LivePairs;
-import io.binnacle.toolkit.restore.Moment;
+import io.binnacle.toolkit.restore.PlanReplayer;
 import io.binnacle.toolkit.restore.Replayed;
-import io.binnacle.toolkit.restore.Replayer;
+import io.binnacle.toolkit.restore.RestorePoint;
 import io.binnacle.toolkit.restore.RestoreProgress;
-import io.binnacle.toolkit.restore.Summary;
-import io.binnacle.toolkit.restore.Tally;
 import io.binnacle.toolkit.store.ArchiveFlags;
 import io.binnacle.toolkit.store.Scratch;
 import java.io.IOException;
@@ -32,13 +30,13 @@ public final class DiffCommand {
     private final Invocation call;
     private final Archive archive;
     private final KeySelection keys;
-    private final Rows rows;
+    private final DiffRows rows;
 
     private DiffCommand(Invocation call, Archive archive) throws CommandFailure {
         this.call = call;
         this.archive = archive;
         keys = KeySelection.read(call.flags());
-        rows = Rows.of(call);
+        rows = DiffRows.of(call);
     }
 
     public static Command command() {
@@ -51,8 +49,8 @@ public final class DiffCommand {
                 .flags(ArchiveFlags.flags())
                 .flags(ClusterFlags.flags())
                 .flags(KeySelection.flags())
-                .flags(Moment.TIMELINE)
-                .flags(Rows.flags())
+                .flags(RestorePoint.TIMELINE)
+                .flags(DiffRows.flags())
                 .exactly(2)
                 .runs(ArchiveAction.of((call, archive) -> new DiffCommand(call, archive.source()).run()));
     }
@@ -70,14 +68,14 @@ public final class DiffCommand {
         }
     }
 
-    private Moment moment(String word) throws IOException, CommandFailure {
-        return new Moment(
-                Moment.parse(word, archive.catalog().timelines()),
-                call.flags().number(Moment.TIMELINE.name()),
+    private RestorePoint moment(String word) throws IOException, CommandFailure {
+        return new RestorePoint(
+                RestorePoint.parse(word, archive.catalog().timelines()),
+                call.flags().number(RestorePoint.TIMELINE.name()),
                 Bytes.EMPTY);
     }
 
-    private void withLive(Moment moment, boolean liveFirst, Path scratch) throws IOException, CommandFailure {
+    private void withLive(RestorePoint moment, boolean liveFirst, Path scratch) throws IOException, CommandFailure {
         try (LiveCluster cluster = new LiveCluster(ClusterFlags.read(call));
                 Replayed past = replayer(scratch).reach(moment, moment.planTarget(archive));
                 OrderedPairs stored = past.pairs(keys, scratch);
@@ -86,7 +84,7 @@ public final class DiffCommand {
         }
     }
 
-    private void between(Moment first, Moment second, Path scratch) throws IOException, CommandFailure {
+    private void between(RestorePoint first, RestorePoint second, Path scratch) throws IOException, CommandFailure {
         Plan plan = first.planTarget(archive);
         try (Replayed later = replayer(scratch.resolve("b")).reach(second, second.planTarget(archive));
                 Replayed own = !first.isLatest() && holds(later, plan)
@@ -107,19 +105,17 @@ public final class DiffCommand {
                 && plan.revision() >= replayed.database().facts().compactRevision();
     }
 
-    private Replayer replayer(Path directory) {
-        return new Replayer(archive, directory, Replayer.Mode.LOOK, new RestoreProgress(), Log.of(call)::warn);
+    private PlanReplayer replayer(Path directory) {
+        return new PlanReplayer(archive, directory, PlanReplayer.Mode.LOOK, new RestoreProgress(), Log.of(call)::warn);
     }
 
     private void print(OrderedPairs from, OrderedPairs to) throws IOException, CommandFailure {
-        Tally tally = new Tally();
+        Difference.Counts counts = new Difference.Counts();
         Difference.each(from, to, difference -> {
             Difference.Kind kind = difference.kind();
-            tally.count(kind);
+            counts.count(kind);
             if (kind != Difference.Kind.UNCHANGED) call.out().line(rows.line(difference));
         });
-        Summary summary = new Summary(call);
-        tally.addTo(summary);
-        summary.print(call.out());
+        new CommandResult(call).counts(counts::of).print(call.out());
     }
 }

@@ -23,11 +23,9 @@ import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.Options;
 import io.binnacle.toolkit.cli.OutputFormat;
-import io.binnacle.toolkit.restore.Histories;
 import io.binnacle.toolkit.restore.KeySelection;
-import io.binnacle.toolkit.restore.Moment;
-import io.binnacle.toolkit.restore.Summary;
-import io.binnacle.toolkit.restore.Wording;
+import io.binnacle.toolkit.restore.Past;
+import io.binnacle.toolkit.restore.RestorePoint;
 import io.binnacle.toolkit.store.ArchiveFlags;
 import io.binnacle.toolkit.store.Scratch;
 import java.io.IOException;
@@ -79,7 +77,7 @@ public final class LogCommand {
                         Flag.of(FlagType.STRING, "until", "latest", "the last revision or time"),
                         Flag.bool("summary", "print only the totals and the bursts"),
                         Flag.bool("deletions", "list only deletions, and Kubernetes' marks for them"),
-                        Moment.TIMELINE)
+                        RestorePoint.TIMELINE)
                 .exactly(0)
                 .runs(ArchiveAction.of((call, archive) -> new LogCommand(call).run(archive.source())));
     }
@@ -88,22 +86,22 @@ public final class LogCommand {
         Catalog catalog = archive.catalog();
         List<Timeline> timelines = catalog.timelines();
         if (timelines.isEmpty()) throw CommandFailure.of(1, "there is no backup in " + archive.location());
-        Target since = flags.given("since") ? Moment.parse(flags.string("since"), timelines) : null;
-        Target until = Moment.parse(flags.string("until"), timelines);
+        Target since = flags.given("since") ? RestorePoint.parse(flags.string("since"), timelines) : null;
+        Target until = RestorePoint.parse(flags.string("until"), timelines);
         if (isReversed(since, until)) throw Options.invalid("--since lies after --until");
         Timeline timeline = choose(timelines, until);
         try (Scratch scratch = Scratch.in(ArchiveAction.tempDirectory(call))) {
-            ChangeLog log = Histories.log(archive, timeline, scratch.path());
+            ChangeLog log = Past.log(archive, timeline, scratch.path());
             ChangeLog.Span span = log.span(since, until);
             ChangeLog.Extent extent = log.read(span, scope, this::print);
             if (headed) call.out().line("");
             summarize(timeline, extent);
             if (counts.isEmpty()) adviseOnNothing(since == null && span.first() > ChangeLog.FIRST_REVISION);
         }
-        if (timelines.size() == 1 || flags.given(Moment.TIMELINE.name())) return;
+        if (timelines.size() == 1 || flags.given(RestorePoint.TIMELINE.name())) return;
         Takeover takeover = catalog.takeover();
         if (takeover != null) Log.of(call).warn(takeover.what());
-        String began = Wording.time(timeline.origin().time());
+        String began = HistoryText.time(timeline.origin().time());
         Log.of(call)
                 .info("timeline " + timeline.id() + " began at " + began + "; for the others, see list and --timeline");
     }
@@ -118,7 +116,7 @@ public final class LogCommand {
     }
 
     private Timeline choose(List<Timeline> timelines, Target until) throws CommandFailure {
-        long id = flags.number(Moment.TIMELINE.name());
+        long id = flags.number(RestorePoint.TIMELINE.name());
         Instant time = until instanceof Target.Time(Instant then) ? then : Instant.MAX;
         for (Timeline timeline : timelines.reversed()) {
             if (id == 0 ? !timeline.origin().time().isAfter(time) : timeline.id() == id) return timeline;
@@ -141,14 +139,14 @@ public final class LogCommand {
                         .put("firstRevision", gap.first())
                         .put("lastRevision", gap.last())
                         .put("reason", gap.reason());
-                note("gap", fields, Wording.sentence(gap));
+                note("gap", fields, HistoryText.sentence(gap));
             }
             case Entry.Undated(long first, Instant latest, String reason) -> {
                 JsonObject fields = new JsonObject()
                         .put("firstRevision", first)
                         .put("timeAtLatest", latest.toString())
                         .put("reason", reason);
-                note("undated", fields, "no times from revision " + first + " on: " + Summary.printable(reason));
+                note("undated", fields, "no times from revision " + first + " on: " + Log.printable(reason));
             }
         }
     }
@@ -170,14 +168,15 @@ public final class LogCommand {
         return ROW.formatted(
                 at.dated()
                         ? MILLIS.format(at.time())
-                        : "<" + Wording.time(at.time().plusSeconds(1)),
+                        : "<" + HistoryText.time(at.time().plusSeconds(1)),
                 Long.toString(at.revision()),
-                Wording.word(edit.kind()),
-                Rows.text(edit.pair().key()));
+                HistoryText.word(edit.kind()),
+                DiffRows.text(edit.pair().key()));
     }
 
     private static JsonObject json(Entry.Edit edit) {
-        JsonObject json = Wording.put(Rows.json(edit.pair().key()), edit.at()).put("change", Wording.word(edit.kind()));
+        JsonObject json = HistoryText.put(DiffRows.json(edit.pair().key()), edit.at())
+                .put("change", HistoryText.word(edit.kind()));
         KubernetesKey object = edit.object();
         if (object != null) json.put("kind", RawText.shown(object.kind()));
         if (object != null && !object.namespace().isEmpty()) json.put("namespace", RawText.shown(object.namespace()));
@@ -186,22 +185,23 @@ public final class LogCommand {
     }
 
     private void summarize(Timeline timeline, ChangeLog.Extent extent) throws CommandFailure {
-        Summary summary = new Summary(call).put("timeline", timeline.id());
+        CommandResult summary = new CommandResult(call).put("timeline", timeline.id());
         Stamp first = extent.first();
         Stamp last = extent.last();
         if (first != null && last != null) {
             summary.put(
                     "searched",
-                    new JsonObject().put("first", Wording.json(first)).put("last", Wording.json(last)),
-                    Wording.times(first, last) + " (" + Wording.revisions(first.revision(), last.revision()) + ")");
+                    new JsonObject().put("first", HistoryText.json(first)).put("last", HistoryText.json(last)),
+                    HistoryText.times(first, last) + " (" + HistoryText.revisions(first.revision(), last.revision())
+                            + ")");
         }
         summary.time("backedUpUntil", timeline.time());
-        for (Entry.Kind kind : Entry.Kind.values()) summary.put(Wording.word(kind), counts.getOrDefault(kind, 0L));
+        for (Entry.Kind kind : Entry.Kind.values()) summary.put(HistoryText.word(kind), counts.getOrDefault(kind, 0L));
         List<Burst> largest = bursts.largest(extent, BURSTS_MAX);
-        List<String> sentences = largest.stream().map(Wording::sentence).toList();
+        List<String> sentences = largest.stream().map(HistoryText::sentence).toList();
         summary.list(
                         "bursts",
-                        largest.stream().map(Wording::json).toList(),
+                        largest.stream().map(HistoryText::json).toList(),
                         sentences.isEmpty() ? List.of("No bursts.") : sentences)
                 .print(call.out());
     }

@@ -3,15 +3,18 @@ package io.binnacle.etcdbrctl.restore;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.text.RawText;
 import io.binnacle.kubernetes.KubernetesKey;
+import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.restore.Replayed;
-import io.binnacle.toolkit.restore.Summary;
 import java.io.IOException;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Looks for a namespace's keys outside the API server's prefix, which was perhaps not given, or is one of several. */
+/**
+ * Finds a namespace's keys outside {@code --kubernetes-prefix}, in case that flag is wrong or several API servers share
+ * the cluster.
+ */
 final class OtherPrefixes {
     private static final int NAMED_MAX = 5;
 
@@ -26,7 +29,7 @@ final class OtherPrefixes {
             return others.size() == NAMED_MAX;
         });
         return others.stream()
-                .map(other -> "--kubernetes-prefix " + Summary.printable(other))
+                .map(other -> "--kubernetes-prefix " + Log.printable(other))
                 .collect(Collectors.joining(" or "));
     }
 

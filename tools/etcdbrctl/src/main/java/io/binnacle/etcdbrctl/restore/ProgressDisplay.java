@@ -8,7 +8,6 @@ import io.binnacle.command.Invocation;
 import io.binnacle.command.ProgressBar;
 import io.binnacle.toolkit.cli.Options;
 import io.binnacle.toolkit.restore.RestoreProgress;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +30,7 @@ final class ProgressDisplay implements Consumer<RestoreProgress> {
     ProgressDisplay(Invocation call) throws CommandFailure {
         console = call.console();
         mode = call.flags().string(FLAG.name());
-        if (!Set.of("auto", "always", "never", "json").contains(mode)) {
+        if (!FLAG.candidates().contains(mode)) {
             throw Options.invalid("--progress must be auto, always, never or json");
         }
     }

@@ -6,9 +6,12 @@ import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.history.Burst;
+import io.binnacle.archive.history.DeletionSearch;
+import io.binnacle.archive.history.Entry;
 import io.binnacle.archive.history.Scope;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Threads;
 import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
@@ -23,31 +26,39 @@ import io.binnacle.toolkit.restore.KeySelection;
 import io.binnacle.toolkit.restore.LeasePolicy;
 import io.binnacle.toolkit.restore.LiveCluster;
 import io.binnacle.toolkit.restore.LivePairs;
-import io.binnacle.toolkit.restore.Moment;
+import io.binnacle.toolkit.restore.Past;
+import io.binnacle.toolkit.restore.PlanReplayer;
 import io.binnacle.toolkit.restore.PutBack;
 import io.binnacle.toolkit.restore.Replayed;
-import io.binnacle.toolkit.restore.Replayer;
+import io.binnacle.toolkit.restore.RestorePoint;
 import io.binnacle.toolkit.restore.RestoreProgress;
-import io.binnacle.toolkit.restore.Summary;
-import io.binnacle.toolkit.restore.Wording;
 import io.binnacle.toolkit.store.ArchiveFlags;
 import io.binnacle.toolkit.store.Scratch;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
 
 /** {@code put-back}: writes a part of the past into the live cluster. */
 public final class PutBackCommand {
     private static final String ALLOW_UNUSED = "allow-unused-encryption-key";
     private static final String ALLOW_OTHER = "allow-other-cluster";
     private static final String BEFORE_DELETION = "before-deletion";
+    private static final int ANSWER_BYTES_MAX = 64;
+    private static final int NAMED_MAX = 5;
 
     private final Invocation call;
     private final FlagValues flags;
     private final Log log;
-    private final Rows rows;
+    private final DiffRows rows;
     private final Scope scope;
     private final KeySelection keys;
-    private final Moment moment;
+    private final RestorePoint moment;
     private final LeasePolicy leases;
 
     private PutBackCommand(Invocation call) throws CommandFailure {
@@ -56,7 +67,7 @@ public final class PutBackCommand {
         if (!KeySelection.isGiven(flags)) {
             throw Options.invalid("say what to put back: --etcd-key, --prefix or --namespace");
         }
-        if (!Moment.isGiven(flags) && !flags.bool(BEFORE_DELETION)) {
+        if (!RestorePoint.isGiven(flags) && !flags.bool(BEFORE_DELETION)) {
             throw Options.invalid(
                     "say from when: --before-deletion, --before-change-of, --to-revision, --to-time or --latest");
         }
@@ -64,10 +75,10 @@ public final class PutBackCommand {
             throw Options.invalid("give only one of --before-deletion and --before-change-of");
         }
         log = Log.of(call);
-        rows = Rows.of(call);
+        rows = DiffRows.of(call);
         keys = KeySelection.read(flags);
         scope = keys.scope(flags);
-        moment = Moment.read(flags);
+        moment = RestorePoint.read(flags);
         leases = LeasePolicy.read(flags);
     }
 
@@ -81,9 +92,9 @@ public final class PutBackCommand {
                 .flags(ArchiveFlags.flags())
                 .flags(ClusterFlags.flags())
                 .flags(KeySelection.flags())
-                .flags(Moment.flags())
+                .flags(RestorePoint.flags())
                 .flags(LeasePolicy.flags())
-                .flags(Rows.flags())
+                .flags(DiffRows.flags())
                 .flags(
                         Flag.bool(
                                 BEFORE_DELETION,
@@ -98,15 +109,16 @@ public final class PutBackCommand {
     }
 
     private void run(Archive archive) throws IOException, CommandFailure, InterruptedException {
-        Replayer.Mode mode = flags.bool("dry-run") ? Replayer.Mode.LOOK : Replayer.Mode.PINNED;
+        PlanReplayer.Mode mode = flags.bool("dry-run") ? PlanReplayer.Mode.LOOK : PlanReplayer.Mode.PINNED;
         try (LiveCluster cluster = new LiveCluster(ClusterFlags.read(call));
                 Scratch scratch = Scratch.in(ArchiveAction.tempDirectory(call))) {
             Plan end = moment.planTarget(archive);
             long clusterId = cluster.id(keys.range().from());
             checkCluster(archive.catalog(), end.timeline(), clusterId, cluster);
-            Summary summary = new Summary(call);
-            Moment from = flags.bool(BEFORE_DELETION) ? beforeDeletion(archive, end, scratch.path(), summary) : moment;
-            try (Replayed past = new Replayer(archive, scratch.path(), mode, new RestoreProgress(), log::warn)
+            CommandResult summary = new CommandResult(call);
+            RestorePoint from =
+                    flags.bool(BEFORE_DELETION) ? beforeDeletion(archive, end, scratch.path(), summary) : moment;
+            try (Replayed past = new PlanReplayer(archive, scratch.path(), mode, new RestoreProgress(), log::warn)
                             .reach(from, from.equals(moment) ? end : from.planTarget(archive));
                     PutBack writes =
                             new PutBack(scope, flags.bool("delete-newer"), leases.drop(), scratch.path(), log::warn)) {
@@ -119,9 +131,11 @@ public final class PutBackCommand {
                 checkSelection(past, writes);
                 summary.moment(past.plan(), past.revision(), past.time())
                         .put("cluster", Long.toHexString(clusterId))
-                        .put("endpoints", cluster.endpoints());
-                writes.addTo(summary);
-                summary.print(call.out());
+                        .put("endpoints", cluster.endpoints())
+                        .counts(writes::count)
+                        .put("newerKept", writes.newerKept())
+                        .put("leasedOmitted", writes.leasedOmitted())
+                        .print(call.out());
                 checkEncryption(writes.danger(cluster));
                 if (flags.bool("dry-run") || writes.changes() == 0) return;
                 if (!flags.bool("yes")) confirm(clusterId, cluster, writes.changes());
@@ -150,10 +164,11 @@ public final class PutBackCommand {
         log.warn(danger);
     }
 
-    private Moment beforeDeletion(Archive archive, Plan end, Path scratch, Summary summary) throws IOException {
-        Burst deletion = Deletions.find(archive, end, scope, scratch, log);
-        summary.put("deletion", Wording.json(deletion), Wording.sentence(deletion));
-        return new Moment(new Target.Revision(deletion.revisionBefore()), end.timeline(), Bytes.EMPTY);
+    private RestorePoint beforeDeletion(Archive archive, Plan end, Path scratch, CommandResult summary)
+            throws IOException {
+        Burst deletion = findDeletion(archive, end, scratch);
+        summary.put("deletion", HistoryText.json(deletion), HistoryText.sentence(deletion));
+        return new RestorePoint(new Target.Revision(deletion.revisionBefore()), end.timeline(), Bytes.EMPTY);
     }
 
     private void checkSelection(Replayed past, PutBack writes) throws IOException, CommandFailure {
@@ -183,7 +198,7 @@ public final class PutBackCommand {
     private void confirm(long clusterId, LiveCluster cluster, long count)
             throws IOException, CommandFailure, InterruptedException {
         String changes = count == 1 ? "this change" : "these " + count + " changes";
-        if (!Question.ask(call, "Write %s to cluster %x at %s?".formatted(changes, clusterId, cluster.endpoints()))) {
+        if (!ask("Write %s to cluster %x at %s?".formatted(changes, clusterId, cluster.endpoints()))) {
             throw CommandFailure.of(1, "nothing was written: answer yes, or add --yes");
         }
     }
@@ -193,9 +208,71 @@ public final class PutBackCommand {
         PutBack.Ttls ttls = lease -> known.ttl(lease, past.database()).orElse(leases.defaultTtlSeconds());
         long written = writes.write(cluster, ttls, (key, why) -> call.out().line(rows.skipped(key, why)));
         long skipped = writes.changes() - written;
-        new Summary(call).put("written", written).put("skipped", skipped).print(call.out());
+        new CommandResult(call).put("written", written).put("skipped", skipped).print(call.out());
         if (skipped > 0) {
             throw CommandFailure.of(1, "some keys were skipped: run the command again to see their new state");
         }
+    }
+
+    private boolean ask(String question) throws IOException, InterruptedException {
+        call.err().print(question + " [y/N] ").flush();
+        // A read of standard input cannot be interrupted, but the wait for it can.
+        FutureTask<String> answer =
+                new FutureTask<>(() -> readLine(call.console().in()));
+        Threads.platform("answer", log::error).daemon().start(answer);
+        try {
+            return Set.of("y", "yes").contains(answer.get());
+        } catch (ExecutionException e) {
+            throw new IOException("cannot read the answer from standard input: add --yes", e);
+        }
+    }
+
+    private static String readLine(InputStream in) throws IOException {
+        StringBuilder line = new StringBuilder();
+        for (int read; line.length() < ANSWER_BYTES_MAX && (read = in.read()) >= 0 && read != '\n'; ) {
+            line.append((char) read);
+        }
+        return line.toString().strip().toLowerCase(Locale.ROOT);
+    }
+
+    /** Searches back from a plan's end for the deletion that {@code --before-deletion} means. Fails if in doubt. */
+    private Burst findDeletion(Archive archive, Plan end, Path scratch) throws IOException {
+        DeletionSearch.Result found = DeletionSearch.find(
+                Past.log(archive, Past.timeline(archive, end.timeline()), scratch),
+                scope,
+                end.revision(),
+                end.time(),
+                since -> log.info("looking for the deletion before " + HistoryText.time(since) + " too"));
+        List<Burst> candidates = found.candidates();
+        Entry.Gap gap = found.gap();
+        if (candidates.isEmpty()) {
+            throw new IOException("timeline " + end.timeline() + " has no deletion of these keys up to revision "
+                    + end.revision() + " of " + HistoryText.time(end.time())
+                    + (gap == null ? "" : " (" + HistoryText.sentence(gap) + ")")
+                    + ": if it came later, use --latest instead of --before-deletion; otherwise check the name"
+                    + (scope.shape() == Scope.Shape.NAMESPACE ? ", --kubernetes-prefix" : "") + " and --timeline");
+        }
+        if (candidates.size() > 1) {
+            throw new IOException("several deletions may be meant, so choose one instead of --before-deletion: "
+                    + offers(candidates) + "; log --deletions lists all");
+        }
+        Burst deletion = candidates.getFirst();
+        if (!found.lesser().isEmpty()) log.warn("there are other deletions: " + offers(found.lesser()));
+        if (gap != null && gap.last() >= deletion.revisionBefore()) log.warn(HistoryText.sentence(gap));
+        if (!deletion.first().dated()
+                && scope.shape() != Scope.Shape.KEY
+                && deletion.group().type() != Burst.Type.WHOLE_NAMESPACE) {
+            log.warn("these changes have no times, so only their order tells where the deletion began");
+        }
+        return deletion;
+    }
+
+    private static String offers(List<Burst> deletions) {
+        int older = Math.max(0, deletions.size() - NAMED_MAX);
+        return deletions.stream()
+                        .skip(older)
+                        .map(one -> "--to-revision " + one.revisionBefore() + " for " + HistoryText.sentence(one))
+                        .collect(Collectors.joining("; "))
+                + (older == 0 ? "" : "; and " + older + " older ones");
     }
 }

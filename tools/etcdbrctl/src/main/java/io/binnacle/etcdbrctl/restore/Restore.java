@@ -14,9 +14,9 @@ import io.binnacle.restore.InitialCluster;
 import io.binnacle.restore.Rewrite;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.restore.LeasePolicy;
-import io.binnacle.toolkit.restore.Moment;
+import io.binnacle.toolkit.restore.PlanReplayer;
 import io.binnacle.toolkit.restore.Replayed;
-import io.binnacle.toolkit.restore.Replayer;
+import io.binnacle.toolkit.restore.RestorePoint;
 import io.binnacle.toolkit.restore.RestoreProgress;
 import java.io.Closeable;
 import java.io.IOException;
@@ -34,6 +34,31 @@ import java.util.function.Consumer;
 
 /** Restores a moment into data directories. Old data stays where it is until the new data is complete and durable. */
 public final class Restore {
+    /**
+     * The outcome of a restore.
+     *
+     * @param plan the objects that were read
+     * @param revision the revision that came back
+     * @param time when the backup saw it, at the latest
+     * @param bump how far it was raised
+     * @param written the new database
+     * @param clusterId the new cluster's id, unsigned
+     * @param quarantines where old data was moved
+     */
+    public record Result(
+            Plan plan,
+            long revision,
+            Instant time,
+            long bump,
+            Rewrite.Result written,
+            long clusterId,
+            List<Path> quarantines) {
+        /** The revision that the members start at. */
+        public long startRevision() {
+            return written.facts().revision();
+        }
+    }
+
     private static final long ETCD_QUOTA_BYTES = 2L << 30;
     private static final double QUOTA_SHARE_MAX = 0.8;
     private static final String ROOM = "beside the old data, which is untouched, a restore needs room for the full"
@@ -65,16 +90,16 @@ public final class Restore {
     }
 
     /** Restores the newest state. Returns nothing, and changes nothing, if the store holds no backup at all. */
-    public Optional<Restored> latest() throws IOException {
+    public Optional<Result> latest() throws IOException {
         try {
-            return Optional.of(to(Moment.LATEST));
+            return Optional.of(to(RestorePoint.LATEST));
         } catch (Unrestorable e) {
             if (e.empty()) return Optional.empty();
             throw e;
         }
     }
 
-    Restored to(Moment moment) throws IOException {
+    Result to(RestorePoint moment) throws IOException {
         Plan target = moment.planTarget(archive);
         InitialCluster cluster = cluster();
         List<Closeable> claims = new ArrayList<>();
@@ -83,12 +108,12 @@ public final class Restore {
             for (DataDirectory directory : members.values()) claims.add(directory.claim());
             DataDirectory first = members.firstEntry().getValue();
             Path database = first.stageDatabase();
-            Replayer replayer = replayer(replayDirectory(first), true);
-            Restored staged;
+            PlanReplayer replayer = replayer(replayDirectory(first), true);
+            Result staged;
             try (Replayed past = replayer.reach(moment, target)) {
                 staged = write(past, cluster, database);
             }
-            Restored restored =
+            Result restored =
                     install(staged, new InitialCluster(cluster.members(), staged.clusterId()), members, database);
             new SystemDisk().deleteTree(replayDirectory(first));
             progress.begin(RestoreProgress.Phase.DONE, 0, restored.revision());
@@ -111,9 +136,9 @@ public final class Restore {
     }
 
     /** A replayer with these settings. One that is not {@code real} leaves the store untouched. */
-    Replayer replayer(Path directory, boolean real) {
-        Replayer.Mode mode = new Replayer.Mode(settings.fetchers(), settings.skipHashCheck(), real);
-        return new Replayer(archive, directory, mode, progress, warnings);
+    PlanReplayer replayer(Path directory, boolean real) {
+        PlanReplayer.Mode mode = new PlanReplayer.Mode(settings.fetchers(), settings.skipHashCheck(), real);
+        return new PlanReplayer(archive, directory, mode, progress, warnings);
     }
 
     InitialCluster cluster() throws IOException {
@@ -141,7 +166,7 @@ public final class Restore {
     }
 
     /** Writes the database that every member of the cluster starts with. */
-    Restored write(Replayed past, InitialCluster cluster, Path database) throws IOException {
+    Result write(Replayed past, InitialCluster cluster, Path database) throws IOException {
         boolean several = cluster.members().size() > 1;
         long bump = new RevisionBump(archive, warnings)
                 .amount(settings.bump(), past, several && !allMembers, Instant.now());
@@ -161,7 +186,7 @@ public final class Restore {
         }
         // Members with different data would diverge in silence. With different cluster ids they refuse each other.
         long clusterId = cluster.clusterId() ^ (several ? Integer.toUnsignedLong(written.fingerprint()) : 0);
-        return new Restored(past.plan(), past.revision(), past.time(), bump, written, clusterId, List.of());
+        return new Result(past.plan(), past.revision(), past.time(), bump, written, clusterId, List.of());
     }
 
     private Rewrite.Result rewrite(
@@ -183,8 +208,8 @@ public final class Restore {
         return compactionsUnknown && facts.sizeBytes() > QUOTA_SHARE_MAX * ETCD_QUOTA_BYTES;
     }
 
-    private Restored install(
-            Restored staged, InitialCluster cluster, SortedMap<String, DataDirectory> members, Path database)
+    private Result install(
+            Result staged, InitialCluster cluster, SortedMap<String, DataDirectory> members, Path database)
             throws IOException {
         progress.begin(RestoreProgress.Phase.INSTALLING, 0, staged.revision());
         for (Map.Entry<String, DataDirectory> member : members.entrySet()) {
@@ -204,7 +229,7 @@ public final class Restore {
             Path old = directory.install(Instant.now());
             if (old != null) quarantines.addFirst(old);
         }
-        return new Restored(
+        return new Result(
                 staged.plan(),
                 staged.revision(),
                 staged.time(),

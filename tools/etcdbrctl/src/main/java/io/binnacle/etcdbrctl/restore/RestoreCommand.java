@@ -21,10 +21,9 @@ import io.binnacle.toolkit.cluster.Cluster;
 import io.binnacle.toolkit.restore.KeySelection;
 import io.binnacle.toolkit.restore.LiveCluster;
 import io.binnacle.toolkit.restore.LivePairs;
-import io.binnacle.toolkit.restore.Moment;
 import io.binnacle.toolkit.restore.Replayed;
+import io.binnacle.toolkit.restore.RestorePoint;
 import io.binnacle.toolkit.restore.RestoreProgress;
-import io.binnacle.toolkit.restore.Summary;
 import io.binnacle.toolkit.store.ArchiveFlags;
 import io.binnacle.toolkit.store.Scratch;
 import io.binnacle.toolkit.web.Response;
@@ -43,8 +42,8 @@ public final class RestoreCommand {
     private final Archive archive;
     private final Log log;
     private final RestoreSettings settings;
-    private final Moment moment;
-    private final Summary summary;
+    private final RestorePoint moment;
+    private final CommandResult summary;
     private final RestoreProgress progress;
     private final Restore restore;
 
@@ -53,8 +52,8 @@ public final class RestoreCommand {
         this.archive = archive;
         log = Log.of(call);
         settings = RestoreFlags.read(call.flags(), call.console());
-        moment = Moment.read(call.flags());
-        summary = new Summary(call);
+        moment = RestorePoint.read(call.flags());
+        summary = new CommandResult(call);
         progress = new RestoreProgress(new ProgressDisplay(call));
         restore = new Restore(archive, settings, call.flags().bool("all-members"), progress, log::warn);
     }
@@ -67,7 +66,7 @@ public final class RestoreCommand {
                     """)
                 .flags(ArchiveFlags.flags())
                 .flags(RestoreFlags.flags())
-                .flags(Moment.flags())
+                .flags(RestorePoint.flags())
                 .flags(ClusterFlags.flags())
                 .flags(
                         ArchiveAction.ALLOW_EMPTY,
@@ -84,7 +83,7 @@ public final class RestoreCommand {
         try (var _ = serveProgress()) {
             if (moment.isLatest()) log.info("Finding latest set of snapshot to recover from...");
             if (call.flags().bool("dry-run")) {
-                rehearse();
+                dryRun();
             } else {
                 checkLog();
                 describe(restore.to(moment));
@@ -120,7 +119,7 @@ public final class RestoreCommand {
     }
 
     /** Does the work in a scratch directory, so that every figure is exact and the time is measured. */
-    private void rehearse() throws IOException, CommandFailure {
+    private void dryRun() throws IOException, CommandFailure {
         Cluster live = call.flags().given("endpoints") ? ClusterFlags.read(call) : null;
         InitialCluster cluster = restore.cluster();
         long beganNanos = System.nanoTime();
@@ -134,26 +133,26 @@ public final class RestoreCommand {
             summary.texts(
                     "deltaObjects",
                     past.plan().deltas().stream().map(Item::path).toList());
-            census(past, live, scratch.path()).addTo(summary);
+            breakdown(past, live, scratch.path()).addTo(summary);
         }
     }
 
-    private Census census(Replayed past, @Nullable Cluster cluster, Path scratch) throws IOException {
+    private KeyBreakdown breakdown(Replayed past, @Nullable Cluster cluster, Path scratch) throws IOException {
         String prefix = KeySelection.kubernetesPrefix(call.flags());
         if (cluster != null) {
             try (LiveCluster live = new LiveCluster(cluster);
                     OrderedPairs restored = past.pairs(KeySelection.ALL, scratch)) {
-                return Census.against(new LivePairs(live, KeySelection.ALL), restored, prefix);
+                return KeyBreakdown.against(new LivePairs(live, KeySelection.ALL), restored, prefix);
             } catch (LiveCluster.Failed e) {
                 log.warn("cannot compare with the live cluster: " + e.getMessage());
             }
         }
         try (OrderedPairs restored = past.pairs(KeySelection.ALL, scratch)) {
-            return Census.of(restored, prefix);
+            return KeyBreakdown.of(restored, prefix);
         }
     }
 
-    private void describe(Restored restored) {
+    private void describe(Restore.Result restored) {
         Plan plan = restored.plan();
         Rewrite.Result written = restored.written();
         long compacted = written.facts().compactRevision();
@@ -182,7 +181,7 @@ public final class RestoreCommand {
     }
 
     /** The flags that give another member the same data, even after the restored cluster has begun its backups. */
-    private String planFlags(Restored restored) {
+    private String planFlags(Restore.Result restored) {
         String target =
                 restored.revision() > restored.plan().revision() ? "--latest" : "--to-revision " + restored.revision();
         if (moment.beforeChangeOf().isEmpty() && moment.target() instanceof Target.Time(Instant time)) {

@@ -9,7 +9,7 @@ import io.binnacle.command.UrlCheck;
 import io.binnacle.restore.InitialCluster;
 import io.binnacle.toolkit.cli.Options;
 import io.binnacle.toolkit.restore.LeasePolicy;
-import io.binnacle.toolkit.restore.Replayer;
+import io.binnacle.toolkit.restore.PlanReplayer;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -27,7 +27,6 @@ public final class RestoreFlags {
 
     private RestoreFlags() {}
 
-    /** Lists the flags. */
     public static Flag[] flags() {
         Stream<Flag> bump = Stream.of(
                 Flag.of(
@@ -63,7 +62,7 @@ public final class RestoreFlags {
                 Flag.of(
                         FlagType.UINT,
                         "max-fetchers",
-                        Integer.toString(Replayer.FETCHERS),
+                        Integer.toString(PlanReplayer.FETCHERS),
                         "deltas to download at once"),
                 Flag.bool("skip-hash-check", "accept a full snapshot whose checksum is missing or wrong"),
                 Flag.of(

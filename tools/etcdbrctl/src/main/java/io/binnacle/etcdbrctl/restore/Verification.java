@@ -8,8 +8,8 @@ import io.binnacle.restore.Database;
 import io.binnacle.restore.DatabaseFacts;
 import io.binnacle.restore.MalformedDatabase;
 import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.restore.PlanReplayer;
 import io.binnacle.toolkit.restore.Replayed;
-import io.binnacle.toolkit.restore.Replayer;
 import io.binnacle.toolkit.restore.RestoreProgress;
 import io.binnacle.toolkit.store.Scratch;
 import java.io.Closeable;
@@ -21,6 +21,29 @@ import org.jspecify.annotations.Nullable;
 
 /** Proves a backup: replays it in a scratch directory, checks the file, and compares its hash with the cluster's. */
 public final class Verification {
+    /**
+     * What a trial restore found.
+     *
+     * @param revision the revision it aimed at
+     * @param hashRevision where its HashKV was compared with the live cluster's; 0 if no hash was recorded
+     * @param faults what is wrong; these never name a key
+     */
+    public record Result(long revision, long hashRevision, List<String> faults) {
+        public boolean sound() {
+            return faults.isEmpty();
+        }
+
+        /** Whether a hash of the live cluster was there to compare with. */
+        public boolean hashCompared() {
+            return hashRevision > 0;
+        }
+
+        /** The faults in one line; empty if there are none. */
+        public String failure() {
+            return String.join("; ", faults);
+        }
+    }
+
     private final Archive archive;
     private final Path scratchParent;
 
@@ -35,11 +58,11 @@ public final class Verification {
      *
      * @throws IOException if there is no telling, as when the store is away or the disk is full
      */
-    public Verdict replay(Plan plan) throws IOException {
+    public Result replay(Plan plan) throws IOException {
         try (Scratch scratch = Scratch.in(scratchParent);
                 Closeable _ = scratch::emptyGradually;
-                Replayed past = new Replayer(
-                                archive, scratch.path(), Replayer.Mode.LOOK, new RestoreProgress(), _ -> {})
+                Replayed past = new PlanReplayer(
+                                archive, scratch.path(), PlanReplayer.Mode.LOOK, new RestoreProgress(), _ -> {})
                         .exactly(plan)) {
             return judge(plan, past.database(), scratch.path());
         } catch (DamagedObject e) {
@@ -49,18 +72,18 @@ public final class Verification {
         }
     }
 
-    static Verdict judge(Plan plan, Database database, Path scratch) throws IOException {
+    static Result judge(Plan plan, Database database, Path scratch) throws IOException {
         int findings = database.check().size(); // their texts may quote keys
         if (findings > 0) return failed(plan, plan.base().path() + ": inconsistent pages: " + findings);
         LiveHash live = newestComparable(plan, database.facts());
         if (live == null) {
             database.checkRecords();
-            return new Verdict(plan.revision(), 0, List.of());
+            return new Result(plan.revision(), 0, List.of());
         }
         long hash = Integer.toUnsignedLong(database.hash(live.revision(), live.compactRevision(), scratch));
         String fault = "HashKV at revision " + live.revision() + " is " + hash + " when restored from "
                 + plan.base().path() + ", but the cluster reported " + live.hash();
-        return new Verdict(plan.revision(), live.revision(), hash == live.hash() ? List.of() : List.of(fault));
+        return new Result(plan.revision(), live.revision(), hash == live.hash() ? List.of() : List.of(fault));
     }
 
     /** A base that is compacted further than the cluster was lacks records that the cluster hashed. */
@@ -72,7 +95,7 @@ public final class Verification {
                 .orElse(null);
     }
 
-    private static Verdict failed(Plan plan, String fault) {
-        return new Verdict(plan.revision(), 0, List.of(fault));
+    private static Result failed(Plan plan, String fault) {
+        return new Result(plan.revision(), 0, List.of(fault));
     }
 }

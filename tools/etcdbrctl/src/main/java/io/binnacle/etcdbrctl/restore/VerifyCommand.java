@@ -1,7 +1,7 @@
 package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.archive.Archive;
-import io.binnacle.archive.Health;
+import io.binnacle.archive.ArchiveHealth;
 import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Unrestorable;
@@ -15,11 +15,10 @@ import io.binnacle.command.FlagType;
 import io.binnacle.command.Invocation;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.Options;
-import io.binnacle.toolkit.restore.Moment;
-import io.binnacle.toolkit.restore.Protection;
-import io.binnacle.toolkit.restore.Replayer;
+import io.binnacle.toolkit.restore.BestEffortPin;
+import io.binnacle.toolkit.restore.PlanReplayer;
+import io.binnacle.toolkit.restore.RestorePoint;
 import io.binnacle.toolkit.restore.RestoreProgress;
-import io.binnacle.toolkit.restore.Summary;
 import io.binnacle.toolkit.store.ArchiveFlags;
 import io.binnacle.toolkit.store.Scratch;
 import java.io.IOException;
@@ -37,14 +36,14 @@ public final class VerifyCommand {
     private final Invocation call;
     private final Archive archive;
     private final Log log;
-    private final Summary summary;
+    private final CommandResult summary;
     private final Set<String> faults = new LinkedHashSet<>();
 
     private VerifyCommand(Invocation call, Archive archive) throws CommandFailure {
         this.call = call;
         this.archive = archive;
         log = Log.of(call);
-        summary = new Summary(call);
+        summary = new CommandResult(call);
     }
 
     public static Command command() {
@@ -59,7 +58,7 @@ public final class VerifyCommand {
                                 pages are checked and its HashKV is compared with the one the cluster reported\
                     """)
                 .flags(ArchiveFlags.flags())
-                .flags(Moment.flags())
+                .flags(RestorePoint.flags())
                 .flags(Flag.of(FlagType.STRING, "level", "full", "what to check: records, hashes or full")
                         .offering("records", "hashes", "full"))
                 .exactly(0)
@@ -71,7 +70,7 @@ public final class VerifyCommand {
         if (!Set.of("records", "hashes", "full").contains(level)) {
             throw Options.invalid("--level must be records, hashes or full");
         }
-        Moment moment = Moment.read(call.flags());
+        RestorePoint moment = RestorePoint.read(call.flags());
         Catalog catalog = archive.catalog();
         summary.put("level", level).put("objects", catalog.items().size());
         faults.addAll(catalog.acuteProblems());
@@ -82,8 +81,8 @@ public final class VerifyCommand {
         damaged.forEach((item, why) -> (superseded.test(item) ? past : faults).add(why));
         past.removeAll(faults);
         try (Scratch scratch = Scratch.in(ArchiveAction.tempDirectory(call))) {
-            Replayer replayer =
-                    new Replayer(archive, scratch.path(), Replayer.Mode.LOOK, new RestoreProgress(), log::warn);
+            PlanReplayer replayer =
+                    new PlanReplayer(archive, scratch.path(), PlanReplayer.Mode.LOOK, new RestoreProgress(), log::warn);
             Plan plan = replayer.locate(moment, moment.planTarget(archive));
             plan.warnings().forEach(log::warn);
             summary.put("timeline", plan.timeline())
@@ -108,7 +107,7 @@ public final class VerifyCommand {
             throw CommandFailure.of(
                     1,
                     "verification failed: " + faults.iterator().next()
-                            + (archive.health().needsBase() ? "; " + Health.NEW_BASE : ""));
+                            + (archive.health().needsBase() ? "; " + ArchiveHealth.NEW_BASE : ""));
         }
     }
 
@@ -141,9 +140,9 @@ public final class VerifyCommand {
     }
 
     private void replay(Plan plan, Path scratch) throws IOException {
-        Verdict verdict;
-        try (Protection protection = new Protection(log::warn)) {
-            protection.begin(archive, plan);
+        Verification.Result verdict;
+        try (BestEffortPin pin = new BestEffortPin(log::warn)) {
+            pin.begin(archive, plan);
             verdict = new Verification(archive, scratch).replay(plan);
         }
         faults.addAll(verdict.faults());

@@ -1,6 +1,6 @@
 /**
  * Gets the past back out of an archive: the commands {@code log}, {@code restore}, {@code verify}, {@code compact},
- * {@code diff} and {@code put-back}. All but the first use the {@code Replayer}, which turns a plan into a local
+ * {@code diff} and {@code put-back}. All but the first use the {@code PlanReplayer}, which turns a plan into a local
  * database.
  *
  * <p>Other commands use {@link io.binnacle.etcdbrctl.restore.Restore} and

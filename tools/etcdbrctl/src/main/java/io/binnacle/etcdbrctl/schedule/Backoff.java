@@ -15,7 +15,6 @@ import io.binnacle.command.FlagValues;
 public record Backoff(long multiplier, long attemptsMax, long nanosMax) {
     private static final double FIRST_NANOS = 1e9;
 
-    /** The flags that {@link #read} needs. */
     public static Flag[] flags() {
         return new Flag[] {
             Flag.of(FlagType.UINT, "backoff-multiplier", "2", "factor by which the pause grows after each failure"),
@@ -24,7 +23,6 @@ public record Backoff(long multiplier, long attemptsMax, long nanosMax) {
         };
     }
 
-    /** Reads and checks the flags. */
     public static Backoff read(FlagValues flags) throws CommandFailure {
         for (Flag flag : flags()) {
             if (flags.number(flag.name()) <= 0) {

@@ -1,15 +1,36 @@
 package io.binnacle.etcdbrctl.schedule;
 
+import io.binnacle.base.text.GoDuration;
+import io.binnacle.base.text.GoNumbers;
 import io.binnacle.base.text.GoQuote;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Invocation;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Recurring moments: five cron fields, a name such as {@code @daily}, or {@code @every 90s}. */
-public sealed interface Schedule permits Cron, Interval {
+public sealed interface Schedule permits Cron, Schedule.Interval {
+    /** A schedule that repeats after a fixed number of seconds, at least one. */
+    record Interval(long seconds) implements Schedule {
+        static Interval parse(String text) throws CommandFailure {
+            try {
+                long nanos = GoDuration.parseWithDays(text);
+                if (nanos <= 0) throw CommandFailure.of(1, "the interval must be positive");
+                return new Interval(Math.max(1, TimeUnit.NANOSECONDS.toSeconds(nanos)));
+            } catch (GoNumbers.Malformed e) {
+                throw CommandFailure.of(1, String.valueOf(e.getMessage()));
+            }
+        }
+
+        @Override
+        public Instant next(Instant after) {
+            return after.truncatedTo(ChronoUnit.SECONDS).plusSeconds(seconds);
+        }
+    }
 
     /** The first moment later than the given one; millennia away for a date that never comes, such as February 30. */
     Instant next(Instant after);

@@ -9,16 +9,13 @@ public interface Scheduler {
     /** What a thread does until it is done or interrupted. */
     @FunctionalInterface
     interface Work {
-        /** Works. */
         void run() throws InterruptedException;
     }
 
     /** A started thread. */
     interface Task extends AutoCloseable {
-        /** Waits for the work to end, or for the timeout. */
         void join(long nanos) throws InterruptedException;
 
-        /** Asks the work to end. */
         void interrupt();
 
         /** Interrupts and waits briefly. A thread that is stuck in a store's client is left behind. */

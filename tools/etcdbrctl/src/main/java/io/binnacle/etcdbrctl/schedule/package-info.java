@@ -1,8 +1,8 @@
 /**
- * When things are due: cron schedules and pauses between retries.
+ * When things are due and what runs them: cron schedules, pauses between retries, and the writer's threads.
  *
- * <p>Entry points: {@link io.binnacle.etcdbrctl.schedule.Schedule} and {@link io.binnacle.etcdbrctl.schedule.Backoff}.
- * Both are immutable. This package must not read a clock or start a thread.
+ * <p>Entry points: {@link io.binnacle.etcdbrctl.schedule.Schedule} and {@link io.binnacle.etcdbrctl.schedule.Backoff},
+ * which are immutable. Only {@code SystemScheduler} may read a clock or start a thread.
  */
 @NullMarked
 package io.binnacle.etcdbrctl.schedule;

@@ -43,7 +43,6 @@ final class MemberDuties {
         this.monitor = monitor;
     }
 
-    /** Does what is due and waits for the period. */
     void step() throws InterruptedException {
         try {
             EtcdConfig config = EtcdConfig.read(console);

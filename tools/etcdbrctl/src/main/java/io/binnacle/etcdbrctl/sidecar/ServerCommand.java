@@ -17,7 +17,6 @@ import java.io.IOException;
 public final class ServerCommand {
     private ServerCommand() {}
 
-    /** The command and its flags. */
     public static Command command() {
         return new Command("server", "Run beside a member: prepare its starts, and take backups while it leads")
                 .describes("""
@@ -27,7 +26,7 @@ public final class ServerCommand {
                     """)
                 .flags(ConfigFile.FLAG)
                 .flags(ServerSettings.flags())
-                .flags(Access.flags())
+                .flags(ApiAccess.flags())
                 .flags(BackupFlags.flags())
                 .flags(Initializer.flags())
                 .flags(Defragmenter.flags())

@@ -65,8 +65,8 @@ record ServerSettings(
         int wrapperPort = flags.bool("use-etcd-wrapper") ? port(flags, "etcd-wrapper-port") : 0;
         try {
             RotatingKey own = key(call);
-            Tls tls = own == null ? null : new Tls(own, authorities(call, Access.CLIENT_CA));
-            Tls outgoing = new Tls(own, authorities(call, "cacert", Access.CLIENT_CA, "server-cert"));
+            Tls tls = own == null ? null : new Tls(own, authorities(call, ApiAccess.CLIENT_CA));
+            Tls outgoing = new Tls(own, authorities(call, "cacert", ApiAccess.CLIENT_CA, "server-cert"));
             return new ServerSettings(
                     address, tls, outgoing, flags.bool("enable-profiling"), period, timeout.toNanos(), wrapperPort);
         } catch (IOException | GeneralSecurityException e) {
@@ -90,7 +90,7 @@ record ServerSettings(
             throws CommandFailure, IOException, GeneralSecurityException {
         String certificate = call.flags().string("server-cert");
         String key = call.flags().string("server-key");
-        if ((certificate + key + call.flags().string(Access.CLIENT_CA)).isEmpty()) return null;
+        if ((certificate + key + call.flags().string(ApiAccess.CLIENT_CA)).isEmpty()) return null;
         if (certificate.isEmpty() || key.isEmpty()) {
             throw Options.invalid("HTTPS needs both --server-cert and --server-key");
         }

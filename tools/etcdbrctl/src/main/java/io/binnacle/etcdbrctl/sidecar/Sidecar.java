@@ -13,7 +13,7 @@ import io.binnacle.etcdbrctl.initialize.Initializer;
 import io.binnacle.etcdbrctl.initialize.OwnMembership;
 import io.binnacle.etcdbrctl.report.Monitor;
 import io.binnacle.etcdbrctl.report.Worker;
-import io.binnacle.etcdbrctl.sidecar.Access.Purpose;
+import io.binnacle.etcdbrctl.sidecar.ApiAccess.Purpose;
 import io.binnacle.toolkit.cluster.Cluster;
 import io.binnacle.toolkit.web.Response;
 import io.binnacle.toolkit.web.WebServer;
@@ -27,7 +27,7 @@ final class Sidecar {
     private final Invocation call;
     private final ServerSettings settings;
     private final Monitor monitor;
-    private final Access access;
+    private final ApiAccess access;
     private final OwnMembership membership;
     private final Initialization initialization;
     private final LeaseRenewal leases;
@@ -45,15 +45,15 @@ final class Sidecar {
         Cluster cluster = ClusterFlags.read(call);
         Archive archive = backups == null ? null : backups.archive();
         Calls member = new Calls(cluster, cluster.endpoints().subList(0, 1), settings.pollNanos());
-        access = new Access(call);
+        access = new ApiAccess(call);
         defragmenter = new Defragmenter(call, cluster, monitor);
         leases = new LeaseRenewal(call, EtcdConfig.read(call.console()), monitor);
         membership = new OwnMembership(cluster, monitor);
         initialization = new Initialization(new Initializer(call, archive, membership, monitor), monitor);
         leadership = new LeaderBackup(member, settings.pollPeriod(), backups, leases, monitor);
         duties = new MemberDuties(call.console(), settings, cluster, membership, leadership, monitor);
-        snapshots =
-                new SnapshotPaths(archive, leadership, new Forwarder(cluster, settings, monitor.log()), monitor.log());
+        snapshots = new SnapshotPaths(
+                archive, leadership, new LeaderForwarder(cluster, settings, monitor.log()), monitor.log());
     }
 
     /** Serves until the thread is interrupted. */

@@ -27,12 +27,12 @@ final class SnapshotPaths {
 
     private final @Nullable Archive archive;
     private final LeaderBackup leadership;
-    private final Forwarder forwarder;
+    private final LeaderForwarder forwarder;
     private final Log log;
     /** A catalog takes memory in proportion to the store, so requests take turns to read one. */
     private final Object listing = new Object();
 
-    SnapshotPaths(@Nullable Archive archive, LeaderBackup leadership, Forwarder forwarder, Log log) {
+    SnapshotPaths(@Nullable Archive archive, LeaderBackup leadership, LeaderForwarder forwarder, Log log) {
         this.archive = archive;
         this.leadership = leadership;
         this.forwarder = forwarder;

@@ -14,8 +14,8 @@ import io.binnacle.etcdbrctl.inspect.RetentionFlags;
 import io.binnacle.etcdbrctl.schedule.Backoff;
 import io.binnacle.etcdbrctl.schedule.Schedule;
 import io.binnacle.etcdbrctl.schedule.SystemScheduler;
+import io.binnacle.etcdbrctl.source.BackupSource;
 import io.binnacle.etcdbrctl.source.GrpcSource;
-import io.binnacle.etcdbrctl.source.Source;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.Options;
 import io.binnacle.toolkit.store.ArchiveFlags;
@@ -92,7 +92,7 @@ public final class BackupFlags {
 
     /** Checks the flags and opens the stores. */
     public static Backups open(Invocation call) throws CommandFailure {
-        Source source = new GrpcSource(ClusterFlags.read(call));
+        BackupSource source = new GrpcSource(ClusterFlags.read(call));
         BackupSettings settings = read(call);
         Archive archive = ArchiveFlags.open(call);
         boolean syncs = call.flags().bool(SYNC);
@@ -107,7 +107,6 @@ public final class BackupFlags {
         }
     }
 
-    /** Checks the flags that say how backups are taken. */
     public static BackupSettings read(Invocation call) throws CommandFailure {
         FlagValues flags = call.flags();
         Duration delta = period(flags, "delta-snapshot-period");

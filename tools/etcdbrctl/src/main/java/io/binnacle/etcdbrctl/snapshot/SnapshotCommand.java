@@ -29,7 +29,6 @@ public final class SnapshotCommand {
 
     private SnapshotCommand() {}
 
-    /** The command with its flags. */
     public static Command command() {
         return new Command("snapshot", "Back up a cluster continuously, or once")
                 .describes("""

@@ -84,8 +84,8 @@ final class GrpcMember implements MemberConnection {
     }
 
     @Override
-    public Changes watch(long revision) throws IOException, InterruptedException {
-        Changes changes = GrpcChanges.open(cluster, revision);
+    public WatchFeed watch(long revision) throws IOException, InterruptedException {
+        WatchFeed changes = GrpcWatchFeed.open(cluster, revision);
         try {
             head();
             return changes;
@@ -108,10 +108,10 @@ final class GrpcMember implements MemberConnection {
         } catch (RpcFailure e) {
             if (e.code() != Code.OUT_OF_RANGE) throw explained(e);
         }
-        try (Changes changes = watch(oldest)) {
+        try (WatchFeed changes = watch(oldest)) {
             changes.next(cluster.callNanos());
             throw new IOException("etcd at " + url() + " did not tell its compact revision");
-        } catch (Changes.Compacted compacted) {
+        } catch (WatchFeed.Compacted compacted) {
             compactRevision = compacted.revision();
             return compactRevision;
         }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** A real cluster. */
-public record GrpcSource(Cluster cluster) implements Source {
+public record GrpcSource(Cluster cluster) implements BackupSource {
     private static final long STATUS_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
 
     @Override

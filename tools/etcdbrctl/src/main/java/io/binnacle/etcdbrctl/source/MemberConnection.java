@@ -7,8 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of one member. A member that restarts may come back with another history, so {@link #head} fails once the
- * first connection has ended, and thereby vouches for all responses before it. Thread-safe.
+ * A connection to one process of one member. A restarted member may have another history, so {@link #head} fails once
+ * the original connection has ended. Its success thus proves that all earlier responses came from the same process.
+ * Thread-safe.
  */
 public interface MemberConnection extends AutoCloseable {
     /** Who responded, and the revision that a quorum confirmed. The member has applied everything up to it. */
@@ -24,17 +25,15 @@ public interface MemberConnection extends AutoCloseable {
         void write(ByteBuffer part) throws IOException;
     }
 
-    /** The URL that was opened. */
     String url();
 
     /** Reads linearizably. */
     Head head() throws IOException, InterruptedException;
 
-    /** The cluster's voting members. */
     List<Voter> voters() throws IOException;
 
     /** Watches all keys from a revision on. */
-    Changes watch(long revision) throws IOException, InterruptedException;
+    WatchFeed watch(long revision) throws IOException, InterruptedException;
 
     /** The compact revision, or 0. */
     long compactRevision() throws IOException, InterruptedException;

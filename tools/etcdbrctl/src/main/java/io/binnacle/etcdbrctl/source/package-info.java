@@ -1,8 +1,8 @@
 /**
  * All that the writer asks of a cluster, as three interfaces, and their implementation over gRPC.
  *
- * <p>Entry point: {@link io.binnacle.etcdbrctl.source.Source}. Each type names its threads. This package must not read
- * the wall clock or know about stores.
+ * <p>Entry point: {@link io.binnacle.etcdbrctl.source.BackupSource}. Each type names its threads. This package must not
+ * read the wall clock or know about stores.
  */
 @NullMarked
 package io.binnacle.etcdbrctl.source;

@@ -17,8 +17,8 @@ import io.binnacle.command.Program;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.etcdbrctl.schedule.SystemScheduler;
 import io.binnacle.etcdbrctl.snapshot.BackupFlags;
-import io.binnacle.etcdbrctl.source.Changes;
 import io.binnacle.etcdbrctl.source.GrpcSource;
+import io.binnacle.etcdbrctl.source.WatchFeed;
 import io.binnacle.objects.FolderStore;
 import java.io.IOException;
 import java.io.InputStream;
@@ -62,7 +62,7 @@ class CaptureTest {
                         archive,
                         InstantSource.system(),
                         new SystemScheduler(),
-                        new Workspace(temp),
+                        new Context.Workspace(temp),
                         _ -> {},
                         new AtomicBoolean()),
                 spool,
@@ -70,8 +70,8 @@ class CaptureTest {
                 STORED);
     }
 
-    private static Changes.Response response(boolean fragment, long... revisions) {
-        return new Changes.Response(
+    private static WatchFeed.Response response(boolean fragment, long... revisions) {
+        return new WatchFeed.Response(
                 Arrays.stream(revisions)
                         .mapToObj(at -> new Change(false, new KeyValue(Bytes.utf8("k"), at, at, 1, Bytes.EMPTY, 0), 1))
                         .toList(),
@@ -88,8 +88,8 @@ class CaptureTest {
         return all;
     }
 
-    private static Mark mark(long revision) {
-        return new Mark(revision, Instant.EPOCH, LeaseLedger.News.NONE, 0, 1, 1, null, 0);
+    private static Batch.Mark mark(long revision) {
+        return new Batch.Mark(revision, Instant.EPOCH, LeaseLedger.Update.NONE, 0, 1, 1, null, 0);
     }
 
     @Test
@@ -162,11 +162,11 @@ class CaptureTest {
         long[] both = {1, 2};
         Set<Long> ended = leases.listed(both);
         leases.learned(leases.unasked(), 60);
-        assertThat(leases.news(both, ended)).isEqualTo(new LeaseLedger.News(Map.of(1L, 60L), Set.of(), false));
+        assertThat(leases.news(both, ended)).isEqualTo(new LeaseLedger.Update(Map.of(1L, 60L), Set.of(), false));
         leases.learned(leases.unasked(), 70);
         assertThat(leases.news(both, leases.listed(both)))
-                .isEqualTo(new LeaseLedger.News(Map.of(1L, 60L, 2L, 70L), Set.of(), true));
+                .isEqualTo(new LeaseLedger.Update(Map.of(1L, 60L, 2L, 70L), Set.of(), true));
         long[] one = {2};
-        assertThat(leases.news(one, leases.listed(one))).isEqualTo(new LeaseLedger.News(Map.of(), Set.of(1L), false));
+        assertThat(leases.news(one, leases.listed(one))).isEqualTo(new LeaseLedger.Update(Map.of(), Set.of(1L), false));
     }
 }

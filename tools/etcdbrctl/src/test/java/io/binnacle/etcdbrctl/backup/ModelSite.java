@@ -4,9 +4,9 @@ import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.format.Change;
 import io.binnacle.archive.journal.LiveHash;
 import io.binnacle.base.Check;
-import io.binnacle.etcdbrctl.source.Changes;
+import io.binnacle.etcdbrctl.source.BackupSource;
 import io.binnacle.etcdbrctl.source.MemberConnection;
-import io.binnacle.etcdbrctl.source.Source;
+import io.binnacle.etcdbrctl.source.WatchFeed;
 import io.binnacle.restore.Database;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The addresses at which one cluster after another runs. Calls take a little time, in which other threads run. */
-final class ModelSite implements Source {
+final class ModelSite implements BackupSource {
     private static final long CALL_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** An idle watch times out late, which spares the simulation most of its turns. */
@@ -108,7 +108,7 @@ final class ModelSite implements Source {
         }
 
         @Override
-        public Changes watch(long revision) throws IOException, InterruptedException {
+        public WatchFeed watch(long revision) throws IOException, InterruptedException {
             call();
             return new Watch(run, revision);
         }
@@ -167,7 +167,7 @@ final class ModelSite implements Source {
         }
     }
 
-    private final class Watch implements Changes {
+    private final class Watch implements WatchFeed {
         private final ModelCluster run;
         private long next;
         private boolean closed;

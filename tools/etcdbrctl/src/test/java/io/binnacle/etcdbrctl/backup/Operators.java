@@ -22,7 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** People and accidents as they are, acting on a {@link World} at random. */
+/** Applies random operator actions, mistakes and accidents to a {@link World}. */
 final class Operators {
     private static final Pattern ACCEPT = Pattern.compile("accept --timeline (\\d+)");
     private static final long BUMP = 1_000_000_000;
@@ -57,10 +57,10 @@ final class Operators {
     private final Random random;
     private final Promises promises;
 
-    /** What those who know use. Another user may lack the key. */
+    /** The keys that backups normally use. Some manual runs leave them out. */
     private final Keyring keys;
 
-    /** The cluster that must not be refused, if that is certain. */
+    /** The cluster that the archive certainly belongs to, and that must not be refused; null if that is unclear. */
     private @Nullable ModelCluster owner;
 
     private long bumps;
@@ -174,7 +174,7 @@ final class Operators {
         if (service.readiness.isGreen() && world.services.size() == 1) promises.window = window;
     }
 
-    /** With its old id. It may get further than the old one, and compact, before a writer looks. */
+    /** Recreates a cluster empty, with its old id. It may overtake the old one and compact before the next backup. */
     private void recreate(ModelSite site) throws IOException, InterruptedException {
         long reached = Math.min(site.cluster.revision(), 20);
         world.replace(site, new ModelCluster(site.cluster.id, site.cluster.size));
@@ -184,7 +184,7 @@ final class Operators {
         once(timer(site), false);
     }
 
-    /** A user who may only read the store leaves no record. */
+    /** Restores a random moment. Half of the restores leave no record, like those with read-only credentials. */
     private void restore(ModelSite site) throws IOException, InterruptedException {
         if (promises.moments().isEmpty()) return;
         Promises.Moment moment = any(promises.moments());
@@ -251,7 +251,7 @@ final class Operators {
         void happen() throws IOException;
     }
 
-    /** A service that was green mends this by itself. */
+    /** Causes an accident, and requires that a service that was green recovers by itself. */
     private void survive(Accident accident) throws IOException, InterruptedException {
         World.Run service = soleGreenService();
         accident.happen();
@@ -275,7 +275,10 @@ final class Operators {
         owner = null;
     }
 
-    /** An emptied object shows in a listing. A changed byte shows in a verification, which an easier one follows. */
+    /**
+     * Empties an object, which a listing shows, or flips a bit, which only a verification shows. In that case the base
+     * is then verified alone, which must not erase the failure.
+     */
     private void damageObject() throws IOException {
         Archive archive = world.archive();
         Plan plan = archive.health().plan();

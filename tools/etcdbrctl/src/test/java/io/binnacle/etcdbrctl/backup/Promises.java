@@ -1,10 +1,10 @@
 package io.binnacle.etcdbrctl.backup;
 
 import io.binnacle.archive.Archive;
-import io.binnacle.archive.Health;
+import io.binnacle.archive.ArchiveHealth;
 import io.binnacle.archive.catalog.Catalog;
 import io.binnacle.archive.catalog.Plan;
-import io.binnacle.archive.catalog.Planner;
+import io.binnacle.archive.catalog.RestorePlanner;
 import io.binnacle.archive.catalog.Retention;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Unrestorable;
@@ -74,7 +74,7 @@ final class Promises {
         Archive archive = world.archive();
         Catalog catalog = archive.catalog();
         checkWindow(archive, catalog);
-        Health health = archive.health(catalog);
+        ArchiveHealth health = archive.health(catalog);
         if (!health.restorable()) {
             world.log("status: " + health.faults());
             return null;
@@ -119,8 +119,8 @@ final class Promises {
     }
 
     private void checkWindow(Archive archive, Catalog catalog) throws IOException {
-        Planner planner =
-                new Planner(catalog, archive.location(), item -> !catalog.missing(item), archive.reader()::openDelta);
+        RestorePlanner planner = new RestorePlanner(
+                catalog, archive.location(), item -> !catalog.missing(item), archive.reader()::openDelta);
         moments.removeIf(moment -> moment.written.isBefore(world.now().minus(window)));
         Moment sample = moments.isEmpty() ? null : moments.get(world.random.nextInt(moments.size()));
         for (Moment moment : moments) {

@@ -126,10 +126,10 @@ final class World implements Closeable {
     final Path temp;
     private final Path scratch;
 
-    /** Of the writers' clock. The store's is right. */
+    /** How far the writers' clock is off. The store's clock is always right. */
     Duration clockError = Duration.ZERO;
 
-    /** The store confirms the objects whose names begin so, and drops them. */
+    /** The store acknowledges objects with this prefix, but loses them. */
     @Nullable
     String dropped;
 

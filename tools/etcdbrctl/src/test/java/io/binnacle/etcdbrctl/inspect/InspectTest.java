@@ -1,13 +1,11 @@
 package io.binnacle.etcdbrctl.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.History;
-import io.binnacle.archive.format.Keyring;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Check;
@@ -15,7 +13,6 @@ import io.binnacle.command.Console;
 import io.binnacle.command.Output;
 import io.binnacle.etcdbrctl.Etcdbrctl;
 import io.binnacle.objects.FolderStore;
-import io.binnacle.toolkit.store.KeyCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -253,32 +250,5 @@ class InspectTest {
                         "are both")
                 .forEach((line, message) ->
                         assertThat(run(1, line + " --store-folder a").err).contains(message));
-    }
-
-    private KeyCommand keyCommand(String line, Duration timeout) {
-        return new KeyCommand(
-                "--flag",
-                line,
-                console(OutputStream.nullOutputStream(), OutputStream.nullOutputStream()),
-                timeout,
-                history);
-    }
-
-    @Test
-    void aKeyCommandIsBoundedKeepsItsSecretsAndRunsAgainLater() throws IOException {
-        Duration patient = Duration.ofMinutes(5);
-        assertThatThrownBy(keyCommand("echo hunter2; exit 3", patient)::keys)
-                .hasMessageContaining("exit code 3")
-                .hasMessageNotContaining("hunter2");
-        assertThatThrownBy(keyCommand("yes", patient)::keys).hasMessageContaining("more than 64 KiB");
-        assertThatThrownBy(keyCommand("exec sleep 600", Duration.ofMillis(10))::keys)
-                .hasMessageContaining("did not finish");
-        KeyCommand command = keyCommand("cat keys", patient);
-        Files.writeString(home.resolve("keys"), "a".repeat(64));
-        Keyring first = command.keys();
-        Files.writeString(home.resolve("keys"), "b".repeat(64));
-        assertThat(command.keys()).isSameAs(first);
-        history.now = history.now.plus(KeyCommand.AGE_MAX);
-        assertThat(command.keys().currentId()).isEqualTo(History.keys("b").currentId());
     }
 }

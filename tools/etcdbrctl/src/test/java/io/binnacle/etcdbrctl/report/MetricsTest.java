@@ -23,9 +23,9 @@ import org.junit.jupiter.api.Test;
 class MetricsTest {
     private final AtomicReference<Instant> now = new AtomicReference<>(Instant.ofEpochSecond(1000));
     private final AtomicLong nanos = new AtomicLong();
-    private final Metrics metrics = new Metrics(now::get, nanos::get);
+    private final BackupMetrics metrics = new BackupMetrics(now::get, nanos::get);
 
-    private static List<String> lines(Metrics metrics) {
+    private static List<String> lines(BackupMetrics metrics) {
         return metrics.page().body().toUtf8().lines().toList();
     }
 

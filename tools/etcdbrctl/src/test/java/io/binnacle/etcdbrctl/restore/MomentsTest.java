@@ -12,7 +12,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.toolkit.restore.Difference;
-import io.binnacle.toolkit.restore.Moment;
+import io.binnacle.toolkit.restore.RestorePoint;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -66,6 +66,7 @@ final class MomentsTest {
         kubernetes(1056);
         assertThat(site.run("log --summary --output table").out())
                 .contains("namespace staging marked for deletion, and 16 keys of it deleted (revisions 954 to 1000)")
+                .contains("before 2026-12-26T08:27:24Z: namespace staging")
                 .doesNotContain("/registry/leases");
         assertThat(site.run("log --deletions --namespace staging --output table")
                         .out())
@@ -112,17 +113,17 @@ final class MomentsTest {
     void aLargeNumberIsUnixTimeUnlessABackupHasThatRevision() throws IOException, CommandFailure {
         long seconds = 1_700_000_000;
         List<Timeline> small = site.archive().catalog().timelines();
-        assertThat(Moment.parse("1700000000", small)).isEqualTo(new Target.Time(Instant.ofEpochSecond(seconds)));
-        assertThat(Moment.parse("9000000000", small)).isEqualTo(new Target.Revision(9_000_000_000L));
+        assertThat(RestorePoint.parse("1700000000", small)).isEqualTo(new Target.Time(Instant.ofEpochSecond(seconds)));
+        assertThat(RestorePoint.parse("9000000000", small)).isEqualTo(new Target.Revision(9_000_000_000L));
         kubernetes(seconds + 5);
         List<Timeline> large = site.archive().catalog().timelines();
-        assertThat(Moment.parse("1700000000", large)).isEqualTo(new Target.Revision(seconds));
-        assertThat(Moment.parse("@1700000000", large)).isInstanceOf(Target.Time.class);
+        assertThat(RestorePoint.parse("1700000000", large)).isEqualTo(new Target.Revision(seconds));
+        assertThat(RestorePoint.parse("@1700000000", large)).isInstanceOf(Target.Time.class);
     }
 
     @Test
     void rowsLineUpOnATerminal() {
-        Rows rows = new Rows(Rows.Layout.COLUMNS, false, null);
+        DiffRows rows = new DiffRows(DiffRows.Layout.COLUMNS, false, null);
         KeyValue pair = new KeyValue(Bytes.utf8("/k\033"), 2, 2, 1, Bytes.utf8("v"), 0);
         String added = rows.line(new Difference(null, pair));
         assertThat(added).endsWith("  \"/k\\x1b\"").hasSameSizeAs(rows.skipped(pair.key(), "it changed"));

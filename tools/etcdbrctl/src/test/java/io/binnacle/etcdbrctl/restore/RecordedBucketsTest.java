@@ -13,8 +13,8 @@ import io.binnacle.base.SharedFolder;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.restore.Database;
 import io.binnacle.restore.OrderedPairs;
+import io.binnacle.toolkit.restore.PlanReplayer;
 import io.binnacle.toolkit.restore.Replayed;
-import io.binnacle.toolkit.restore.Replayer;
 import io.binnacle.toolkit.restore.RestoreProgress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -108,7 +108,8 @@ final class RecordedBucketsTest {
     /** One replay serves all revisions back to its base. */
     private static void checkHistory(Site site) throws IOException {
         Archive archive = site.archive();
-        Replayer replayer = new Replayer(archive, site.root, Replayer.Mode.LOOK, new RestoreProgress(), _ -> {});
+        PlanReplayer replayer =
+                new PlanReplayer(archive, site.root, PlanReplayer.Mode.LOOK, new RestoreProgress(), _ -> {});
         TreeSet<Long> revisions = new TreeSet<>();
         site.facts.path("hashKV").fieldNames().forEachRemaining(name -> revisions.add(Long.valueOf(name)));
         while (!revisions.isEmpty()) {

@@ -15,7 +15,7 @@ import io.binnacle.objects.sim.FaultyStore;
 import io.binnacle.restore.DataDirectory;
 import io.binnacle.restore.DatabaseFacts;
 import io.binnacle.toolkit.restore.LeasePolicy;
-import io.binnacle.toolkit.restore.Moment;
+import io.binnacle.toolkit.restore.RestorePoint;
 import io.binnacle.toolkit.restore.RestoreProgress;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -79,7 +79,7 @@ final class RestoreTest {
         Set<String> used = new HashSet<>();
         store.inject(FaultyStore.Fault.AWAY, used::contains, Integer.MAX_VALUE);
         killAt(store, "\"phase\":\"base\"");
-        for (Item item : Moment.LATEST.planTarget(site.archive()).items()) {
+        for (Item item : RestorePoint.LATEST.planTarget(site.archive()).items()) {
             killAt(store, "\"revision\":" + item.last() + ",");
             used.add(item.path());
         }
@@ -132,7 +132,7 @@ final class RestoreTest {
     void anEmptiedClustersTimelineIsRestoredOnlyByName() throws IOException {
         Archive archive = site.archive();
         Path file = site.root.resolve("base");
-        archive.reader().readBase(Moment.LATEST.planTarget(archive).base(), file, false, _ -> {});
+        archive.reader().readBase(RestorePoint.LATEST.planTarget(archive).base(), file, false, _ -> {});
         archive.adopt();
         BaseFile smaller = new BaseFile(file, false, 22, Instant.now().plus(Duration.ofDays(1)), false);
         archive.beginTimeline(1, 7, "emptied", smaller, Observation.NONE);

@@ -11,7 +11,7 @@ import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.objects.sim.FaultyStore;
-import io.binnacle.toolkit.restore.Moment;
+import io.binnacle.toolkit.restore.RestorePoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +80,7 @@ final class ScratchCommandsTest {
     void aBaseWithARightChecksumOverBrokenPagesFailsButAnOutageGivesNoVerdict() throws IOException {
         Archive archive = site.archive();
         archive.adopt();
-        Plan plan = Moment.LATEST.planTarget(archive);
+        Plan plan = RestorePoint.LATEST.planTarget(archive);
         Path file = site.root.resolve("db");
         archive.reader().readBase(plan.base(), file, false, _ -> {});
         byte[] bytes = Files.readAllBytes(file);

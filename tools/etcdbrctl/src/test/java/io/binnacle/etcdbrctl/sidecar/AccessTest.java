@@ -29,11 +29,11 @@ class AccessTest {
         token = Files.writeString(folder.resolve("token"), "\uFEFFright\r\n");
     }
 
-    private Access access(String mode) throws CommandFailure {
+    private ApiAccess access(String mode) throws CommandFailure {
         Map<String, String> environment =
                 mode.contains("open") ? Map.of("ETCDBRCTL_INSECURE_OPEN_API", "true") : Map.of();
-        return new Access(Invocations.of(
-                Access.flags(),
+        return new ApiAccess(Invocations.of(
+                ApiAccess.flags(),
                 environment,
                 "--server-token-file=" + (mode.contains("token") ? token : ""),
                 "--server-client-ca=" + (mode.equals("ca") ? "ca.crt" : ""),
@@ -41,7 +41,7 @@ class AccessTest {
     }
 
     /** The request is only a value; nothing is sent. */
-    private static int status(Access access, Access.Purpose purpose, String from, String method, String proof)
+    private static int status(ApiAccess access, ApiAccess.Purpose purpose, String from, String method, String proof)
             throws Exception {
         Map<String, List<String>> headers = switch (proof) {
             case "nothing", "certificate" -> Map.of();
@@ -82,21 +82,21 @@ class AccessTest {
         open,    ACTION,         192.0.2.2, GET,  nothing,     200
         """)
     void aCallerIsJudgedByPlaceLoginAndMethod(
-            String mode, Access.Purpose purpose, String from, String method, String proof, int expected)
+            String mode, ApiAccess.Purpose purpose, String from, String method, String proof, int expected)
             throws Exception {
         assertThat(status(access(mode), purpose, from, method, proof)).isEqualTo(expected);
     }
 
     @Test
     void aReplacedTokenCountsAtOnceAndAnEmptyOneLetsNobodyIn() throws Exception {
-        Access access = access("token");
+        ApiAccess access = access("token");
         Files.writeString(token, "next");
-        assertThat(status(access, Access.Purpose.QUERY, "192.0.2.2", "GET", "right"))
+        assertThat(status(access, ApiAccess.Purpose.QUERY, "192.0.2.2", "GET", "right"))
                 .isEqualTo(401);
-        assertThat(status(access, Access.Purpose.QUERY, "192.0.2.2", "GET", "next"))
+        assertThat(status(access, ApiAccess.Purpose.QUERY, "192.0.2.2", "GET", "next"))
                 .isEqualTo(200);
         Files.writeString(token, "");
-        assertThatThrownBy(() -> status(access, Access.Purpose.QUERY, "192.0.2.2", "GET", ""))
+        assertThatThrownBy(() -> status(access, ApiAccess.Purpose.QUERY, "192.0.2.2", "GET", ""))
                 .isInstanceOf(IOException.class);
     }
 

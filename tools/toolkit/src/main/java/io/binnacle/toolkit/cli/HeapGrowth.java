@@ -5,8 +5,9 @@ import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
 
 /**
- * Lets the heap grow only as far as live objects demand. The launcher allows a large one, so that no catalog ends a
- * restore, but the serial collector would fill all of it with garbage before its first full collection.
+ * Keeps the heap close to the size of its live objects. The launcher allows a large heap, so that a restore does not
+ * run out of memory on a large catalog. Left alone, the serial collector would fill all of it with garbage before its
+ * first full collection.
  */
 public final class HeapGrowth {
     private static final long USUAL_BYTES = 88L << 20;

@@ -2,6 +2,7 @@ package io.binnacle.toolkit.cli;
 
 import io.binnacle.base.FileFault;
 import io.binnacle.base.text.GoQuote;
+import io.binnacle.base.text.RawText;
 import io.binnacle.command.Flag;
 import io.binnacle.command.FlagType;
 import io.binnacle.command.Invocation;
@@ -18,7 +19,6 @@ public final class Log {
     /** The default level. */
     public static final int INFO = 4;
 
-    /** The flag that {@link #of} reads. */
     public static final Flag FLAG =
             Flag.of(FlagType.UINT32, "log-level", "4", "how much to log: 2 errors, 3 warnings, 4 progress, 5 details");
 
@@ -30,7 +30,6 @@ public final class Log {
     private final long level;
     private final String fields;
 
-    /** Logs the entries up to this level. */
     public Log(Output err, long level) {
         this(err, level, "");
     }
@@ -41,7 +40,6 @@ public final class Log {
         this.fields = fields;
     }
 
-    /** The log of a command. */
     public static Log of(Invocation call) {
         return new Log(call.err(), call.flags().has(FLAG.name()) ? call.flags().number(FLAG.name()) : INFO);
     }
@@ -51,17 +49,14 @@ public final class Log {
         return new Log(err, level, " actor=" + name);
     }
 
-    /** Logs a detail. */
     public void debug(String message) {
         if (level >= DEBUG) write("debug", message);
     }
 
-    /** Logs progress. */
     public void info(String message) {
         if (level >= INFO) write("info", message);
     }
 
-    /** Logs something that may need attention. */
     public void warn(String message) {
         if (level >= WARNING) write("warning", message);
     }
@@ -93,6 +88,12 @@ public final class Log {
             return file.getFile() + ": " + FileFault.reason(file);
         }
         return Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
+    }
+
+    /** Quotes a text if it has characters that a terminal would not simply show. */
+    public static String printable(String text) {
+        String quoted = GoQuote.quote(RawText.bytes(text));
+        return quoted.length() == text.length() + 2 ? text : quoted;
     }
 
     private void write(String name, String message) {

@@ -8,17 +8,13 @@ import io.binnacle.command.FlagValues;
 
 /** How a command prints its result. */
 public enum OutputFormat {
-    /** For people. */
     TABLE,
-    /** For programs. */
     JSON;
 
-    /** The flag that {@link #of} reads. */
     public static final Flag FLAG = Flag.of(FlagType.STRING, "output", "table", "format of the result: table or json")
             .letter('o')
             .offering("table", "json");
 
-    /** The format that the command line asks for. */
     public static OutputFormat of(FlagValues flags) throws CommandFailure {
         String name = flags.string(FLAG.name());
         return switch (name) {

@@ -5,8 +5,10 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.restore.OrderedPairs;
 import java.io.IOException;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,28 @@ import org.jspecify.annotations.Nullable;
  * @param to the key in the second state, or null
  */
 public record Difference(@Nullable KeyValue from, @Nullable KeyValue to) {
+    /** Counts differences by their kind. */
+    public static final class Counts {
+        private final Map<Difference.Kind, Long> counts = new EnumMap<>(Difference.Kind.class);
+
+        public void count(Difference.Kind kind) {
+            counts.merge(kind, 1L, Long::sum);
+        }
+
+        public long of(Difference.Kind kind) {
+            return counts.getOrDefault(kind, 0L);
+        }
+
+        long changes() {
+            return Difference.Kind.CHANGES.stream().mapToLong(this::of).sum();
+        }
+
+        /** The number of keys in the second state. */
+        public long remaining() {
+            return of(Difference.Kind.ADDED) + of(Difference.Kind.CHANGED) + of(Difference.Kind.UNCHANGED);
+        }
+    }
+
     /** What leads from the first state to the second. */
     public enum Kind {
         ADDED,
@@ -33,7 +57,6 @@ public record Difference(@Nullable KeyValue from, @Nullable KeyValue to) {
     /** Receives differences. */
     @FunctionalInterface
     public interface Visitor {
-        /** Takes the next one. */
         void accept(Difference difference) throws IOException;
     }
 
@@ -54,12 +77,10 @@ public record Difference(@Nullable KeyValue from, @Nullable KeyValue to) {
         return to == null ? -1 : from.key().compareTo(to.key());
     }
 
-    /** The key. */
     public Bytes key() {
         return Check.present(from == null ? to : from).key();
     }
 
-    /** What leads from the first state to the second. */
     public Kind kind() {
         if (from == null) return Kind.ADDED;
         if (to == null) return Kind.REMOVED;

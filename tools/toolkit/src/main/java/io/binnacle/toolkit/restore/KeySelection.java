@@ -86,7 +86,6 @@ public record KeySelection(KeyRange range, Predicate<Bytes> filter, Scope.Shape 
         return new Scope(this::contains, shape, kubernetesPrefix(flags));
     }
 
-    /** Whether the key is selected. */
     public boolean contains(Bytes key) {
         return range.contains(key) && filter.test(key);
     }

@@ -17,10 +17,10 @@ import java.util.Set;
 /** Searches a timeline backwards for a key's last change: in the deltas, and in a base where there are none. */
 final class LastChange {
     private final Archive archive;
-    private final Replayer replayer;
+    private final PlanReplayer replayer;
     private final Bytes key;
 
-    LastChange(Archive archive, Replayer replayer, Bytes key) {
+    LastChange(Archive archive, PlanReplayer replayer, Bytes key) {
         this.archive = archive;
         this.replayer = replayer;
         this.key = key;
@@ -28,7 +28,7 @@ final class LastChange {
 
     /** The revision of the last change up to a plan's end. */
     long upTo(Plan end) throws IOException {
-        Timeline timeline = Histories.timeline(archive, end.timeline());
+        Timeline timeline = Past.timeline(archive, end.timeline());
         Deque<Item> deltas = new ArrayDeque<>(timeline.deltas());
         Deque<Item> bases = new ArrayDeque<>(timeline.bases());
         long revision = end.revision(); // the newest that is still to be searched

@@ -4,19 +4,38 @@ import io.binnacle.archive.Archive;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.archive.history.BaseHistory;
 import io.binnacle.archive.history.ChangeLog;
 import io.binnacle.base.Bytes;
+import io.binnacle.restore.Database;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** An archive's past for a program that only looks at it, and writes nothing into the store. */
+/** Read-only access to the history in an archive: its change log, and its state at a revision. */
 public final class Past {
     /** Learns how many bytes of the current step are done. It may end the replay with an unchecked exception. */
     @FunctionalInterface
     public interface Listener {
         /** Called on the replaying thread. */
         void progress(long doneBytes, long totalBytes);
+    }
+
+    private record InDatabase(Database database) implements BaseHistory {
+        @Override
+        public long compactRevision() throws IOException {
+            return database.facts().compactRevision();
+        }
+
+        @Override
+        public void changes(long first, long last, Visitor visitor) throws IOException {
+            database.changes(first, last, visitor::change);
+        }
+
+        @Override
+        public void close() throws IOException {
+            database.close();
+        }
     }
 
     private Past() {}
@@ -26,12 +45,20 @@ public final class Past {
             Archive archive, Plan plan, Path directory, Listener listener, Consumer<String> warnings)
             throws IOException {
         RestoreProgress progress = new RestoreProgress(now -> listener.progress(now.doneBytes(), now.totalBytes()));
-        Moment moment = new Moment(new Target.Revision(plan.revision()), plan.timeline(), Bytes.EMPTY);
-        return new Replayer(archive, directory, Replayer.Mode.LOOK, progress, warnings).reach(moment, plan);
+        RestorePoint moment = new RestorePoint(new Target.Revision(plan.revision()), plan.timeline(), Bytes.EMPTY);
+        return new PlanReplayer(archive, directory, PlanReplayer.Mode.LOOK, progress, warnings).reach(moment, plan);
     }
 
     /** The changes of a timeline. The scratch directory must exist. */
     public static ChangeLog log(Archive archive, Timeline timeline, Path scratch) {
-        return Histories.log(archive, timeline, scratch);
+        return new ChangeLog(archive.reader(), timeline, file -> new InDatabase(Database.open(file)), scratch);
+    }
+
+    /** The timeline that a plan was just made for. */
+    public static Timeline timeline(Archive archive, long id) throws IOException {
+        return archive.catalog().timelines().stream()
+                .filter(each -> each.id() == id)
+                .findFirst()
+                .orElseThrow(() -> new IOException("timeline " + id + " has just been pruned"));
     }
 }

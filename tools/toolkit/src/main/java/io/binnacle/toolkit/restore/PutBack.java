@@ -7,6 +7,7 @@ import io.binnacle.archive.history.WriteOrder;
 import io.binnacle.base.Bytes;
 import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.restore.OrderedPairs;
+import io.binnacle.toolkit.cli.Log;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,8 +17,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes that lead some keys back to a moment of the past: first compared and spooled, then written under guards.
- * Values always return to the key they had. Not thread-safe.
+ * Returns some keys of a live cluster to their values in a backup. Not thread-safe.
+ *
+ * <ol>
+ *   <li>{@link #compare} finds the keys that differ, and spools a write for each to a file.
+ *   <li>The caller shows the differences and any {@link #danger}, and asks the operator.
+ *   <li>{@link #write} sends the writes, owners first. It skips a key that has changed since the comparison.
+ * </ol>
  */
 public final class PutBack implements Closeable {
     /** The namespace was already being deleted at the chosen moment. */
@@ -43,7 +49,7 @@ public final class PutBack implements Closeable {
     private final Consumer<String> warnings;
     private final WriteOrder writes;
     private final EncryptionKeys encryption;
-    private final Tally tally = new Tally();
+    private final Difference.Counts counts = new Difference.Counts();
     private long newerKept;
     private long leasedOmitted;
     private long terminating;
@@ -71,13 +77,13 @@ public final class PutBack implements Closeable {
             KeyValue old = difference.to();
             Difference.Kind kind = difference.kind();
             if (kind == Difference.Kind.UNCHANGED) {
-                tally.count(kind);
+                counts.count(kind);
             } else if (old == null && !deleteNewer) {
                 newerKept++;
             } else if (old != null && old.lease() != 0 && dropLeased) {
                 leasedOmitted++;
             } else {
-                tally.count(kind);
+                counts.count(kind);
                 if (old != null) encryption.need(old);
                 planned.accept(difference);
                 GuardedWrites.spool(difference, writes);
@@ -85,11 +91,13 @@ public final class PutBack implements Closeable {
         });
     }
 
-    /** Kubernetes goes on deleting whatever is marked for it. */
+    /**
+     * Looks for objects with a {@code deletionTimestamp}, which Kubernetes would delete again once they are written.
+     */
     private void checkMarks(Difference difference) throws IOException {
         KubernetesKey object = KubernetesKey.parse(difference.key(), scope.kubernetesPrefix());
         if (object == null) return;
-        String name = "namespace " + Summary.printable(object.namespace());
+        String name = "namespace " + Log.printable(object.namespace());
         if (isTerminating(difference.to())) {
             if (object.isNamespace() && scope.shape() == Scope.Shape.NAMESPACE) throw new Incomplete(name);
             if (difference.kind() != Difference.Kind.UNCHANGED) terminating++;
@@ -112,17 +120,16 @@ public final class PutBack implements Closeable {
 
     /** Whether there is nothing to write because none of the keys existed then. */
     public boolean foundNothing() {
-        return tally.changes() + tally.remaining() + leasedOmitted == 0;
+        return counts.changes() + counts.remaining() + leasedOmitted == 0;
     }
 
-    /** The number of keys that differ in one way. */
     public long count(Difference.Kind kind) {
-        return tally.of(kind);
+        return counts.of(kind);
     }
 
     /** The number of keys to write. */
     public long changes() {
-        return tally.changes();
+        return counts.changes();
     }
 
     /** The number of keys that did not exist then, and stay. */
@@ -130,9 +137,8 @@ public final class PutBack implements Closeable {
         return newerKept;
     }
 
-    public void addTo(Summary summary) {
-        tally.addTo(summary);
-        summary.put("newerKept", newerKept).put("leasedOmitted", leasedOmitted);
+    public long leasedOmitted() {
+        return leasedOmitted;
     }
 
     /** Why the API server may be unable to read what is written; empty if nothing suggests that. */

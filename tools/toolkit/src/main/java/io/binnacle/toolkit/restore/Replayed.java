@@ -1,6 +1,5 @@
 package io.binnacle.toolkit.restore;
 
-import io.binnacle.archive.catalog.Leases;
 import io.binnacle.archive.catalog.Plan;
 import io.binnacle.restore.Database;
 import io.binnacle.restore.LeaseChanges;
@@ -21,7 +20,7 @@ import java.util.OptionalLong;
  */
 public record Replayed(Plan plan, long revision, Instant time, Database database) implements Closeable {
     public LeaseChanges leases(LeasePolicy policy) {
-        Leases known = plan.leases();
+        Plan.Leases known = plan.leases();
         return new LeaseChanges(
                 known.granted(), known.ended(), known.complete(), known.ttls(), policy.defaultTtlSeconds());
     }

@@ -3,7 +3,6 @@ package io.binnacle.toolkit.store;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.format.Codec;
 import io.binnacle.archive.format.Keyring;
-import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
 import io.binnacle.command.FlagType;
@@ -23,12 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The flags that say where an archive is and how its objects are compressed and encrypted. */
 public final class ArchiveFlags {
-
-    /** What a command does with its archive. */
-    @FunctionalInterface
-    public interface Action {
-        void run(Invocation call, Archive archive) throws IOException, CommandFailure;
-    }
 
     /** Stands for a store that could not be opened, so that it is not taken for an empty one. */
     private record Unopened(IOException cause) implements ObjectStore {
@@ -118,17 +111,6 @@ public final class ArchiveFlags {
         if (!StoreFlags.SECONDARY.read(call.flags(), call.console()).isConfigured()) return null;
         Archive.Settings settings = settings(call);
         return new Archive(store(call, StoreFlags.SECONDARY), settings);
-    }
-
-    /** Completes a command that works on one archive. */
-    public static Command with(Command command, Action action) {
-        return command.flags(flags()).runs(call -> {
-            try (Archive archive = openExisting(call)) {
-                action.run(call, archive);
-            } catch (IOException failed) {
-                throw CommandFailure.of(1, Log.describe(failed));
-            }
-        });
     }
 
     /** A mistyped folder fails at the first request, like a store that is away. */

@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Gets the encryption keys from an operator's shell command, and again when they have aged. Thread-safe. */
-public final class KeyCommand implements Keyring.Source {
+final class KeyCommand implements Keyring.Source {
     static final Duration TIMEOUT = Duration.ofSeconds(30);
-    public static final Duration AGE_MAX = Duration.ofMinutes(5);
+    static final Duration AGE_MAX = Duration.ofMinutes(5);
 
     private static final int OUTPUT_BYTES_MAX = 64 << 10;
 
@@ -31,7 +31,7 @@ public final class KeyCommand implements Keyring.Source {
     private Instant expires = Instant.MIN;
 
     /** Errors name the flag only: the command line and whatever it prints may hold secrets. */
-    public KeyCommand(String flag, String line, Console console, Duration timeout, InstantSource clock) {
+    KeyCommand(String flag, String line, Console console, Duration timeout, InstantSource clock) {
         this.flag = flag;
         this.timeout = timeout;
         this.clock = clock;

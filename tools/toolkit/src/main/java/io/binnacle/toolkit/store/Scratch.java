@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public final class Scratch implements Closeable {
     private static final String PREFIX = "etcdbrctl-scratch-";
     private static final String LOCK = "lock";
-    /** The names of this process's own, whose locks would be released by merely opening and closing their files. */
+    /** This process's directories. Their lock files must not be probed: closing a file releases the process's lock. */
     private static final Set<Path> OWN = ConcurrentHashMap.newKeySet();
 
     private final Path path;
@@ -69,7 +69,6 @@ public final class Scratch implements Closeable {
         }
     }
 
-    /** The directory. */
     public Path path() {
         return path;
     }

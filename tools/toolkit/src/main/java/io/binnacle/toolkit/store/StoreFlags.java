@@ -54,7 +54,6 @@ public enum StoreFlags {
         this.role = role;
     }
 
-    /** The flags, to be added to a command. */
     public List<Flag> flags() {
         return List.of(
                 text(
@@ -182,7 +181,7 @@ public enum StoreFlags {
         return Options.invalid("--" + flag + " takes the place of --" + other + "; give one or the other");
     }
 
-    /** A backup on the member's own disk is worthless to someone who believes it to be in a bucket. */
+    /** Rejects bucket flags on a local folder, or the operator would believe that local backups are in a bucket. */
     private void refuseBucketFlags(FlagValues values) throws CommandFailure {
         for (String name : List.of("store-endpoint-override", "store-cacert", "store-login")) {
             String value = values.string(role + name);
@@ -258,7 +257,7 @@ public enum StoreFlags {
         return own.isEmpty() && this == SOURCE && values.has(name) ? values.string(name) : own;
     }
 
-    /** A leading slash stays, because in a bucket it may be part of the keys. */
+    /** The normalized prefix. It keeps a leading slash, which in a bucket may be part of the objects' keys. */
     private String prefix(FlagValues values, Console console, @Nullable StoreUrl url) throws CommandFailure {
         String given = values.string(role + "store-prefix");
         if (this == SOURCE

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 record StoreUrl(@Nullable Provider provider, String container, String path, String endpoint) {
     private static final Pattern SCHEME = Pattern.compile("(?s)([A-Za-z][A-Za-z0-9+.-]*):(//)?(.*)");
     private static final Pattern AZURE_HOST = Pattern.compile("[a-z0-9]+\\.blob\\.core\\.[a-z.]+");
-    /** What a shell, scp or Windows would read otherwise: {@code ~/a}, {@code $HOME/a}, {@code host:/a}, quotes. */
+    /** Names that a shell, scp or Windows would interpret: {@code ~/a}, {@code $HOME/a}, {@code host:/a}, quotes. */
     private static final Pattern NOT_PLAIN = Pattern.compile("[~$%\"'\\\\\\s]|[^/]*:");
     /** Each provider's name is a scheme too. */
     private static final Map<String, Provider> OTHER_SCHEMES =
@@ -66,7 +66,10 @@ record StoreUrl(@Nullable Provider provider, String container, String path, Stri
         return new StoreUrl(provider, parts[0], parts.length > 1 ? parts[1] : "", "");
     }
 
-    /** The URLs that have percent escapes. The providers' tools take a bucket's path as it is written. */
+    /**
+     * Parses a {@code file:} or Azure {@code https:} URL. Only these are percent-decoded, because the providers' tools
+     * take the path in a URL such as {@code s3://} literally.
+     */
     private static StoreUrl encoded(String flag, String text) throws CommandFailure {
         URI url;
         try {

@@ -1,8 +1,8 @@
 /**
- * The flags and environment variables that choose an object store.
+ * Opens object stores and archives from flags and environment variables, and provides scratch directories.
  *
- * <p>Entry point: {@link io.binnacle.toolkit.store.StoreFlags}. Runs on the command's thread. Knows nothing of
- * backups or commands.
+ * <p>Entry point: {@link io.binnacle.toolkit.store.ArchiveFlags}. Runs on the caller's thread, except for reading the
+ * output of a key command. This package must not talk to a cluster or depend on a program.
  */
 @NullMarked
 package io.binnacle.toolkit.store;

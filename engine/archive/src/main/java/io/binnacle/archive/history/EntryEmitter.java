@@ -1,0 +1,71 @@
+package io.binnacle.archive.history;
+
+import io.binnacle.api.kv.KeyValue;
+import io.binnacle.kubernetes.KubernetesKey;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** Turns stored changes into the entries of a span and scope. */
+final class EntryEmitter {
+    /** The pace that is assumed for undated revisions. */
+    private static final double REVISION_SECONDS = 0.1;
+
+    private final ChangeLog.Span span;
+    private final Scope scope;
+    private final ChangeLog.Visitor visitor;
+    private @Nullable Stamp first;
+    private @Nullable Stamp last;
+    /** Held back until an undated change proves to lie in the span. */
+    private Entry.@Nullable Undated undated;
+
+    private boolean ended;
+
+    EntryEmitter(ChangeLog.Span span, Scope scope, ChangeLog.Visitor visitor) {
+        this.span = span;
+        this.scope = scope;
+        this.visitor = visitor;
+    }
+
+    void gap(Entry.Gap gap) throws IOException {
+        if (!ended) visitor.accept(gap);
+    }
+
+    void undated(long revision, Instant latest, String reason) {
+        undated = new Entry.Undated(revision, latest, reason);
+    }
+
+    void change(boolean delete, KeyValue pair, Instant time, boolean dated) throws IOException {
+        // The record that bumps a revision has an empty key.
+        if (ended || pair.key().isEmpty()) return;
+        if (last == null || last.revision() != pair.modRevision()) {
+            ended = dated && time.isAfter(span.until());
+            if (ended || (last == null && time.isBefore(span.since()))) return;
+            last = new Stamp(pair.modRevision(), time, dated, elapsedSeconds(time, dated));
+            if (first == null) first = last;
+        }
+        if (undated != null && !dated) visitor.accept(undated);
+        undated = null;
+        if (!scope.keys().test(pair.key())) return;
+        KubernetesKey object = KubernetesKey.parse(pair.key(), scope.kubernetesPrefix());
+        visitor.accept(new Entry.Edit(last, kind(delete, pair, object), pair, object));
+    }
+
+    private double elapsedSeconds(Instant time, boolean dated) {
+        if (last == null) return 0;
+        Duration step = Duration.between(last.time(), time);
+        double seconds = step.isNegative() ? 0 : step.toSeconds() + step.toNanosPart() / 1e9;
+        return last.elapsedSeconds() + seconds + (dated ? 0 : REVISION_SECONDS);
+    }
+
+    private static Entry.Kind kind(boolean delete, KeyValue pair, @Nullable KubernetesKey object) {
+        if (delete) return Entry.Kind.DELETED;
+        if (object != null && ObjectMeta.isTerminating(pair.value())) return Entry.Kind.TERMINATING;
+        return pair.version() == 1 ? Entry.Kind.CREATED : Entry.Kind.UPDATED;
+    }
+
+    ChangeLog.Extent extent() {
+        return new ChangeLog.Extent(first, last);
+    }
+}

@@ -1,0 +1,50 @@
+package io.binnacle.cloud.http;
+
+import io.binnacle.base.Check;
+import java.io.IOException;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A response with an error status. */
+public final class HttpError extends IOException {
+    private static final int MESSAGE_CHARS_MAX = 400;
+    private static final Set<Integer> TRANSIENT_STATUSES = Set.of(408, 429, 498, 500, 502, 503, 504);
+    private static final Set<String> TRANSIENT_CODES =
+            Set.of("ConditionalRequestConflict", "RequestTimeout", "InternalError", "SlowDown");
+
+    private final int status;
+    private final String code;
+
+    /** Takes the provider's error code and explanation, where the response has them. */
+    public HttpError(int status, @Nullable String code, @Nullable String explanation) {
+        super(oneLine("HTTP " + status + " " + Objects.toString(code, "") + " " + Objects.toString(explanation, "")));
+        this.status = status;
+        this.code = Objects.toString(code, "");
+    }
+
+    private static String oneLine(String text) {
+        return text.substring(0, Math.min(text.length(), MESSAGE_CHARS_MAX))
+                .replaceAll("[\\p{C}\\s]+", " ")
+                .strip();
+    }
+
+    public boolean is(int candidate) {
+        return status == candidate;
+    }
+
+    public boolean is(String candidate) {
+        return code.equals(candidate);
+    }
+
+    /** Whether the message holds these lower-case words, for causes that have no code of their own. */
+    public boolean says(String words) {
+        return Check.present(getMessage()).toLowerCase(Locale.ROOT).contains(words);
+    }
+
+    /** Whether the same request may succeed a moment later. */
+    public boolean isTransient() {
+        return TRANSIENT_STATUSES.contains(status) || TRANSIENT_CODES.contains(code);
+    }
+}
