@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster in the child JVM. Thread-safe. */
-final class ChildCluster implements Control {
+final class ChildCluster implements ClusterControl {
 
     private static final Cleaner CLEANER = Cleaner.create();
 
@@ -32,11 +32,11 @@ final class ChildCluster implements Control {
         }
     }
 
-    static ChildCluster start(Blueprint blueprint) {
+    static ChildCluster start(ClusterSpec spec) {
         ChildJvm child = ChildJvm.get();
         String id = UUID.randomUUID().toString();
         List<String> request = new ArrayList<>(List.of(Pipe.OPEN, id));
-        blueprint.addTo(request);
+        spec.addTo(request);
         CompletableFuture<Deque<String>> reply = child.send(request);
         try {
             return new ChildCluster(child, id, child.await(reply));

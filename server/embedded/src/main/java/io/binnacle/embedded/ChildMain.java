@@ -1,7 +1,7 @@
 package io.binnacle.embedded;
 
-import io.binnacle.embedded.Control.Address;
-import io.binnacle.embedded.Control.Operation;
+import io.binnacle.embedded.ClusterControl.Address;
+import io.binnacle.embedded.ClusterControl.Operation;
 import io.binnacle.embedded.log.LogLine;
 import io.binnacle.embedded.log.LogSink;
 import io.binnacle.embedded.log.QuietLoggers;
@@ -71,7 +71,7 @@ final class ChildMain implements LogSink {
 
     private List<String> run(String verb, String id, Deque<String> words) {
         return switch (verb) {
-            case Pipe.OPEN -> open(id, Blueprint.of(words));
+            case Pipe.OPEN -> open(id, ClusterSpec.of(words));
             case Pipe.FORGET -> {
                 LocalCluster cluster = clusters.remove(id);
                 if (cluster != null) cluster.close();
@@ -86,8 +86,8 @@ final class ChildMain implements LogSink {
         };
     }
 
-    private List<String> open(String id, Blueprint blueprint) {
-        LocalCluster cluster = LocalCluster.start(blueprint);
+    private List<String> open(String id, ClusterSpec spec) {
+        LocalCluster cluster = LocalCluster.start(spec);
         clusters.put(id, cluster);
         List<String> words = new ArrayList<>(List.of(Objects.toString(cluster.certificate(), "")));
         for (Address member : cluster.addresses()) {

@@ -1,6 +1,6 @@
 package io.binnacle.embedded;
 
-import io.binnacle.embedded.Control.Operation;
+import io.binnacle.embedded.ClusterControl.Operation;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
 public final class EtcdCluster implements AutoCloseable {
 
     private final String name;
-    private final Control control;
+    private final ClusterControl control;
     private final List<EtcdMember> members;
 
-    private EtcdCluster(String name, int nodes, Control control) {
+    private EtcdCluster(String name, int nodes, ClusterControl control) {
         this.name = name;
         this.control = control;
         this.members = IntStream.range(0, nodes)
@@ -249,8 +249,8 @@ public final class EtcdCluster implements AutoCloseable {
          * @throws IllegalStateException if a port, directory or TLS file is unusable, or there is no JDK 21 or newer
          */
         public EtcdCluster start() {
-            Blueprint blueprint = new Blueprint(name, debug, ssl, directory, flagsByMember());
-            Control control = Jdks.isChildNeeded() ? ChildCluster.start(blueprint) : LocalCluster.start(blueprint);
+            ClusterSpec spec = new ClusterSpec(name, debug, ssl, directory, flagsByMember());
+            ClusterControl control = Jdks.isChildNeeded() ? ChildCluster.start(spec) : LocalCluster.start(spec);
             return new EtcdCluster(name, nodes, control);
         }
 

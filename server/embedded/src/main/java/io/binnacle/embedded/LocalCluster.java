@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster in this JVM, which must be Java 21 or newer. Thread-safe. */
-final class LocalCluster implements Control, AutoCloseable {
+final class LocalCluster implements ClusterControl, AutoCloseable {
 
     private final Members members = new Members();
     private final Ports ports = new Ports();
@@ -25,10 +25,10 @@ final class LocalCluster implements Control, AutoCloseable {
         if (debug) QuietLoggers.ask();
     }
 
-    static LocalCluster start(Blueprint blueprint) {
-        LocalCluster cluster = new LocalCluster(blueprint.debug());
+    static LocalCluster start(ClusterSpec spec) {
+        LocalCluster cluster = new LocalCluster(spec.debug());
         try {
-            cluster.open(blueprint);
+            cluster.open(spec);
             return cluster;
         } catch (RuntimeException | Error failed) {
             try (cluster) {
@@ -37,11 +37,11 @@ final class LocalCluster implements Control, AutoCloseable {
         }
     }
 
-    private void open(Blueprint blueprint) {
-        Planner planner = new Planner(blueprint.directory(), ports, footprint);
+    private void open(ClusterSpec spec) {
+        Planner planner = new Planner(spec.directory(), ports, footprint);
         try {
-            if (blueprint.ssl()) certificate = planner.secure();
-            planner.plan(blueprint.name(), blueprint.flags()).forEach(members::add);
+            if (spec.ssl()) certificate = planner.secure();
+            planner.plan(spec.name(), spec.flags()).forEach(members::add);
         } catch (FlagError | ConfigError wrong) {
             throw new IllegalArgumentException(wrong.getMessage(), wrong);
         } catch (IOException | GeneralSecurityException failed) {
@@ -53,7 +53,7 @@ final class LocalCluster implements Control, AutoCloseable {
 
     @Override
     public List<Address> addresses() {
-        return members.all().stream().map(Node::address).toList();
+        return members.all().stream().map(LocalNode::address).toList();
     }
 
     @Override
@@ -61,13 +61,13 @@ final class LocalCluster implements Control, AutoCloseable {
         return certificate;
     }
 
-    Node node(int index) {
+    LocalNode node(int index) {
         return members.all().get(index);
     }
 
     @Override
     public String perform(Operation operation, int member, Duration span) {
-        Node node = node(member);
+        LocalNode node = node(member);
         return switch (operation) {
             case START_ALL -> done(() -> members.start(members.all()));
             case STOP_ALL -> done(members::stop);

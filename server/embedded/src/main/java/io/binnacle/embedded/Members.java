@@ -17,19 +17,19 @@ final class Members {
 
     private static final int SWEEPS_MAX = 10;
 
-    private final List<Node> all = new CopyOnWriteArrayList<>();
+    private final List<LocalNode> all = new CopyOnWriteArrayList<>();
     private boolean closed;
 
     void add(MemberPlan plan) {
-        all.add(new Node(plan, this));
+        all.add(new LocalNode(plan, this));
     }
 
-    List<Node> all() {
+    List<LocalNode> all() {
         return List.copyOf(all);
     }
 
     boolean isCutOff(HttpTarget target) {
-        for (Node member : all) {
+        for (LocalNode member : all) {
             if (member.isCutOffAt(target)) return true;
         }
         return false;
@@ -38,25 +38,25 @@ final class Members {
     /**
      * Starts those of the given members that are stopped. None can get ready without a majority, so only then it waits.
      */
-    synchronized void start(List<Node> wanted) {
+    synchronized void start(List<LocalNode> wanted) {
         if (closed) throw new IllegalStateException("the cluster is closed");
         boolean leaderless = !hasMajority();
-        for (Node member : wanted) member.launch();
+        for (LocalNode member : wanted) member.launch();
         if (!hasMajority()) return;
-        List<Node> connected = connected();
+        List<LocalNode> connected = connected();
         Runnable elect = () -> {
             if (leaderless) connected.get(connected.size() - 1).local().raft().campaign();
         };
         Wait.until(
                 "the members to serve clients",
-                () -> connected.stream().filter(Node::isReady).count() == connected.size(),
+                () -> connected.stream().filter(LocalNode::isReady).count() == connected.size(),
                 elect);
     }
 
     /** Stops every member, even if one of them fails to. */
     synchronized void stop() {
         RuntimeException first = null;
-        for (Node member : all) {
+        for (LocalNode member : all) {
             try {
                 member.shutDown(false);
             } catch (RuntimeException failed) {
@@ -77,17 +77,17 @@ final class Members {
         return first;
     }
 
-    List<Node> connected() {
+    List<LocalNode> connected() {
         return all.stream()
                 .filter(member -> member.isAwake() && (all.size() == 1 || !member.isCutOff()))
                 .toList();
     }
 
     boolean hasMajority() {
-        List<Node> connected = connected();
+        List<LocalNode> connected = connected();
         // Fewer vote once members were removed.
         long voters = connected.stream()
-                .map(Node::local)
+                .map(LocalNode::local)
                 .filter(member -> member.health().isReady())
                 .mapToLong(member -> member.membership().voters())
                 .min()
@@ -95,8 +95,8 @@ final class Members {
         return 2L * connected.size() > Math.min(voters, all.size());
     }
 
-    Node leader() {
-        AtomicReference<@Nullable Node> found = new AtomicReference<>();
+    LocalNode leader() {
+        AtomicReference<@Nullable LocalNode> found = new AtomicReference<>();
         Wait.until("a leader", () -> {
             found.set(agreedLeader());
             return found.get() != null;
@@ -106,10 +106,10 @@ final class Members {
 
     /** The member that all connected members follow, once it has applied an entry of its own term. */
     @Nullable
-    Node agreedLeader() {
+    LocalNode agreedLeader() {
         if (!hasMajority()) throw new IllegalStateException("no leader without a majority: " + all);
-        List<Node> connected = connected();
-        for (Node candidate : connected) {
+        List<LocalNode> connected = connected();
+        for (LocalNode candidate : connected) {
             LocalMember local = candidate.local();
             boolean followed = connected.stream()
                     .allMatch(member -> member.local().raft().leadership().leader() == local.id());
@@ -123,32 +123,34 @@ final class Members {
     }
 
     synchronized void heal() {
-        all.forEach(Node::clearFaults);
+        all.forEach(LocalNode::clearFaults);
         start(all);
         leader();
     }
 
     synchronized void reset() {
         if (wereChanged()) {
-            if (!all.stream().allMatch(Node::isInMemory)) {
+            if (!all.stream().allMatch(LocalNode::isInMemory)) {
                 throw new IllegalStateException("cannot reset a cluster on disk after members were added or removed");
             }
             stop();
-            all.forEach(Node::wipe);
+            all.forEach(LocalNode::wipe);
         }
         heal();
         Refusal refusal = null;
         for (int sweeps = 0; sweeps < SWEEPS_MAX; sweeps++) {
-            refusal = new Sweep(leader().local(), all.stream().map(Node::local).toList()).run();
+            refusal = new Sweep(
+                            leader().local(), all.stream().map(LocalNode::local).toList())
+                    .run();
             if (refusal == null) return;
         }
         throw new IllegalStateException("cannot reset the cluster: " + refusal);
     }
 
     private boolean wereChanged() {
-        Set<Long> ours = all.stream().map(Node::id).collect(Collectors.toSet());
+        Set<Long> ours = all.stream().map(LocalNode::id).collect(Collectors.toSet());
         return all.stream()
-                .map(Node::local)
+                .map(LocalNode::local)
                 .filter(member -> member.health().isReady())
                 .anyMatch(member -> !ours.equals(
                         member.membership().members().stream().map(Member::id).collect(Collectors.toSet())));

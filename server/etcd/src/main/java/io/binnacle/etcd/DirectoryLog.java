@@ -9,16 +9,20 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports what a data directory holds before startup, as etcd does. */
+/** Reports what a data directory holds and who may read it, before startup, as etcd does. */
 final class DirectoryLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryLog.class);
+    private static final String OWNER_ONLY = "rwx------";
 
     private DirectoryLog() {}
 
@@ -71,5 +75,27 @@ final class DirectoryLog {
                 .addKeyValue("error", why)
                 .log("failed to list data directory");
         return 1;
+    }
+
+    /** Logs etcd's warning if the directory exists and is accessible to other users. The member starts anyway. */
+    static void warnOfMode(Path directory) {
+        if (!Files.isDirectory(directory)) return;
+        try {
+            Set<PosixFilePermission> held = Files.getPosixFilePermissions(directory);
+            String mode = PosixFilePermissions.toString(held);
+            if (mode.equals(OWNER_ONLY)) return;
+            LOG.atWarn()
+                    .addKeyValue(
+                            "error",
+                            "directory \"" + directory + "\" exist, but the permission is \"d" + mode
+                                    + "\". The recommended permission is \"-" + OWNER_ONLY
+                                    + "\" to prevent possible unprivileged access to the data")
+                    .log("check file permission");
+        } catch (IOException | UnsupportedOperationException unknown) {
+            LOG.atDebug()
+                    .addKeyValue("path", directory.toString())
+                    .addKeyValue("error", unknown.toString())
+                    .log("cannot determine the directory's permissions");
+        }
     }
 }

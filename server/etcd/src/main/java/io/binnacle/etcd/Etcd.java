@@ -26,7 +26,9 @@ import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.start.StartError;
 import io.binnacle.proxy.tcp.GatewayCommand;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -90,12 +92,12 @@ public final class Etcd {
             flags = Flags.parse(EtcdFlags.all(), arguments);
         } catch (FlagError wrong) {
             System.err.println(wrong.getMessage());
-            System.err.print(Usage.block());
+            System.err.print(helpText("usage.txt"));
             return 2;
         }
         if (flags.helpAsked()) {
-            System.err.print(Usage.block());
-            System.out.print(Usage.flags());
+            System.err.print(helpText("usage.txt"));
+            System.out.print(helpText("flags.txt") + OwnFlags.help());
             return 0;
         }
         if (flags.strays().isEmpty() && flags.bool("version", false)) {
@@ -117,10 +119,19 @@ public final class Etcd {
         return serve(config, arguments, ending, ready);
     }
 
+    /** A part of etcd's own help, which users and scripts expect. It is stored as a resource next to this class. */
+    private static String helpText(String name) {
+        try (InputStream in = Etcd.class.getResourceAsStream(name)) {
+            if (in == null) throw new IllegalStateException("no " + name + " beside " + Etcd.class);
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
     /** Callback that configures logging as soon as the settings are known. */
     @FunctionalInterface
     public interface LogSetUp {
-        /** Applies the log settings. */
         void accept(LogSettings settings) throws LogError;
     }
 
@@ -286,9 +297,9 @@ public final class Etcd {
         int unusable = DirectoryLog.identify(config.directories().dataDir());
         if (unusable != 0) return unusable;
         config.warnAgain();
-        DirectoryMode.warnOf(config.directories().dataDir());
-        DirectoryMode.warnOf(config.directories().dataDir().resolve(DataLayout.MEMBER));
-        DirectoryMode.warnOf(config.directories().dataDir().resolve(DataLayout.SNAP));
+        DirectoryLog.warnOfMode(config.directories().dataDir());
+        DirectoryLog.warnOfMode(config.directories().dataDir().resolve(DataLayout.MEMBER));
+        DirectoryLog.warnOfMode(config.directories().dataDir().resolve(DataLayout.SNAP));
         try {
             Signal.ignoreStray();
             Signal.heedIgnored();

@@ -122,7 +122,6 @@ public final class InProcessMember implements AutoCloseable {
         return ready.copy();
     }
 
-    /** The member behind the listeners. */
     public LocalMember member() {
         return server.member();
     }

@@ -31,7 +31,6 @@ public interface Machine {
         return 0;
     }
 
-    /** The member's clocks. */
     default Clock clock() {
         return new SystemClock();
     }

@@ -122,4 +122,23 @@ final class MemberThreads {
         if (wired != null && !running) wired.closeUnstarted();
         return late;
     }
+
+    /**
+     * A waker that can be handed out before its target thread exists. Until then waking is a no-op, because the thread
+     * picks up all pending work when it starts.
+     */
+    private static final class LateWaker implements Waker {
+
+        private volatile @Nullable Waker target;
+
+        void target(Waker waker) {
+            target = waker;
+        }
+
+        @Override
+        public void wake() {
+            Waker waker = target;
+            if (waker != null) waker.wake();
+        }
+    }
 }

@@ -109,7 +109,6 @@ final class PeerSide {
         return made;
     }
 
-    /** Peer traffic metrics. */
     PeerSeries series() {
         return series;
     }

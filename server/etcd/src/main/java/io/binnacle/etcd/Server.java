@@ -69,7 +69,18 @@ public final class Server implements AutoCloseable {
     private final ClientListeners peers;
     private final @Nullable Tracing tracing;
 
-    private Server(
+    /**
+     * Starts a member. It may not be ready yet when this returns; see {@link #serveWhenReady}.
+     *
+     * @param commandLine the process's command line, shown by the debug endpoints
+     * @param fatal called once, on any thread, with the reason for a fatal error after startup
+     * @param afterRemoval called once, on an agent thread, when this member has been removed from its cluster and
+     *     should be closed
+     * @param reopen called instead of {@code fatal} if the member should be closed and started again
+     * @throws StartError if the configuration, the directory or a port is unusable
+     * @throws IOException on a disk error
+     */
+    public Server(
             ServerConfig config,
             Machine machine,
             List<String> commandLine,
@@ -126,28 +137,6 @@ public final class Server implements AutoCloseable {
         } finally {
             if (!done) release();
         }
-    }
-
-    /**
-     * Starts a member. It may not be ready yet when this returns; see {@link #serveWhenReady}.
-     *
-     * @param commandLine the process's command line, shown by the debug endpoints
-     * @param fatal called once, on any thread, with the reason for a fatal error after startup
-     * @param afterRemoval called once, on an agent thread, when this member has been removed from its cluster and
-     *     should be closed
-     * @param reopen called instead of {@code fatal} if the member should be closed and started again
-     * @throws StartError if the configuration, the directory or a port is unusable
-     * @throws IOException on a disk error
-     */
-    public static Server start(
-            ServerConfig config,
-            Machine machine,
-            List<String> commandLine,
-            Consumer<String> fatal,
-            Runnable afterRemoval,
-            Runnable reopen)
-            throws StartError, IOException, InterruptedException {
-        return new Server(config, machine, commandLine, fatal, afterRemoval, reopen);
     }
 
     /**
@@ -229,7 +218,6 @@ public final class Server implements AutoCloseable {
         if (damage != null) threads.failed(damage, "the database");
     }
 
-    /** The underlying member, for embedding and tests. */
     LocalMember member() {
         return member;
     }
@@ -242,12 +230,7 @@ public final class Server implements AutoCloseable {
 
     /** Shuts down after open calls have had this long to finish. A leader may hand over to another member first. */
     void close(long graceNanos, boolean handsOver) {
-        LOG.atInfo()
-                .addKeyValue("name", config.name())
-                .addKeyValue("data-dir", config.directories().dataDir().toString())
-                .addKeyValue("advertise-peer-urls", config.network().advertisePeerUrls())
-                .addKeyValue("advertise-client-urls", config.network().advertiseClientUrls())
-                .log("closing etcd server");
+        logClose("closing etcd server");
         for (RpcServer listener : listeners) {
             if (peers.contains(listener)) continue; // peers are needed until the end
             listener.shutdownGracefully(graceNanos)
@@ -258,12 +241,7 @@ public final class Server implements AutoCloseable {
         logPeers("stopping serving peer traffic");
         release();
         logPeers("stopped serving peer traffic");
-        LOG.atInfo()
-                .addKeyValue("name", config.name())
-                .addKeyValue("data-dir", config.directories().dataDir().toString())
-                .addKeyValue("advertise-peer-urls", config.network().advertisePeerUrls())
-                .addKeyValue("advertise-client-urls", config.network().advertiseClientUrls())
-                .log("closed etcd server");
+        logClose("closed etcd server");
     }
 
     /** Shuts down at once. A leader that still can hands over first. */
@@ -277,6 +255,15 @@ public final class Server implements AutoCloseable {
         for (RpcServer listener : listeners) listener.abort();
         unplug.run();
         release();
+    }
+
+    private void logClose(String line) {
+        LOG.atInfo()
+                .addKeyValue("name", config.name())
+                .addKeyValue("data-dir", config.directories().dataDir().toString())
+                .addKeyValue("advertise-peer-urls", config.network().advertisePeerUrls())
+                .addKeyValue("advertise-client-urls", config.network().advertiseClientUrls())
+                .log(line);
     }
 
     private void logPeers(String line) {

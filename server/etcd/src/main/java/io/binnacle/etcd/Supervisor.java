@@ -37,9 +37,9 @@ final class Supervisor {
     private volatile boolean ended;
 
     /** A server, and the thread that lets its clients in once it is ready. */
-    private record Run(Server server, Thread usher) {}
+    private record Run(Server server, Thread clientOpener) {}
 
-    /** Starts the first server. The parameters and exceptions are those of {@link Server#start}. */
+    /** Starts the first server. The parameters and exceptions are those of {@link Server#Server}. */
     Supervisor(
             ServerConfig config,
             Machine machine,
@@ -58,7 +58,7 @@ final class Supervisor {
     }
 
     private LocalMember open() throws StartError, IOException, InterruptedException {
-        Server server = Server.start(config, machine, commandLine, fatal, afterRemoval, this::reopenSoon);
+        Server server = new Server(config, machine, commandLine, fatal, afterRemoval, this::reopenSoon);
         run = new Run(server, Threads.platform("usher", this::failed).daemon().start(() -> admitClients(server)));
         return server.member();
     }
@@ -141,7 +141,7 @@ final class Supervisor {
         Run last = run;
         run = null;
         if (last == null) return;
-        last.usher().interrupt();
+        last.clientOpener().interrupt();
         how.accept(last.server());
     }
 }

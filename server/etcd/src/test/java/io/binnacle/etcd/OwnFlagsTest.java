@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.EtcdFlags;
@@ -15,6 +13,7 @@ import io.binnacle.etcd.flags.OwnFlags;
 import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
+import io.binnacle.member.logging.CapturedLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +24,6 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** The settings that etcd does not have follow etcd's rules, and their table is the only list of them. */
 class OwnFlagsTest {
@@ -35,18 +33,12 @@ class OwnFlagsTest {
     private final List<String> warnings = new ArrayList<>();
 
     private boolean keeps(Map<String, String> environment, String... arguments) throws Exception {
-        Logger log = (Logger) LoggerFactory.getLogger(Etcd.class);
-        ListAppender<ILoggingEvent> lines = new ListAppender<>();
-        lines.start();
-        log.setLevel(Level.WARN);
-        log.addAppender(lines);
-        try {
+        CapturedLog lines = new CapturedLog(Etcd.class.getName(), Level.WARN);
+        try (lines) {
             return Etcd.configure(Flags.parse(EtcdFlags.all(), List.of(arguments)), environment, unused -> {})
                     .ops()
                     .keepCompilerPriority();
         } finally {
-            log.detachAppender(lines);
-            log.setLevel(null);
             for (ILoggingEvent line : lines.list) {
                 if (!line.getThreadName().equals(Thread.currentThread().getName())) continue;
                 warnings.add(line.getMessage() + ": " + line.getKeyValuePairs().getFirst().value);

@@ -3,9 +3,6 @@ package io.binnacle.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.binnacle.base.SharedFolder;
@@ -20,6 +17,7 @@ import io.binnacle.etcd.log.JournalSocket;
 import io.binnacle.etcd.log.JsonLines;
 import io.binnacle.etcd.log.LogSettings;
 import io.binnacle.etcd.log.Logs;
+import io.binnacle.member.logging.CapturedLog;
 import io.binnacle.member.start.StartError;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /**
  * Flags, environment and configuration file are handled as in real etcd, up to the log line that reports the
@@ -242,12 +239,8 @@ class StartupTest {
     }
 
     private static JsonNode startLine(ServerConfig config) throws IOException {
-        Logger logger = (Logger) LoggerFactory.getLogger(StartLine.class);
-        ListAppender<ILoggingEvent> appender = new ListAppender<>();
-        appender.start();
-        logger.setLevel(Level.INFO);
-        logger.addAppender(appender);
-        try {
+        CapturedLog appender = new CapturedLog(StartLine.class.getName(), Level.INFO);
+        try (appender) {
             StartLine.log(
                     config,
                     false,
@@ -258,9 +251,6 @@ class StartupTest {
             return JsonMapper.builder().build().readTree(new String(line, StandardCharsets.UTF_8));
         } catch (StartError unreadable) {
             throw new AssertionError(unreadable);
-        } finally {
-            logger.detachAppender(appender);
-            logger.setLevel(null);
         }
     }
 

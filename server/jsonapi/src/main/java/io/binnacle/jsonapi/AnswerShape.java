@@ -32,7 +32,6 @@ final class AnswerShape {
         fields = new @Nullable Field[maxNumber + 1];
     }
 
-    /** The shape of a message type. */
     static AnswerShape of(Descriptor type) {
         return of(type, new HashMap<>());
     }

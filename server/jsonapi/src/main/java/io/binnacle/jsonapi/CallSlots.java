@@ -35,7 +35,6 @@ final class CallSlots {
         return true;
     }
 
-    /** Releases a slot. */
     synchronized void release() {
         Waiter next = waiting.poll();
         if (next == null) {

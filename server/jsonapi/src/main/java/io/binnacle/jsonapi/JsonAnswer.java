@@ -41,7 +41,6 @@ final class JsonAnswer {
     private final byte[] carried = new byte[3]; // leftover bytes of an incomplete base64 group
     private int carriedBytes;
 
-    /** Creates a converter for a response of this type. */
     JsonAnswer(AnswerShape type, JsonOutput out) {
         this.out = out;
         open(type, Long.MAX_VALUE);

@@ -25,7 +25,6 @@ final class NestedWriter {
         return fields;
     }
 
-    /** Opens a nested message. */
     void open(int field) {
         fields.tag(field, Wire.BYTES);
         if (messages == starts.length) {

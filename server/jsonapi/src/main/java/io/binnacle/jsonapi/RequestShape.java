@@ -21,7 +21,6 @@ final class RequestShape {
 
     private RequestShape() {}
 
-    /** The shape of a message type. */
     static RequestShape of(Descriptor type) {
         return of(type, new HashMap<>());
     }

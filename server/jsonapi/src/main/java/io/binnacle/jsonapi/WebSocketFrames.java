@@ -176,7 +176,6 @@ final class WebSocketFrames implements HttpBody {
         return frame((last ? LAST : 0) | (first ? TEXT : CONTINUATION), payload);
     }
 
-    /** Builds the response to a ping. */
     static Bytes pong(Bytes payload) {
         return frame(LAST | PONG, payload);
     }

@@ -12,7 +12,6 @@ public final class LogFlags {
 
     private LogFlags() {}
 
-    /** Returns the log outputs and format. */
     public static LogSettings settings(Flags flags) throws ConfigError {
         String logger = flags.text("logger", "zap");
         if (logger.equals("capnslog")) throw new ConfigError("--logger=capnslog is removed in v3.5");

@@ -76,12 +76,10 @@ public record TlsFlags(
     private static final Set<String> SHORT_FORMS =
             Set.of("TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305", "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305");
 
-    /** Reads the client TLS flags. */
     static TlsFlags client(Flags flags) throws ConfigError {
         return of(flags, "", "client-crl-file", "client-cert-allowed-hostname");
     }
 
-    /** Reads the peer TLS flags. */
     static TlsFlags peer(Flags flags) throws ConfigError {
         return of(flags, "peer-", "peer-crl-file", "peer-cert-allowed-hostname");
     }

@@ -38,10 +38,8 @@ public interface Registry extends AutoCloseable {
     @Nullable
     String value(String key) throws Unanswered, InterruptedException;
 
-    /** All keys with a prefix. */
     Entries entries(String prefix) throws Unanswered, InterruptedException;
 
-    /** Sets a key. */
     void put(String key, String value) throws Unanswered, InterruptedException;
 
     /**

@@ -73,7 +73,6 @@ public final class ConfigError extends Exception {
         return variable;
     }
 
-    /** The process exit code. */
     public int exitCode() {
         return kind == Kind.PANIC ? 2 : 1;
     }

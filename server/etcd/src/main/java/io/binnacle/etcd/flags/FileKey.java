@@ -29,7 +29,6 @@ sealed interface FileKey {
      */
     record Group(String goName, String goType, Map<String, FileKey> keys) implements FileKey {
 
-        /** Copies the keys. */
         public Group {
             keys = Map.copyOf(keys);
         }
@@ -66,7 +65,6 @@ sealed interface FileKey {
             this.goType = goType;
         }
 
-        /** The expected type. */
         String goType() {
             return goType;
         }

@@ -196,7 +196,6 @@ public final class Flags {
         return unknownKeys;
     }
 
-    /** Whether help was requested. */
     public boolean helpAsked() {
         return helpAsked;
     }

@@ -22,7 +22,6 @@ public final class OwnFlags {
      * @param initial its default, as the help shows it
      */
     public record Setting(String name, FlagValue type, String initial, String help) {
-        /** How it is parsed. */
         public Definition definition() {
             return new Definition(name, type, Support.OWN);
         }

@@ -44,7 +44,6 @@ public final class ClientHttp implements HttpHandler {
         this.mounts = List.copyOf(mounts);
     }
 
-    /** The handler of a metrics port. */
     public static ClientHttp metricsPort(LocalMember member, Metrics metrics, Offload offload) {
         return new ClientHttp(common(member, metrics, offload).build(), null, List.of());
     }
@@ -66,7 +65,6 @@ public final class ClientHttp implements HttpHandler {
         return new ClientHttp(routes.build(), access, mounts);
     }
 
-    /** The handler of a proxy's port. */
     public static ClientHttp proxyPort(HttpRoutes routes, List<Mount> mounts) {
         return new ClientHttp(routes, null, mounts);
     }

@@ -28,7 +28,6 @@ public final class PlainAnswers {
         text(exchange, 404, "404 page not found\n");
     }
 
-    /** Restricts a handler to {@code GET} requests. */
     public static HttpHandler getOnly(HttpHandler handler) {
         return exchange -> {
             if (exchange.method().equals("GET")) {

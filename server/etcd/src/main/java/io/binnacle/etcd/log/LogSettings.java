@@ -26,7 +26,6 @@ public record LogSettings(
     /** The output name for systemd's journal. */
     public static final String JOURNAL = "systemd/journal";
 
-    /** Copies the list. */
     public LogSettings {
         outputs = List.copyOf(outputs);
     }

@@ -42,7 +42,6 @@ public final class MeteredDisk extends ForwardingDisk {
         this.logDirectory = logDirectory;
     }
 
-    /** Registers the disk metrics. */
     void addTo(Series series) {
         series.histogram(
                 "etcd_disk_wal_fsync_duration_seconds", "The latency distributions of fsync called by WAL.", logSyncs);

@@ -239,7 +239,6 @@ public final class Metrics {
         (good ? healthSuccess : healthFailures).increment();
     }
 
-    /** Renders the full metrics page. */
     public String text() {
         String text = series.text();
         scrapes.increment();

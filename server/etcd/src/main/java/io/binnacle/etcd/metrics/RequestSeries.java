@@ -114,7 +114,6 @@ final class RequestSeries {
         if (watches > 0) Series.line(out, name, "API=\"watch\",Type=\"receive\"", (double) watches);
     }
 
-    /** Registers request counts by reported client version. */
     static void clients(Series series, ClientRequests clients) {
         series.family(out -> {
             Map<String, Long> sorted = new TreeMap<>();

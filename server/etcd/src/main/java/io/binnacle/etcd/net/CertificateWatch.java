@@ -36,14 +36,14 @@ public final class CertificateWatch implements Series.Family, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateWatch.class);
     private static final Duration REMINDER = Duration.ofDays(1);
 
-    private record Said(Age age, Instant at) {}
+    private record Logged(Age age, Instant at) {}
 
     /** One file in one use. It holds CAs, or else a certificate that we present. */
     private static final class Watched {
         final Path file;
         final @Nullable Authorities authorities;
         volatile List<X509Certificate> certificates = List.of();
-        final Map<X509Certificate, Said> said = new HashMap<>(); // guarded by the watch
+        final Map<X509Certificate, Logged> logged = new HashMap<>(); // guarded by the watch
 
         Watched(Path file, @Nullable Authorities authorities) {
             this.file = file;
@@ -120,17 +120,17 @@ public final class CertificateWatch implements Series.Family, AutoCloseable {
                     .log("reloaded the CA file");
         }
         watched.certificates = found;
-        watched.said.keySet().retainAll(found);
+        watched.logged.keySet().retainAll(found);
         Instant now = Instant.now();
         for (X509Certificate certificate : found) {
             Age age = Certificate.of(certificate).age(now);
-            Said last = watched.said.get(certificate);
+            Logged last = watched.logged.get(certificate);
             if (last != null
                     && last.age == age
                     && Duration.between(last.at, now).abs().compareTo(REMINDER) < 0) {
                 continue;
             }
-            watched.said.put(certificate, new Said(age, now));
+            watched.logged.put(certificate, new Logged(age, now));
             LOG.atLevel(age == Age.VALID ? Level.DEBUG : Level.WARN)
                     .addKeyValue("file", watched.file.toString())
                     .addKeyValue("use", watched.use())

@@ -65,7 +65,6 @@ public record ClientFiles(String certificate, String key, String authorities, bo
                 List.of("TLSv1.2", "TLSv1.3"));
     }
 
-    /** Reads the certificates from a PEM file. */
     public static List<X509Certificate> certificates(String file) throws IOException, GeneralSecurityException {
         return Authorities.in(Path.of(file), unused -> {}).current();
     }

@@ -176,7 +176,6 @@ public final class ClientListeners {
                 .log(line);
     }
 
-    /** The first listener's address. */
     public InetSocketAddress firstAddress() {
         return (InetSocketAddress)
                 servers.values().iterator().next().addresses().getFirst();

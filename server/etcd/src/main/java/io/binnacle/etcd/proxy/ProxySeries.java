@@ -37,7 +37,6 @@ final class ProxySeries {
         return rpc;
     }
 
-    /** Renders the full metrics page. */
     String text() {
         return series.text();
     }

@@ -77,7 +77,7 @@ final class Training {
                 ServerConfig config = Etcd.configure(
                         Flags.parse(EtcdFlags.all(), line), Map.of(), log -> Logs.setUp(log, JournalSocket.SYSTEM));
                 Runnable halt = () -> Runtime.getRuntime().halt(1);
-                members.add(Server.start(config, Machine.REAL, line, why -> halt.run(), () -> {}, halt));
+                members.add(new Server(config, Machine.REAL, line, why -> halt.run(), () -> {}, halt));
             }
             for (Server member : members) member.serveWhenReady();
             if (sockets == null) return;

@@ -3,11 +3,10 @@ package io.binnacle.etcd.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.binnacle.base.Ports;
 import io.binnacle.etcd.MemberUnderTest;
+import io.binnacle.member.logging.CapturedLog;
 import io.binnacle.server.boot.EmbeddedMember;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,7 +14,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** A member that already belongs to a cluster does not need discovery. */
 class DiscoveryRestartTest {
@@ -27,11 +25,7 @@ class DiscoveryRestartTest {
     /** Restarts a member with extra flags, waits until it serves, and returns its warnings about founding members. */
     private List<ILoggingEvent> warningsOfRestart(String... more) throws Exception {
         MemberUnderTest.start(directory, Ports.reserve(), Ports.reserve()).close();
-        Logger logger = (Logger) LoggerFactory.getLogger(Founders.class);
-        ListAppender<ILoggingEvent> lines = new ListAppender<>();
-        lines.start();
-        logger.setLevel(Level.WARN);
-        logger.addAppender(lines);
+        CapturedLog lines = new CapturedLog(Founders.class.getName(), Level.WARN);
         String peer = "http://127.0.0.1:" + Ports.reserve();
         String client = "http://127.0.0.1:" + Ports.reserve();
         List<String> flags = new ArrayList<>(List.of(
@@ -41,14 +35,12 @@ class DiscoveryRestartTest {
                 "--listen-client-urls=" + client,
                 "--advertise-client-urls=" + client));
         flags.addAll(List.of(more));
-        try (EmbeddedMember member = EmbeddedMember.start(flags)) {
+        try (lines;
+                EmbeddedMember member = EmbeddedMember.start(flags)) {
             member.ready().get(60, TimeUnit.SECONDS);
             return lines.list.stream()
                     .filter(line -> line.getLevel() == Level.WARN)
                     .toList();
-        } finally {
-            logger.detachAppender(lines);
-            logger.setLevel(null);
         }
     }
 

@@ -3,49 +3,30 @@ package io.binnacle.etcd.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.binnacle.base.Allowance;
 import io.binnacle.etcd.net.HostShares;
-import io.binnacle.io.Clock;
+import io.binnacle.io.sim.SimClock;
+import io.binnacle.io.sim.SimTime;
+import io.binnacle.member.logging.CapturedLog;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
-class LimitSeriesTest implements Clock {
+class LimitSeriesTest {
 
-    private long nowNanos;
-
-    @Override
-    public long nanoTime() {
-        return nowNanos;
-    }
-
-    @Override
-    public long wallMillis() {
-        return 0;
-    }
+    private final SimTime time = new SimTime();
 
     @Test
     void aLimitThatIsReachedIsCountedEachTimeAndLoggedOnceAMinute() {
         Allowance peers = new Allowance(1);
         Allowance watchers = new Allowance(10);
-        LimitSeries series = new LimitSeries(HostShares.ofProcess(1), this).ofMember(peers, watchers);
-        ListAppender<ILoggingEvent> lines = new ListAppender<>();
-        Logger log = (Logger) LoggerFactory.getLogger(LimitSeries.class);
-        lines.start();
-        log.setLevel(Level.INFO);
-        log.addAppender(lines);
-        try {
+        LimitSeries series = new LimitSeries(HostShares.ofProcess(1), new SimClock(time, 0)).ofMember(peers, watchers);
+        CapturedLog lines = new CapturedLog(LimitSeries.class.getName(), Level.INFO);
+        try (lines) {
             for (int second = 0; second <= 61; second++) {
                 assertThat(watchers.tryTake(7)).isEqualTo(second == 0);
-                nowNanos += TimeUnit.SECONDS.toNanos(1);
+                time.advance(TimeUnit.SECONDS.toNanos(1));
             }
             peers.take(1);
-        } finally {
-            log.detachAppender(lines);
-            log.setLevel(null);
         }
 
         assertThat(lines.list)

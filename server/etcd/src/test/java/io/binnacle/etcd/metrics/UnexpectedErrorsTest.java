@@ -3,48 +3,24 @@ package io.binnacle.etcd.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
-import io.binnacle.io.Clock;
+import io.binnacle.io.sim.SimClock;
+import io.binnacle.io.sim.SimTime;
+import io.binnacle.member.logging.CapturedLog;
 import io.binnacle.rpc.RequestFailure;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 class UnexpectedErrorsTest {
 
-    private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    private final Logger log = (Logger) LoggerFactory.getLogger(UnexpectedErrors.class);
-    private long nowNanos;
+    @AutoClose
+    private final CapturedLog lines = new CapturedLog(UnexpectedErrors.class.getName(), Level.INFO);
 
-    private final UnexpectedErrors errors = new UnexpectedErrors(new Clock() {
-        @Override
-        public long nanoTime() {
-            return nowNanos;
-        }
+    private final SimTime time = new SimTime();
 
-        @Override
-        public long wallMillis() {
-            return 0;
-        }
-    });
-
-    @BeforeEach
-    void listen() {
-        lines.start();
-        log.setLevel(Level.INFO);
-        log.addAppender(lines);
-    }
-
-    @AfterEach
-    void leave() {
-        log.detachAppender(lines);
-        log.setLevel(null);
-    }
+    private final UnexpectedErrors errors = new UnexpectedErrors(new SimClock(time, 0));
 
     private String series() {
         StringBuilder out = new StringBuilder();
@@ -75,7 +51,7 @@ class UnexpectedErrorsTest {
         for (int at = 0; at < 1000; at++) errors.accept(new RequestFailure("/x", new IllegalStateException("broken")));
         assertThat(lines.list).hasSize(10);
 
-        nowNanos += TimeUnit.MINUTES.toNanos(1);
+        time.advance(TimeUnit.MINUTES.toNanos(1));
         errors.accept(new IllegalStateException("broken"));
         assertThat(lines.list).hasSize(11);
         assertThat(lines.list.getLast().getKeyValuePairs())

@@ -90,7 +90,6 @@ public final class Alarms {
         return alarms;
     }
 
-    /** The currently raised alarms. */
     public Active active() {
         return active;
     }

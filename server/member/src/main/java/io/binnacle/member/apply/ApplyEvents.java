@@ -14,6 +14,5 @@ public interface ApplyEvents {
     /** The cluster version was lowered: a snapshot on disk is needed before the members change. */
     void snapshotNeeded();
 
-    /** The cluster version changed. */
     void clusterVersionChanged(SemVer version);
 }

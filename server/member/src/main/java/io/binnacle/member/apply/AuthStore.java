@@ -53,7 +53,6 @@ public final class AuthStore {
         this.view = view;
     }
 
-    /** Loads the auth state from the backend. */
     public static AuthStore restore(Backend backend, long tokenTtlNanos) {
         boolean enabled = Objects.equals(Records.get(backend, Bucket.AUTH, ENABLED_KEY), ON);
         Bytes revision = Records.get(backend, Bucket.AUTH, REVISION_KEY);
@@ -113,7 +112,6 @@ public final class AuthStore {
         return name.length() <= Backend.KEY_BYTES_MAX && RawText.bytes(name).length <= Backend.KEY_BYTES_MAX;
     }
 
-    /** Switches permission checks on. */
     @Nullable
     Refusal enable() {
         if (view.enabled()) return null;
@@ -125,7 +123,6 @@ public final class AuthStore {
         return null;
     }
 
-    /** Switches permission checks off. */
     @Nullable
     Refusal disable() {
         if (!view.enabled()) return null;

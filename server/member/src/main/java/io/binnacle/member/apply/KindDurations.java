@@ -35,7 +35,6 @@ public final class KindDurations {
         void visit(Kind kind, boolean succeeded, Histogram durations);
     }
 
-    /** Records how long one request took. */
     public void observe(Kind kind, boolean success, long nanos) {
         AtomicReference<@Nullable Histogram> slot = Check.present((success ? succeeded : failed).get(kind));
         Histogram histogram = slot.get();
@@ -46,7 +45,6 @@ public final class KindDurations {
         histogram.observeNanos(nanos);
     }
 
-    /** Visits every histogram created so far. */
     public void forEach(Visitor visitor) {
         forEach(failed, false, visitor);
         forEach(succeeded, true, visitor);

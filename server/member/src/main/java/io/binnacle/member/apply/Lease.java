@@ -45,7 +45,6 @@ public final class Lease {
         return id;
     }
 
-    /** The granted TTL in seconds. */
     public long ttlSeconds() {
         return ttlSeconds;
     }
@@ -96,7 +95,6 @@ public final class Lease {
         }
     }
 
-    /** The number of listeners waiting for the lease to end. */
     int endListeners() {
         synchronized (keys) {
             return endListeners == null ? 0 : endListeners.size();

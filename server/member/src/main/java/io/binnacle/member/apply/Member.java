@@ -4,6 +4,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.json.Json;
 import io.binnacle.base.json.JsonObject;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -17,7 +18,6 @@ import java.util.List;
  */
 public record Member(long id, List<String> peerUrls, boolean learner, String name, List<String> clientUrls) {
 
-    /** Copies the lists. */
     public Member {
         peerUrls = List.copyOf(peerUrls);
         clientUrls = List.copyOf(clientUrls);
@@ -37,12 +37,10 @@ public record Member(long id, List<String> peerUrls, boolean learner, String nam
         }
     }
 
-    /** Returns a copy with the attributes the member published. */
     public Member withAttributes(String newName, List<String> newClientUrls) {
         return new Member(id, peerUrls, learner, newName, newClientUrls);
     }
 
-    /** Returns a copy with the given peer URLs. */
     public Member withPeerUrls(List<String> urls) {
         return new Member(id, urls, learner, name, clientUrls);
     }
@@ -61,7 +59,6 @@ public record Member(long id, List<String> peerUrls, boolean learner, String nam
                 .toBytes();
     }
 
-    /** This member as a voter. */
     public Member promoted() {
         return new Member(id, peerUrls, false, name, clientUrls);
     }
@@ -109,5 +106,12 @@ public record Member(long id, List<String> peerUrls, boolean learner, String nam
         } catch (NumberFormatException none) {
             throw new IOException("invalid member id " + id.text(), none);
         }
+    }
+
+    /** Parses a JSON array of members. */
+    public static List<Member> listOf(Json array) throws IOException {
+        List<Member> members = new ArrayList<>();
+        for (Json each : array.elements()) members.add(of(each));
+        return List.copyOf(members);
     }
 }

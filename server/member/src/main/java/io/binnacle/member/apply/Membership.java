@@ -54,7 +54,6 @@ public final class Membership {
             return removed.stream().anyMatch(old -> MemberIds.successor(old) == member.id());
         }
 
-        /** The number of voting members. */
         public int voters() {
             return (int) members.stream().filter(member -> !member.learner()).count();
         }
@@ -69,7 +68,6 @@ public final class Membership {
         this.backend = backend;
     }
 
-    /** Loads the membership from the backend. */
     public static Membership restore(Backend backend) {
         Membership membership = new Membership(backend);
         Records.all(backend, Bucket.MEMBERS).forEach((key, json) -> {

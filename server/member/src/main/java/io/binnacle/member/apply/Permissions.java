@@ -27,7 +27,6 @@ public final class Permissions {
         this.leases = leases;
     }
 
-    /** Checks a range read. */
     public @Nullable Refusal range(Identity who, Range range) {
         return auth.mayRead(who, range.key(), range.rangeEnd());
     }
@@ -44,7 +43,6 @@ public final class Permissions {
         return refusal;
     }
 
-    /** Checks a deletion. */
     public @Nullable Refusal deleteRange(Identity who, DeleteRange delete) {
         Refusal refusal = auth.mayWrite(who, delete.key(), delete.rangeEnd());
         if (refusal == null && delete.prevKv()) refusal = auth.mayRead(who, delete.key(), delete.rangeEnd());

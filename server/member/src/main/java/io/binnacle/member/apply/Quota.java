@@ -37,7 +37,6 @@ public final class Quota {
                 && backend.sizeBytes() - limitBytes < limitBytes / APART_PARTS;
     }
 
-    /** The quota cost of a put. */
     public static long costOf(Put put) {
         return PUT_OVERHEAD_BYTES + put.key().length() + put.value().length();
     }

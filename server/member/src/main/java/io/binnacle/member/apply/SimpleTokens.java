@@ -42,7 +42,6 @@ public final class SimpleTokens {
         this.ttlNanos = ttlNanos;
     }
 
-    /** Creates the token for a login. */
     String assign(String prefix, long index, String user, long nowNanos) {
         if (nowNanos - sweptNanos >= SWEEP_NANOS) sweep(nowNanos);
         Iterator<Map.Entry<String, Login>> any = byToken.entrySet().iterator();
@@ -64,12 +63,10 @@ public final class SimpleTokens {
         return nowNanos - login.usedNanos >= ttlNanos;
     }
 
-    /** Invalidates the tokens of these users. */
     void forget(Set<String> users) {
         if (!users.isEmpty()) byToken.values().removeIf(login -> users.contains(login.user));
     }
 
-    /** Invalidates all tokens. */
     void forgetAll() {
         byToken.clear();
     }

@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 public final class UnreadableEntry extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
-    /** Creates an exception identifying the entry and the problem. */
     public UnreadableEntry(long index, @Nullable String what, Exception cause) {
         super("log entry " + index + " cannot be applied: " + what, cause);
     }

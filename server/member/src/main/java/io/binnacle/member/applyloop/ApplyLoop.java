@@ -138,7 +138,6 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         return batches.offer(batch);
     }
 
-    /** Whether another batch may be offered. */
     public boolean hasRoom() {
         return batches.size() < BATCHES_MAX - 2;
     }

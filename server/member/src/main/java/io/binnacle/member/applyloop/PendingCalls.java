@@ -97,7 +97,6 @@ public final class PendingCalls {
         return byId.containsKey(requestId);
     }
 
-    /** The number of waiting calls. */
     public int size() {
         return byId.size();
     }

@@ -7,7 +7,6 @@ import io.binnacle.member.apply.Refusal;
 /** An entry's outcome and the proposal waiting for it. */
 record PendingReply(Proposal proposal, RaftRequest.Kind kind, Outcome outcome) {
 
-    /** Returns a copy with a refusal as its outcome. */
     PendingReply with(Refusal why) {
         return new PendingReply(proposal, kind, new Outcome.Refused(why));
     }

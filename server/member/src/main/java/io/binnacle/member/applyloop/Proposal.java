@@ -18,7 +18,6 @@ public record Proposal(long id, Bytes entry, long deadlineNanos, long term, Comp
     /** No deadline: the caller waits for the outcome or cancels on its own. */
     public static final long PATIENT = Long.MAX_VALUE;
 
-    /** Whether the deadline has passed. */
     public boolean isOver(long nowNanos) {
         return deadlineNanos != PATIENT && deadlineNanos - nowNanos <= 0;
     }

@@ -25,7 +25,6 @@ public final class Replies {
 
     private final PhysicalCompactions compactions;
 
-    /** Answers the calls in {@code pending}. */
     public Replies(Backend backend, PendingCalls pending, RequestEnds ends, Clock clock) {
         this.pending = pending;
         this.ends = ends;
@@ -52,7 +51,6 @@ public final class Replies {
         }
     }
 
-    /** Records the outcome of a membership change. */
     void changed(ConfChanges.Applied applied) {
         Proposal waiting = pending.take(applied.requestId());
         if (waiting != null) changeAnswers.add(new PendingReply(waiting, RaftRequest.Kind.NONE, applied.outcome()));

@@ -19,17 +19,14 @@ public final class RequestEnds {
         this.timeoutNanos = timeoutNanos;
     }
 
-    /** Where the ends are counted. */
     public MemberCounts counts() {
         return counts;
     }
 
-    /** Records that an entry was applied. */
     void applied(RaftRequest request, Outcome outcome, long nanos) {
         slow.applied(request, outcome, nanos);
     }
 
-    /** Records that the caller received its response. */
     void answered(Proposal proposal, RaftRequest.Kind kind, long nowNanos) {
         if (proposal.deadlineNanos() == Proposal.PATIENT) return;
         counts.proposed.observe(kind, true, nowNanos - (proposal.deadlineNanos() - timeoutNanos));

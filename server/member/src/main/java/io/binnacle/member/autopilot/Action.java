@@ -3,7 +3,7 @@ package io.binnacle.member.autopilot;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** The kinds of action, each with the least mode that allows it and the seconds that must pass between two. */
+/** The kinds of action, each with the lowest mode that allows it and its cooldown in seconds. */
 public enum Action {
     /** Writes that would make a prefix grow into the last tenth of the quota are refused. */
     REFUSE_PREFIX(Mode.FULL, 0),
@@ -21,17 +21,17 @@ public enum Action {
     HOLD_WRITES(Mode.FULL, 600),
     /** A leader whose disk has stalled transfers leadership. */
     HAND_OVER(Mode.SELF, 1),
-    /** So does one whose disk is much slower than the others'. */
+    /** A leader whose disk is much slower than the others' transfers leadership. */
     HAND_OVER_SLOW(Mode.FULL, 1),
     /** A member whose database is damaged refuses its clients. */
     FENCE(Mode.SELF, 1),
-    /** It asks a peer for another database. */
+    /** A fenced member asks a peer for its database. */
     FETCH_DATABASE(Mode.SELF, 1),
-    /** It opens again on a database that the majority confirms. */
+    /** A fenced member reopens on a fetched database that the majority confirms. */
     REPLACE_DATABASE(Mode.SELF, 1),
     /** A member whose keys the majority confirms clears the CORRUPT alarm that names it. */
     DISARM_CORRUPT(Mode.SELF, 1),
-    /** It serves its clients again. */
+    /** A fenced member serves its clients again. */
     UNFENCE(Mode.SELF, 1),
     /** A member whose disk has stalled sends its clients away. */
     SHED_CLIENTS(Mode.FULL, 1),
@@ -47,11 +47,11 @@ public enum Action {
     UPDATE_ADDRESS(Mode.FULL, 5);
 
     private final Mode mode;
-    private final long restNanos;
+    private final long cooldownNanos;
 
-    Action(Mode mode, long restSeconds) {
+    Action(Mode mode, long cooldownSeconds) {
         this.mode = mode;
-        this.restNanos = TimeUnit.SECONDS.toNanos(restSeconds);
+        this.cooldownNanos = TimeUnit.SECONDS.toNanos(cooldownSeconds);
     }
 
     /** The least mode that allows it. */
@@ -69,8 +69,8 @@ public enum Action {
         };
     }
 
-    long restNanos() {
-        return restNanos;
+    long cooldownNanos() {
+        return cooldownNanos;
     }
 
     /** Its spelling in the log, the metrics and the status, such as {@code hand-over}. */

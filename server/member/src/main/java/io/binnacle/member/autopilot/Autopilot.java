@@ -27,13 +27,11 @@ public final class Autopilot {
     private final ArrayDeque<Taken> recent = new ArrayDeque<>();
     private volatile Space space = Space.UNKNOWN;
 
-    /** Begins with an empty record. */
     public Autopilot(AutopilotSettings settings, Clock clock) {
         this.settings = settings;
         this.clock = clock;
     }
 
-    /** What the operator has set. */
     public AutopilotSettings settings() {
         return settings;
     }
@@ -42,7 +40,6 @@ public final class Autopilot {
         return clock;
     }
 
-    /** Whether this kind of action is on. */
     public boolean allows(Action action) {
         return settings.allows(action);
     }
@@ -50,7 +47,7 @@ public final class Autopilot {
     /** Whether {@link #take} would succeed now: the action is on, and the last of its kind was long enough ago. */
     public synchronized boolean mayTake(Action action) {
         Long last = takenNanos.get(action);
-        return allows(action) && (last == null || clock.nanoTime() - last >= action.restNanos());
+        return allows(action) && (last == null || clock.nanoTime() - last >= action.cooldownNanos());
     }
 
     /** Logs, counts and lists an action, which the caller must then carry out. Returns false if it may not. */
@@ -67,7 +64,6 @@ public final class Autopilot {
         return true;
     }
 
-    /** How often this kind of action was taken. */
     public synchronized long count(Action action) {
         return counts.getOrDefault(action, 0L);
     }
@@ -87,7 +83,6 @@ public final class Autopilot {
         return space;
     }
 
-    /** All that an operator may want to see. */
     public AutopilotStatus status() {
         return new AutopilotStatus(
                 settings.mode().label(), Duration.ofNanos(settings.patienceNanos()), recent(), space);

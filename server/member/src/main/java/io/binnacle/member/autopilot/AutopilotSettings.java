@@ -29,7 +29,6 @@ public record AutopilotSettings(
         this(mode, patienceNanos, Map.of(), Map.of());
     }
 
-    /** Whether this kind of action is on. */
     public boolean allows(Action action) {
         return switches.getOrDefault(action.firstStep(), mode.compareTo(action.mode()) >= 0);
     }

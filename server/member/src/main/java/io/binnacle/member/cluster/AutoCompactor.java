@@ -38,7 +38,6 @@ public final class AutoCompactor extends Duty {
         /** Called with the current revision when a wait begins. */
         void begun(long revision);
 
-        /** The length of the wait. */
         long stepNanos();
 
         /** The revision to compact now, 0 for none; the store is at {@code revision}. */

@@ -15,7 +15,6 @@ public final class Gathering {
         if (answers == 0) then.run();
     }
 
-    /** Records one response. */
     public void arrived() {
         if (missing.decrementAndGet() == 0) then.run();
     }

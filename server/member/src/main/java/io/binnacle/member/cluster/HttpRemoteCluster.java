@@ -28,7 +28,6 @@ public final class HttpRemoteCluster implements RemoteCluster {
 
     private final PeerCalls calls;
 
-    /** Sends requests through the given client. */
     public HttpRemoteCluster(PeerCalls calls) {
         this.calls = calls;
     }
@@ -49,22 +48,16 @@ public final class HttpRemoteCluster implements RemoteCluster {
     }
 
     private static void logNoAnswer(String url, String why) {
-        LOG.atWarn()
-                .addKeyValue("address", url + "/members")
-                .addKeyValue("error", "Get \"" + url + "/members\": " + why)
-                .log("failed to get cluster response");
+        warn("failed to get cluster response", url + "/members", "Get \"" + url + "/members\": " + why);
     }
 
     /** Reads a response to {@code GET /members}. Logs why, and returns null, if it is of no use. */
     public static @Nullable Found foundIn(String url, Answered answered) {
         List<Member> members;
         try {
-            members = HttpMembers.members(answered.body());
+            members = OtherMembers.members(answered.body());
         } catch (IOException malformed) {
-            LOG.atWarn()
-                    .addKeyValue("address", url + "/members")
-                    .addKeyValue("error", malformed.getMessage())
-                    .log("failed to unmarshal cluster response");
+            warn("failed to unmarshal cluster response", url + "/members", malformed.getMessage());
             return null;
         }
         String id = answered.headers().get("x-etcd-cluster-id");
@@ -112,10 +105,7 @@ public final class HttpRemoteCluster implements RemoteCluster {
             return new Versions(
                     answer.get("etcdserver").text(), answer.get("etcdcluster").text());
         } catch (IOException malformed) {
-            LOG.atWarn()
-                    .addKeyValue("address", peerUrls)
-                    .addKeyValue("error", malformed.getMessage())
-                    .log("failed to unmarshal response");
+            warn("failed to unmarshal response", peerUrls, malformed.getMessage());
             return null;
         }
     }
@@ -128,10 +118,7 @@ public final class HttpRemoteCluster implements RemoteCluster {
             case "true" -> true;
             case "false" -> false;
             default -> {
-                LOG.atWarn()
-                        .addKeyValue("address", peerUrls)
-                        .addKeyValue("error", body.toUtf8())
-                        .log("failed to convert response");
+                warn("failed to convert response", peerUrls, body.toUtf8());
                 yield null;
             }
         };
@@ -144,15 +131,16 @@ public final class HttpRemoteCluster implements RemoteCluster {
                 when answered.status() == 200 -> {
                     return answered.body();
                 }
-                case Answered answered -> logUnreachable(url + path, "status " + answered.status());
-                case PeerAnswer.Failed(String why) -> logUnreachable(url + path, why);
+                case Answered answered ->
+                    warn("failed to reach the peer URL", url + path, "status " + answered.status());
+                case PeerAnswer.Failed(String why) -> warn("failed to reach the peer URL", url + path, why);
             }
         }
         return null;
     }
 
-    private static void logUnreachable(String address, String why) {
-        LOG.atWarn().addKeyValue("address", address).addKeyValue("error", why).log("failed to reach the peer URL");
+    private static void warn(String message, Object address, @Nullable String error) {
+        LOG.atWarn().addKeyValue("address", address).addKeyValue("error", error).log(message);
     }
 
     /** Makes one blocking request. */

@@ -23,7 +23,6 @@ public final class LeaderCalls {
     private final LocalMember member;
     private final OtherMembers others;
 
-    /** Sends requests on behalf of the given member. */
     public LeaderCalls(LocalMember member, OtherMembers others) {
         this.member = member;
         this.others = others;

@@ -23,7 +23,6 @@ public final class LeaderLeases {
     private final LocalMember member;
     private final LeaderCalls leader;
 
-    /** Serves lease requests for the given member. */
     public LeaderLeases(LocalMember member, LeaderCalls leader) {
         this.member = member;
         this.leader = leader;
@@ -76,7 +75,7 @@ public final class LeaderLeases {
     }
 
     private <T> void caughtUp(Loop loop, Runnable next, Consumer<Reply<T>> then) {
-        CatchUp.await(
+        ApplyWait.await(
                 member.applying(), loop, next, () -> then.accept(new Reply.Refused<>(Refusal.TIMEOUT_WAIT_APPLIED)));
     }
 

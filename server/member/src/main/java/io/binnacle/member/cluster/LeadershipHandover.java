@@ -18,7 +18,6 @@ public final class LeadershipHandover {
 
     private final LocalMember member;
 
-    /** Acts for the given member. */
     public LeadershipHandover(LocalMember member) {
         this.member = member;
     }

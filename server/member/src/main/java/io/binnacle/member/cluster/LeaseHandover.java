@@ -38,7 +38,7 @@ public final class LeaseHandover extends Duty implements HttpHandler {
 
     private final PeerCalls calls;
     /** What is still to be sent. */
-    private @Nullable Handover rest;
+    private @Nullable Handover unsent;
 
     private int failures;
 
@@ -52,27 +52,27 @@ public final class LeaseHandover extends Duty implements HttpHandler {
     protected void turn() {
         Handover begun = member.published().leases().takeHandover();
         if (begun == null) return;
-        rest = begun;
+        unsent = begun;
         failures = 0;
     }
 
     @Override
     protected boolean isNeeded() {
-        return rest != null;
+        return unsent != null;
     }
 
     @Override
     protected void round() {
-        Handover all = Check.present(rest);
-        Member heir = member.membership().member(member.raft().leadership().leader());
+        Handover all = Check.present(unsent);
+        Member successor = member.membership().member(member.raft().leadership().leader());
         if (term() > all.term() + 1 || all.times().isEmpty() || failures == FAILURES_MAX) {
-            rest = null;
-        } else if (heir != null) {
-            send(all, heir);
+            unsent = null;
+        } else if (successor != null) {
+            send(all, successor);
         }
     }
 
-    private void send(Handover all, Member heir) {
+    private void send(Handover all, Member successor) {
         int length = Math.min(PART_BYTES, all.times().length());
         ByteBuffer body = ByteBuffer.allocate(HEAD_BYTES + length)
                 .putLong(all.term())
@@ -81,13 +81,13 @@ public final class LeaseHandover extends Duty implements HttpHandler {
         Consumer<PeerAnswer> answered = await(answer -> {
             if (!(answer instanceof PeerAnswer.Answered response) || response.status() == 503) {
                 failures++;
-            } else if (all.equals(rest)) {
+            } else if (all.equals(unsent)) {
                 Bytes more = all.times().slice(length, all.times().length());
-                rest = response.status() == 200 ? new Handover(all.term(), all.index(), more) : null;
+                unsent = response.status() == 200 ? new Handover(all.term(), all.index(), more) : null;
             }
         });
         Metadata headers = PeerGuard.headers(member.clusterId());
-        calls.call(heir.peerUrls(), "POST", PATH, headers, Bytes.of(body.array()), timeoutNanos(), answered);
+        calls.call(successor.peerUrls(), "POST", PATH, headers, Bytes.of(body.array()), timeoutNanos(), answered);
     }
 
     private long timeoutNanos() {

@@ -132,7 +132,7 @@ final class LeaseHttp {
     }
 
     private void caughtUp(HttpExchange exchange, Runnable then) {
-        CatchUp.await(
+        ApplyWait.await(
                 member.applying(),
                 exchange.loop(),
                 then,

@@ -16,7 +16,6 @@ public final class PeerGuard {
     private final LocalMember member;
     private final boolean clientsNeedCertificates;
 
-    /** Guards the routes of this member. */
     public PeerGuard(LocalMember member, boolean clientsNeedCertificates) {
         this.member = member;
         this.clientsNeedCertificates = clientsNeedCertificates;

@@ -177,7 +177,7 @@ public final class Reconfiguration {
                 }
             }
         };
-        CatchUp.await(
+        ApplyWait.await(
                 member.applying(),
                 loop,
                 () -> member.raft().matches(matches -> {

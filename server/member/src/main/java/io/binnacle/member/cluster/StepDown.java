@@ -9,12 +9,17 @@ import io.binnacle.raft.NodeId;
  * member could not catch up under it. One with a stalled disk soon stops taking entries.
  */
 public final class StepDown extends Duty {
-    /** Once in a stall, or members whose disks all stall would pass leadership around for ever. */
+    /**
+     * One transfer is tried per stall. Otherwise members whose disks all stall would pass leadership around for ever.
+     */
     private boolean triedInStall;
 
     private long diskWaitNanos;
-    /** Whether the core has missed looks of the watchdog. Then it was the one that waited, and the stall is over. */
-    private boolean hasWaited;
+    /**
+     * Whether the core thread has missed samples of the watchdog. It was then itself blocked on the disk, and since it
+     * runs again, the stall that the watchdog still reports is over.
+     */
+    private boolean coreWasBlocked;
 
     /** Tries at most once in two election timeouts. */
     public StepDown(LocalMember member) {
@@ -25,7 +30,7 @@ public final class StepDown extends Duty {
     @Override
     protected void turn() {
         long now = member.health().diskWaitNanos();
-        if (now != diskWaitNanos) hasWaited = now - diskWaitNanos > DiskWatchdog.PERIOD_NANOS;
+        if (now != diskWaitNanos) coreWasBlocked = now - diskWaitNanos > DiskWatchdog.PERIOD_NANOS;
         diskWaitNanos = now;
         if (!member.health().isDiskStalled()) triedInStall = false;
     }
@@ -36,7 +41,7 @@ public final class StepDown extends Duty {
         return member.health().isSuspect()
                 || (!member.health().state().mayLead()
                         && !triedInStall
-                        && !hasWaited
+                        && !coreWasBlocked
                         && DiskWatchdog.isDispensable(member));
     }
 

@@ -35,7 +35,7 @@ public final class Admission {
             return true;
         }
 
-        /** Whether to stop because this member says that it was removed. It will say so again. */
+        /** Whether to stop because the sender says that this member was removed. If ignored, it will say so again. */
         default boolean believesRemoval(long sender) {
             return true;
         }
@@ -104,12 +104,10 @@ public final class Admission {
         lastIndexMax = index;
     }
 
-    /** The index of the log's last entry. */
     public long lastIndex() {
         return raft.lastIndex();
     }
 
-    /** The log's last entry. */
     public LogEnd logEnd() {
         return new LogEnd(raft.lastTerm(), raft.lastIndex());
     }
@@ -124,7 +122,6 @@ public final class Admission {
         return isBlank() && !hadSnapshot;
     }
 
-    /** Whether this member is the only voter. */
     public boolean isSoleVoter() {
         return raft.isSoleVoter();
     }

@@ -62,7 +62,6 @@ public final class ApplyAccess {
         parts.snapshots().hold(now || parts.health().standsIn());
     }
 
-    /** The log of slow requests. */
     public SlowRequests slow() {
         return parts.slow();
     }

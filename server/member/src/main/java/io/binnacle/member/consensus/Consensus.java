@@ -145,7 +145,6 @@ final class Consensus implements Agent {
 
     // Callable from any thread.
 
-    /** The current leadership state. */
     Leadership leadership() {
         return leader.leadership();
     }

@@ -28,7 +28,6 @@ final class HeartbeatWatch {
         this.counts = counts;
     }
 
-    /** Records an outgoing heartbeat. */
     void sent(long to) {
         long now = clock.nanoTime();
         Long before = sentNanos.put(to, now);

@@ -67,7 +67,6 @@ public final class LocalMember {
         return clusterId;
     }
 
-    /** The member's configuration. */
     public MemberSetup setup() {
         return setup;
     }
@@ -80,7 +79,6 @@ public final class LocalMember {
         return parts;
     }
 
-    /** The agents, for the code that runs them. */
     public MemberAgents agents() {
         return agents;
     }
@@ -90,12 +88,10 @@ public final class LocalMember {
         return raft;
     }
 
-    /** Access to the apply loop. */
     public ApplyAccess applying() {
         return applying;
     }
 
-    /** The database and the store in it. */
     public MemberDatabase database() {
         return database;
     }
@@ -110,7 +106,6 @@ public final class LocalMember {
         return parts.autopilot();
     }
 
-    /** The state that the member is in. */
     public Health health() {
         return parts.health();
     }
@@ -120,7 +115,6 @@ public final class LocalMember {
         return new ResponseHeader(clusterId, id, now.kv().revision(), now.appliedTerm());
     }
 
-    /** Submits proposals to the Raft log. */
     public Proposals proposals() {
         return proposals;
     }
@@ -130,12 +124,10 @@ public final class LocalMember {
         return published().membership();
     }
 
-    /** The member's activity counters. */
     public MemberCounts counts() {
         return parts.counts();
     }
 
-    /** The clock shared by the member's agents. */
     public Clock clock() {
         return parts.clock();
     }

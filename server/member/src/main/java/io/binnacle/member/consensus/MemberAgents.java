@@ -46,12 +46,10 @@ public final class MemberAgents {
         return parts.logFiles();
     }
 
-    /** Wakes the core agents. */
     public void wakeCore() {
         waker.wake();
     }
 
-    /** The number of log syncs. */
     public long logSyncs() {
         return parts.logWriter().syncs();
     }

@@ -154,7 +154,6 @@ final class MemberChanges {
         forwarded.clear();
     }
 
-    /** The number of tracked changes. */
     int size() {
         return waiting.size() + taken.size() + forwarded.size();
     }

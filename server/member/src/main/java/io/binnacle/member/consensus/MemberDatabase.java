@@ -56,7 +56,6 @@ public final class MemberDatabase {
         return parts.apply().published().replica().store();
     }
 
-    /** Where the database has come from. */
     public DatabaseOrigin origin() {
         return parts.origin();
     }
@@ -75,7 +74,6 @@ public final class MemberDatabase {
         throw new MemberClosed();
     }
 
-    /** The database size quota. */
     public Quota quota() {
         return parts.quota();
     }

@@ -47,7 +47,6 @@ final class Pace {
         this.tickedNanos = startedNanos;
     }
 
-    /** When the next tick is due. */
     long nextNanos() {
         return nextNanos;
     }

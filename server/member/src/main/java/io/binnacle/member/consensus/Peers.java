@@ -48,7 +48,6 @@ final class Peers {
         return Collections.unmodifiableMap(urls);
     }
 
-    /** The number of peers. */
     int count() {
         return urls.size();
     }

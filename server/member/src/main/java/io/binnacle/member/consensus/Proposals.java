@@ -33,7 +33,6 @@ public final class Proposals {
         this.revocationsFavoured = setup.apply().favoursRevocations();
     }
 
-    /** A new request id. */
     public long nextId() {
         return ids.next();
     }

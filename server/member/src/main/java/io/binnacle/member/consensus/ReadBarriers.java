@@ -148,7 +148,6 @@ final class ReadBarriers {
         });
     }
 
-    /** The number of waiting reads. */
     int size() {
         return asked.size() + gathering.size();
     }

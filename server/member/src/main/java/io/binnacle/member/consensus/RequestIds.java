@@ -19,7 +19,6 @@ public final class RequestIds {
         this.suffix = new AtomicLong((wallMillis & ((1L << 40) - 1)) << 8);
     }
 
-    /** The next id. */
     public long next() {
         return prefix | (suffix.incrementAndGet() & SUFFIX_MASK);
     }

@@ -106,7 +106,6 @@ final class SlowLeader {
         othersNanos = -1;
     }
 
-    /** Forgets all races. */
     void forget() {
         index = 0;
         losses = 0;

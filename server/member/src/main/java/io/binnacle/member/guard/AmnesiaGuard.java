@@ -16,20 +16,20 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides what a member may do between its start and its catching up, and ends it with
- * {@link Amnesia} if it proves to have lost its memory.
+ * Decides what a member may do between its start and its catching up. If the member proves to have lost entries or
+ * votes that it had acknowledged, the guard ends it with {@link Amnesia}.
  *
  * <ol>
  *   <li>A sole voter on new or copied data first listens for {@link FormerPeers}.
  *   <li>The member takes a peer's messages once {@link PeerCheck} has asked what that peer knows of it.
  *   <li>On data that may be out of date, {@link Quarantine} limits whom it follows and elects.
- *   <li>Once it has caught up, the guard only keeps the evidence for the next start fresh. A restored member also goes
- *       on checking new peers, since a host with the old data may boot at any time.
+ *   <li>Once it has caught up, the guard only keeps the applied indexes in {@link GuardFile} fresh. A restored member
+ *       also goes on checking new peers, since a host with the old data may boot at any time.
  * </ol>
  */
 public final class AmnesiaGuard extends Duty implements Admission.Policy {
 
-    /** Peers dial every 100 ms. */
+    /** How long a sole voter listens for former peers, which dial every 100 ms. */
     public static final long LISTEN_NANOS = 250_000_000L;
     /** The wait if someone has connected, whose first TLS handshake may be slow. */
     private static final long LISTEN_NANOS_MAX = 3_000_000_000L;
@@ -65,7 +65,7 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
 
     private long saveNanos;
     private volatile boolean saving;
-    /** As of the last look, for the peers. */
+    /** The end of the log at the last round, for {@link #report} to read on other threads. */
     private volatile LogEnd log;
 
     /**
@@ -114,7 +114,10 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
         return file.restore() == 0 || peers.isVerified(sender);
     }
 
-    /** A restore with the old token can give an id that the old members have removed. */
+    /**
+     * A restore with the old token can reuse an id that the old cluster has removed. So a restored member does not stop
+     * when a peer with the old data says that it was removed.
+     */
     @Override
     public boolean believesRemoval(long sender) {
         return admitsProposals(sender) || peers.wasRestoredSince(sender);
@@ -158,7 +161,7 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
     }
 
     private void holdBack(long now) throws IOException {
-        quarantine.look(notice.isReleased());
+        quarantine.tick(notice.isReleased());
         if (listens) listen(now);
         if (admission.disownsLeader()) {
             notice.show("the others have gone on from an earlier state, and this member may have the only copy of some"
@@ -182,8 +185,11 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
                 log);
     }
 
-    /** Entries of the first term come from the flags or a restore, and the member has promised nobody to keep them. */
-    private Progress withOwn(Progress known) {
+    /**
+     * Adds this member's own durable index. Entries of term 1 do not count: they come from the flags or a restore, and
+     * no leader relies on them.
+     */
+    private AppliedIndexes withOwn(AppliedIndexes known) {
         return member.published().appliedTerm() > 1
                 ? known.with(member.id(), member.applying().durableIndex(), file.restore())
                 : known;
@@ -218,7 +224,7 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
     /** A member without peers leaves its own progress out, and so writes nothing while it serves. */
     private void save(long now) {
         saveNanos = now + SAVE_NANOS;
-        Progress known = file.progress().only(admission.peers().keySet());
+        AppliedIndexes known = file.progress().only(admission.peers().keySet());
         if (!admission.peers().isEmpty()) {
             known = withOwn(known);
             file.foundedAlone(false);

@@ -13,7 +13,7 @@ import io.binnacle.member.transport.Caller;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Words and stores the finding that a member has lost its memory. */
+/** Records in the {@link GuardFile} that a member has lost acknowledged data, and builds the error that ends it. */
 record DataLoss(LocalMember member, GuardFile file) {
 
     /**

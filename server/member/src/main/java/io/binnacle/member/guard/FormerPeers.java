@@ -12,9 +12,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognises the calls of peers that a sole voter has forgotten. Nobody joins its cluster without its consent, so a
- * caller that it does not know belongs to a past that it has lost, or to strangers. Throws {@link Amnesia}. Confined to
- * the core thread.
+ * Detects that a sole voter has forgotten its peers. Nobody joins its cluster without its consent, so an unknown caller
+ * is either from a past that it has lost, or from an unrelated cluster. Confined to the core thread.
+ *
+ * <ol>
+ *   <li>An unknown caller becomes the suspect. A member that has not served yet waits until the suspect is judged.
+ *   <li>The suspect is asked for its member list. It is harmless if that lacks this member, or if the operator has
+ *       given this member a new cluster token.
+ *   <li>Otherwise this member has lost its data, and {@link DataLoss} ends it. If it was restored from a snapshot, it
+ *       stops only while the old cluster still has a quorum.
+ * </ol>
  */
 final class FormerPeers {
 
@@ -74,7 +81,10 @@ final class FormerPeers {
         });
     }
 
-    /** A restore stands against old members, unless they serve as a second cluster. That is no verdict on its data. */
+    /**
+     * Judges a suspect when this member was restored. Old members are ignored, unless they still have a quorum, so that
+     * two clusters would serve. The member then stops, but records nothing, since its data is not at fault.
+     */
     private void askAboutRestore(Caller caller) {
         queries.report(caller.id(), caller.peerUrls(), report -> {
             if (report != null && !report.progress().missesRestore(member.id(), file.restore())) throw lost(caller);
@@ -109,14 +119,19 @@ final class FormerPeers {
         if (strangers.size() < STRANGERS_MAX) strangers.put(caller.id(), caller.clusterId());
     }
 
-    /** A token that explains none of the caller's ids is the operator's word that this is a new cluster. */
+    /**
+     * Whether the operator meant to found a new cluster: the token is not the default, and yields none of these ids.
+     */
     private boolean hasNewToken(Caller caller, List<Member> members) {
         return caller.clusterId() != member.clusterId()
                 && !member.setup().cluster().initialClusterToken().equals(DEFAULT_TOKEN)
                 && !new Losses(member.setup()).tokenExplains(members);
     }
 
-    /** A wiped member that did not found its cluster gets new ids from flags that name only itself. */
+    /**
+     * Whether a caller may be a forgotten peer. It may expect other ids: a wiped member whose flags name only itself
+     * founds a new cluster, with ids that differ from those it had.
+     */
     private boolean isSuspect(Caller caller) {
         if (!member.raft().admission().isSoleVoter()) return false;
         if (caller.clusterId() != member.clusterId() || caller.to() != member.id()) return file.foundedAlone();
@@ -124,7 +139,10 @@ final class FormerPeers {
         return known.member(caller.id()) == null && !known.removed().contains(caller.id());
     }
 
-    /** A caller that lists a member which this one has removed is what {@code --force-new-cluster} left behind. */
+    /**
+     * Whether the caller lists this member by name. A list that includes a member which this one has removed does not
+     * count: that caller was left behind by {@code --force-new-cluster}.
+     */
     private boolean namesThisMember(Caller caller, List<Member> members) {
         String name = member.setup().attributes().name();
         return members.stream()

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code member/guard.json}: how far the members had come, and any verdict on this one. The file records its own time
- * of creation, which shows when it is a copy. etcd does not read it. Thread-safe.
+ * {@code member/guard.json}: the members' applied indexes, and any data loss or damage found on this one. The file
+ * records its own time of creation, which no longer matches in a copy. etcd does not read it. Thread-safe.
  */
 public final class GuardFile {
 
@@ -29,7 +29,7 @@ public final class GuardFile {
     private final Path path;
     private final String owner;
 
-    private volatile Progress progress = Progress.NONE;
+    private volatile AppliedIndexes progress = AppliedIndexes.NONE;
     private volatile boolean foundedAlone;
     private volatile boolean agreed;
     private volatile long restore;
@@ -71,12 +71,12 @@ public final class GuardFile {
             foundedAlone = json.get("foundedAlone").isTrue();
             restore = json.wholeOrZero("restore");
             restoredRevision = json.wholeOrZero("restoredRevision");
-            Progress known = Progress.of(json);
+            AppliedIndexes known = AppliedIndexes.of(json);
             Long recorded = json.get("created").whole();
             stale = json.get("copy").isTrue()
                     || (recorded != null && recorded != created)
                     || known.of(member.id()) > member.raft().admission().lastIndex();
-            if (stale) return; // the members may all have gone back to copies of different ages
+            if (stale) return; // drop the indexes: the peers may have gone back to still older copies
             progress = known;
             stored = fields();
         } catch (IOException malformed) {
@@ -104,12 +104,15 @@ public final class GuardFile {
         save();
     }
 
-    /** Whether the member once had the keys of all its peers. If not, a difference may be older than their copies. */
+    /**
+     * Whether this member's keys have ever matched those of all its peers. If not, a majority against it proves little,
+     * since the peers may all descend from one bad copy.
+     */
     public boolean hasAgreed() {
         return agreed;
     }
 
-    /** Records that it has. The guard stores that within seconds. */
+    /** Records such a match. {@link AmnesiaGuard} saves it within seconds. */
     public void agreed() {
         agreed = true;
     }
@@ -119,7 +122,7 @@ public final class GuardFile {
         return amnesia;
     }
 
-    /** Not null if the verdict allows a rejoin. */
+    /** The recorded data loss, if the member may rejoin by itself; otherwise null. */
     @Nullable
     Loss loss() {
         return loss;
@@ -131,11 +134,11 @@ public final class GuardFile {
         save();
     }
 
-    Progress progress() {
+    AppliedIndexes progress() {
         return progress;
     }
 
-    void progress(Progress now) {
+    void progress(AppliedIndexes now) {
         progress = now;
     }
 
@@ -161,7 +164,10 @@ public final class GuardFile {
         return restoredRevision;
     }
 
-    /** Stores the restore. That lifts the verdict which earlier releases passed on a member that met old peers. */
+    /**
+     * Stores the restore. It also clears any recorded data loss, which earlier releases wrongly stored when a restored
+     * member met its old peers.
+     */
     void restored(long wallMillis, long revision) {
         restoredRevision = revision;
         restore = Math.max(1, wallMillis);

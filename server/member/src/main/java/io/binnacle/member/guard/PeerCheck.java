@@ -37,11 +37,14 @@ final class PeerCheck {
     private static final Logger LOG = LoggerFactory.getLogger(PeerCheck.class);
 
     private static final int PEERS_MAX = 128;
-    /** A peer that is heard for this many election timeouts but cannot be asked is admitted: it cannot tell. */
+    /**
+     * A peer that sends messages for this many election timeouts but cannot be asked is admitted, so that a one-way
+     * firewall does not keep this member out for good.
+     */
     private static final int UNASKED_ELECTIONS_MAX = 15;
 
     /** How a peer's log relates to this member's. */
-    private enum History {
+    private enum Lineage {
         SHARED,
         /** This member was restored, and the peer has the data from before. */
         OLDER,
@@ -58,7 +61,7 @@ final class PeerCheck {
         boolean answers;
 
         PeerReport report = PeerReport.NONE;
-        History history = History.SHARED;
+        Lineage lineage = Lineage.SHARED;
         /** The first and the last message of a run without long pauses. */
         long heardFromNanos;
 
@@ -86,10 +89,10 @@ final class PeerCheck {
         this.dataLoss = new DataLoss(member, file);
     }
 
-    /** Whether a peer that has sent a message has nothing against this member. Asks it if that is still open. */
+    /** Whether a sender's messages may be taken: it was asked, and knows of no data loss here. If not, asks it. */
     boolean isVerified(long id) {
         Peer peer = peer(id);
-        if (peer == null || peer.history != History.SHARED) return false;
+        if (peer == null || peer.lineage != Lineage.SHARED) return false;
         if (peer.verified) return true;
         long now = member.clock().nanoTime();
         long electionNanos = member.setup().timing().electionNanos();
@@ -99,7 +102,7 @@ final class PeerCheck {
         return now - peer.heardFromNanos > UNASKED_ELECTIONS_MAX * electionNanos;
     }
 
-    /** A caller is up, and may have joined or moved while this member was away. */
+    /** Asks a peer that has just dialled in, also at the URLs it gives: it may have joined or moved meanwhile. */
     void called(Caller caller) {
         Peer peer = caller.clusterId() == member.clusterId() ? peer(caller.id()) : null;
         if (peer == null || peer.verified) return;
@@ -134,14 +137,14 @@ final class PeerCheck {
     /** Why some peer is ignored, and what to do; empty if none is. */
     String conflict() {
         return peers.entrySet().stream()
-                .filter(each -> each.getValue().answers && each.getValue().history != History.SHARED)
-                .map(each -> conflict(each.getKey(), each.getValue().history))
+                .filter(each -> each.getValue().answers && each.getValue().lineage != Lineage.SHARED)
+                .map(each -> conflict(each.getKey(), each.getValue().lineage))
                 .findFirst()
                 .orElse("");
     }
 
-    private String conflict(long id, History history) {
-        return history == History.OLDER
+    private String conflict(long id, Lineage lineage) {
+        return lineage == Lineage.OLDER
                 ? "this member was restored from a snapshot, and member " + Member.hex(id)
                         + " still has the data from before. Restore that member too. To keep the old data instead, stop"
                         + " this one and run '" + Remedy.command(member.id(), member.setup()) + "'"
@@ -153,7 +156,7 @@ final class PeerCheck {
     /** Whether a peer was restored or recovered, and this member was not. */
     boolean wasRestoredSince(long id) {
         Peer peer = peers.get(id);
-        return peer != null && peer.history == History.NEWER;
+        return peer != null && peer.lineage == Lineage.NEWER;
     }
 
     /** Where each peer may be reached, by id. */
@@ -207,12 +210,12 @@ final class PeerCheck {
                     "member " + Member.hex(id)
                             + " knows that it has already been bootstrapped, but its log holds nothing from that time");
         }
-        History history = formerId != 0 ? History.OLDER : history(id, peer, report);
-        boolean shared = history == History.SHARED;
-        if (!shared && peer.history == History.SHARED) {
-            LOG.atWarn().addKeyValue("reason", conflict(id, history)).log("ignoring a member that has another history");
+        Lineage lineage = formerId != 0 ? Lineage.OLDER : lineage(id, peer, report);
+        boolean shared = lineage == Lineage.SHARED;
+        if (!shared && peer.lineage == Lineage.SHARED) {
+            LOG.atWarn().addKeyValue("reason", conflict(id, lineage)).log("ignoring a member that has another history");
         }
-        peer.history = history;
+        peer.lineage = lineage;
         peer.report = shared ? report : PeerReport.NONE;
         boolean wasVerified = peer.verified;
         peer.verified = shared && compareProgress(id, peer);
@@ -220,26 +223,33 @@ final class PeerCheck {
     }
 
     /**
-     * A member is of the time before a restore if it knows the restored one's progress, but not of the restore. An
-     * earlier release passes on progress without that knowledge, so there must be more: the progress is beyond the
-     * restored log, or the restored member has never heard of the other. A conflict that was found lasts.
+     * Finds out whether a restore separates the two logs. A member predates another's restore if it knows an applied
+     * index of that other member, but not its restore number.
+     *
+     * <p>Earlier releases pass on indexes without restore numbers, so one more sign is needed: the index is beyond the
+     * restored log, the restored member has never heard of the other, or the conflict was found before.
      */
-    private History history(long id, Peer peer, PeerReport report) {
-        boolean lasts = peer.history != History.SHARED;
-        Progress theirs = report.progress();
-        Progress ours = file.progress();
+    private Lineage lineage(long id, Peer peer, PeerReport report) {
+        boolean knownConflict = peer.lineage != Lineage.SHARED;
+        AppliedIndexes theirs = report.progress();
+        AppliedIndexes ours = file.progress();
         boolean firstMeeting = !peer.verified && !report.log().equals(LogEnd.NONE);
         boolean unknownHere = firstMeeting && ours.of(id) == 0 && !file.isStale();
         boolean unknownThere = firstMeeting && theirs.of(member.id()) == 0 && !report.stale();
-        if (firstMeeting && hasRunElsewhere(id, report)) return History.OLDER;
+        if (firstMeeting && hasRunElsewhere(id, report)) return Lineage.OLDER;
         if (theirs.missesRestore(member.id(), file.restore())
-                && theirs.of(member.id()) > (lasts || unknownHere ? 0 : admission.lastIndex())) return History.OLDER;
+                && theirs.of(member.id()) > (knownConflict || unknownHere ? 0 : admission.lastIndex()))
+            return Lineage.OLDER;
         boolean newer = ours.missesRestore(id, report.restore())
-                && ours.of(id) > (lasts || unknownThere ? 0 : report.log().index());
-        return newer ? History.NEWER : History.SHARED;
+                && ours.of(id)
+                        > (knownConflict || unknownThere ? 0 : report.log().index());
+        return newer ? Lineage.NEWER : Lineage.SHARED;
     }
 
-    /** Whether a founder of the restored cluster that has not run in it yet has a leader's entries on other data. */
+    /**
+     * Whether a peer was left out of this member's restore. The restored cluster lists it as a founder that has not run
+     * yet, but its log holds a leader's entries, and does not stem from the same snapshot.
+     */
     private boolean hasRunElsewhere(long id, PeerReport report) {
         Member listed = member.membership().member(id);
         boolean awaited = listed != null
@@ -254,7 +264,7 @@ final class PeerCheck {
 
     /** Returns whether the peer's messages may be taken. */
     private boolean compareProgress(long id, Peer peer) {
-        Progress theirs = peer.report.progress();
+        AppliedIndexes theirs = peer.report.progress();
         long reached = theirs.of(member.id());
         if (reached <= admission.lastIndex()) {
             // A caller that is not listed may be of the cluster before a restore, and know the same ids.
@@ -285,7 +295,10 @@ final class PeerCheck {
         return 0;
     }
 
-    /** A founder that has rejoined and is wiped again gets its first id from its flags, and would stop as removed. */
+    /**
+     * Whether a listed member is this one under a later id. A founder that has rejoined and is wiped again derives its
+     * first id from its flags, and would stop as removed instead of rejoining.
+     */
     private boolean hasSucceededIt(Member listed) {
         MemberSetup setup = member.setup();
         List<String> own = setup.cluster().advertisePeerUrls();

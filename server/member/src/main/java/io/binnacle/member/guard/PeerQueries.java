@@ -4,7 +4,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.json.Json;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.cluster.Duty;
-import io.binnacle.member.cluster.HttpMembers;
+import io.binnacle.member.cluster.OtherMembers;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.peer.PeerAnswer;
@@ -52,7 +52,7 @@ final class PeerQueries {
 
     /** Lists the members of a cluster, as one of them sees it. */
     void members(long clusterId, List<String> urls, Consumer<@Nullable List<Member>> then) {
-        ask(urls, "/members", answer -> isFrom(clusterId, answer) ? HttpMembers.members(answer.body()) : null, then);
+        ask(urls, "/members", answer -> isFrom(clusterId, answer) ? OtherMembers.members(answer.body()) : null, then);
     }
 
     /** Has a peer confirm its leader with a quorum. etcd answers this path only after a linearizable read, too. */

@@ -12,14 +12,15 @@ import java.io.IOException;
  * @param starting whether it has not served since it started
  * @param restore see {@link GuardFile#restore}
  */
-record PeerReport(Progress progress, boolean stale, boolean starting, long restore, long restoredRevision, LogEnd log) {
+record PeerReport(
+        AppliedIndexes progress, boolean stale, boolean starting, long restore, long restoredRevision, LogEnd log) {
 
     /** Stands for etcd, which has no such route. */
-    static final PeerReport NONE = new PeerReport(Progress.NONE, false, false, 0, 0, LogEnd.NONE);
+    static final PeerReport NONE = new PeerReport(AppliedIndexes.NONE, false, false, 0, 0, LogEnd.NONE);
 
     static PeerReport of(Json json) throws IOException {
         return new PeerReport(
-                Progress.of(json),
+                AppliedIndexes.of(json),
                 json.get("copy").isTrue(),
                 json.get("starting").isTrue(),
                 json.wholeOrZero("restore"),

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  *       follows, and votes once it has caught up.
  *   <li>If too many voters are stale for such a quorum, it takes part, but helps only the newest log to lead.
  *   <li>It does the same if the whole cluster was down, and a majority has long waited for the rest. All disks may have
- *       gone back then, which the member with the newest cannot know.
+ *       been rolled back, and the member with the newest log cannot tell that it is stale too.
  * </ol>
  *
  * <p>Confined to the core thread.
@@ -66,7 +66,7 @@ final class Quarantine {
      *
      * @param released whether the operator has given up the voters that do not answer
      */
-    void look(boolean released) {
+    void tick(boolean released) {
         if (!file.isStale()) return;
         if (!follows) askForQuorum();
         Membership.State cluster = member.membership();

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says what the guard waits for, and takes the operator's word to wait no longer. Confined to the core thread. */
+/** Logs what the guard waits for, and looks for the file with which an operator ends the wait. Core thread only. */
 final class WaitNotice {
 
     private static final Logger LOG = LoggerFactory.getLogger(WaitNotice.class);
@@ -18,7 +18,7 @@ final class WaitNotice {
     private final LocalMember member;
     private final Disk disk;
     private final Path signal;
-    /** A wait that ends before this time is not worth a word. */
+    /** When the wait is logged next. One that ends within two election timeouts is never logged. */
     private long remindNanos;
 
     private boolean released;

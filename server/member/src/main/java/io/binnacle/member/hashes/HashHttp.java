@@ -61,7 +61,6 @@ public final class HashHttp {
         this.offload = offload;
     }
 
-    /** Adds the route. */
     public void addTo(HttpRoutes.Builder routes) {
         routes.exact(PATH, PeerHttp.allow("GET", this::hash));
     }

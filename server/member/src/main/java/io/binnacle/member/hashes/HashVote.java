@@ -34,7 +34,6 @@ public record HashVote(List<Member> members, List<PeerHash> peers) {
         }
     }
 
-    /** Judges this member. */
     public HashVerdict judge(Own own) {
         Map<Long, List<PeerHash>> sides = new TreeMap<>();
         for (PeerHash peer : peers) {
@@ -52,6 +51,9 @@ public record HashVote(List<Member> members, List<PeerHash> peers) {
             kind = Kind.CONFIRMED;
         } else if (isMajority(votes(allies, HashVote::isFirstHand) + ownVote)) {
             kind = Kind.IN_MAJORITY;
+        } else if (dissenters.isEmpty() && isVoter(own.id()) && votes(allies, any -> true) + 1 == voters()) {
+            // All voters agree, so copies count: among one or two voters, no other majority could ever confirm them.
+            kind = Kind.IN_MAJORITY;
         } else if (sides.values().stream().anyMatch(this::outvotes)) {
             kind = Kind.OUTVOTED;
         } else {
@@ -62,7 +64,10 @@ public record HashVote(List<Member> members, List<PeerHash> peers) {
                 kind, own.keys().revision(), dissenters, opposed ? minority(own, sides.values()) : dissenters);
     }
 
-    /** Whom a leader blames that has hashed its keys before the poll, and again once it had caught up after it. */
+    /**
+     * The members that etcd's periodic check blames. The leader has hashed its keys twice: before it asked its peers,
+     * and after their answers and a linearizable read.
+     */
     List<Long> blamed(long self, KeysHash first, KeysHash second) {
         if (first.contradicts(second)) return List.of(self);
         return judge(new Own(self, first, false, second.current(), second.compacted()))
@@ -84,7 +89,7 @@ public record HashVote(List<Member> members, List<PeerHash> peers) {
         return answers.map(answer -> answer.peer().id()).toList();
     }
 
-    /** Whether there are such voters, and each has this member's keys. */
+    /** Whether the predicate selects any other voters, and all of them have this member's keys. */
     public boolean allAgree(Own own, Predicate<Member> which) {
         long wanted = members.stream()
                 .filter(each -> !each.learner() && each.id() != own.id() && which.test(each))
@@ -92,7 +97,7 @@ public record HashVote(List<Member> members, List<PeerHash> peers) {
         return wanted > 0 && votes(peers, peer -> peer.matches(own.keys())) >= wanted;
     }
 
-    /** Peers on one side agree with each other. Null if the peer's answer cannot be compared. */
+    /** Groups peers that agree: by hash, or as {@link #AHEAD} or {@link #BEHIND}. Null if nothing can be compared. */
     private static @Nullable Long side(Own own, PeerHash peer) {
         KeysHash theirs = peer.keys();
         if (theirs == null) return null;
@@ -104,8 +109,8 @@ public record HashVote(List<Member> members, List<PeerHash> peers) {
     }
 
     /**
-     * One word against another decides nothing, even if only one of the two has a vote. And if only etcd members
-     * differ, the programs may be the cause.
+     * Whether these peers prove this member wrong. It takes two voters, even against a learner. One must run Binnacle,
+     * since a difference from etcd members alone may lie in the programs and not in the data.
      */
     private boolean outvotes(List<PeerHash> side) {
         long votes = votes(side, HashVote::isFirstHand);
@@ -132,6 +137,10 @@ public record HashVote(List<Member> members, List<PeerHash> peers) {
     }
 
     private boolean isMajority(long votes) {
-        return votes > members.stream().filter(each -> !each.learner()).count() / 2;
+        return votes > voters() / 2;
+    }
+
+    private long voters() {
+        return members.stream().filter(each -> !each.learner()).count();
     }
 }

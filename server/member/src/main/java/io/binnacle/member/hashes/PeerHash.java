@@ -22,7 +22,9 @@ public record PeerHash(Member peer, Reply<KeysHash> reply, Source source) {
         ETCD,
         /** A member that has caught up with the cluster first, and read its keys. */
         BINNACLE,
-        /** Such a member on a leader's copy. Its hash only repeats that leader's. */
+        /**
+         * A Binnacle member whose database came in a leader's snapshot, so that it shares any damage of that leader.
+         */
         SECOND_HAND
     }
 }

@@ -76,7 +76,6 @@ public final class Health {
         state = next;
     }
 
-    /** The present state. */
     public MemberState state() {
         return state;
     }
@@ -152,7 +151,7 @@ public final class Health {
         update();
     }
 
-    /** Sets whether a verdict stands against the member's keys. */
+    /** Sets whether the member refuses clients because its keys were found to be wrong. */
     public synchronized void fence(boolean now) {
         fenced = now;
         update();

@@ -47,7 +47,6 @@ public sealed interface MemberState {
         return this instanceof Serving || this instanceof Starting || this instanceof OnCopy;
     }
 
-    /** Whether the member takes clients' calls. */
     default boolean mayServe() {
         return this instanceof Serving || (this instanceof Stalled stalled && !stalled.sheds());
     }

@@ -5,7 +5,6 @@ public final class Reopening extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** Takes the reason. */
     public Reopening(String why) {
         super(why);
     }

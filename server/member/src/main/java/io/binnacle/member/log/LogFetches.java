@@ -10,7 +10,7 @@ import org.jctools.queues.varhandle.MpscVarHandleArrayQueue;
 /** Reads entries back from disk through the log writer, and gives them to the core. Part of the consensus agent. */
 public final class LogFetches {
 
-    /** No entries stand for a read that could not be queued, or with {@code gone} for one that came too late. */
+    /** The result of a read. It is empty if the read could not be queued, or if the entries were {@code gone}. */
     private record Fetched(long low, EntrySlice entries, boolean gone) {}
 
     private final RaftNode raft;
@@ -19,7 +19,6 @@ public final class LogFetches {
     private final KeptLog kept;
     private final Queue<Fetched> fetched = new MpscVarHandleArrayQueue<>(2 * LogWriter.READS_MAX);
 
-    /** Reads for this core and its log in memory. */
     public LogFetches(RaftNode raft, MemoryStorage log, LogWriter writer, KeptLog kept) {
         this.raft = raft;
         this.log = log;

@@ -51,7 +51,6 @@ public final class LogHandoff {
         this.restUntilNanos = clock.nanoTime();
     }
 
-    /** The writer, for its queues. */
     public LogWriter writer() {
         return writer;
     }

@@ -104,7 +104,6 @@ public final class LogWriter {
         return !batches.isEmpty() || !snapshots.isEmpty() || !reads.isEmpty();
     }
 
-    /** Whether {@link #write} has something to do. */
     boolean hasBatches() {
         return turn.isEmpty() && !batches.isEmpty();
     }

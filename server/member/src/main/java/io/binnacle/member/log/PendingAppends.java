@@ -19,7 +19,6 @@ public final class PendingAppends {
     private int batches;
     private long bytes;
 
-    /** Begins with none. */
     public PendingAppends(LogWriter writer, MemberLimits limits) {
         this.writer = writer;
         this.limits = limits;

@@ -26,7 +26,6 @@ public record LocalPeer(long id, long clusterId, List<String> peerUrls, SemVer v
     static final String CLUSTER_MISMATCH = "cluster ID mismatch";
     static final String INCOMPATIBLE = "incompatible version";
 
-    /** Copies the list. */
     public LocalPeer {
         peerUrls = List.copyOf(peerUrls);
     }
@@ -39,7 +38,6 @@ public record LocalPeer(long id, long clusterId, List<String> peerUrls, SemVer v
         return Member.hex(clusterId);
     }
 
-    /** The headers for posting a message. */
     Metadata postHeaders(String contentType) {
         return Metadata.builder()
                 .add("User-Agent", "Go-http-client/1.1")
@@ -52,7 +50,6 @@ public record LocalPeer(long id, long clusterId, List<String> peerUrls, SemVer v
                 .build();
     }
 
-    /** The headers for requesting a stream from a peer. */
     Metadata streamHeaders(long to) {
         return Metadata.builder()
                 .add("User-Agent", "Go-http-client/1.1")

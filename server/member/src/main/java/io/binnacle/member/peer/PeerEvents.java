@@ -15,7 +15,6 @@ public interface PeerEvents {
     /** A message of this many bytes was received. Link heartbeats have sender 0. */
     default void received(long from, long bytes) {}
 
-    /** A message could not be sent. */
     default void sendFailed(long to) {}
 
     /**

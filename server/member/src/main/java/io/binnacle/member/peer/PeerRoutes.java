@@ -33,7 +33,6 @@ public final class PeerRoutes {
         this.snapshots = new SnapshotRoute(this, around, folder);
     }
 
-    /** Adds the routes to a routing table. */
     public HttpRoutes.Builder addTo(HttpRoutes.Builder routes) {
         return routes.exact("/raft", this::message)
                 .exact("/raft/snapshot", snapshots)

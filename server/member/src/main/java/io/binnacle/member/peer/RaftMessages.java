@@ -61,7 +61,6 @@ final class RaftMessages {
                 List.of());
     }
 
-    /** Reads an entry. */
     static io.binnacle.raft.Entry decodeEntry(Bytes bytes) throws BadFrame {
         try {
             return entry(Entry.decode(bytes));

@@ -13,6 +13,5 @@ sealed interface StreamEncoder permits AppendEncoder, MessageEncoder {
      */
     long encode(Message message, ProtoWriter to);
 
-    /** Appends a link heartbeat frame. */
     void heartbeat(ProtoWriter to);
 }

@@ -34,7 +34,6 @@ enum StreamKind {
         return null;
     }
 
-    /** A new encoder for a new connection to another member. */
     StreamEncoder encoder() {
         return switch (this) {
             case APPEND -> new AppendEncoder();
@@ -42,7 +41,6 @@ enum StreamKind {
         };
     }
 
-    /** A new decoder for a new connection. */
     StreamDecoder decoder(long local, long remote, MessageSink sink) {
         return switch (this) {
             case APPEND -> new AppendDecoder(local, remote, sink);

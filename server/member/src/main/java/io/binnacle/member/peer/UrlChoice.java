@@ -24,7 +24,6 @@ final class UrlChoice {
         targets = targetsOf(urls);
     }
 
-    /** The URL to use now. */
     HttpTarget pick() {
         return targets.get(chosen);
     }

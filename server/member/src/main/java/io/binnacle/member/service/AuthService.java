@@ -1,8 +1,6 @@
 package io.binnacle.member.service;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import io.binnacle.api.etcdserverpb.AuthDisableRequest;
 import io.binnacle.api.etcdserverpb.AuthEnableRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
@@ -21,18 +19,16 @@ import io.binnacle.api.etcdserverpb.AuthUserListRequest;
 import io.binnacle.api.etcdserverpb.AuthUserRevokeRoleRequest;
 import io.binnacle.api.etcdserverpb.AuthenticateRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
-import io.binnacle.api.wire.StrictWalk;
 import io.binnacle.base.Bytes;
 import io.binnacle.member.apply.AuthStore;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.auth.Passwords;
 import io.binnacle.rpc.Call;
-import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.RpcMethod;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * etcd's Auth service, except for logins ({@link Logins}). Every request goes through the Raft log and is checked when
@@ -46,42 +42,36 @@ public final class AuthService {
     private final Passwords passwords;
     private final Logins logins;
 
-    /** Creates the service for a member. */
     public AuthService(Services services, Passwords passwords, Logins logins) {
         this.services = services;
         this.passwords = passwords;
         this.logins = logins;
     }
 
-    /** The service's methods. */
     public List<RpcMethod> methods() {
         return List.of(
                 logged("AuthEnable", AuthEnableRequest.getDefaultInstance(), Kind.AUTH_ENABLE),
                 logged("AuthDisable", AuthDisableRequest.getDefaultInstance(), Kind.AUTH_DISABLE),
-                unary(
+                services.method(
+                        NAME,
                         "AuthStatus",
                         AuthStatusRequest.getDefaultInstance(),
-                        AuthStatusRequest.parser(),
                         (call, unused) ->
                                 // open to anyone, so drop any extra fields
                                 propose(call, Kind.AUTH_STATUS, AuthStatusRequest.getDefaultInstance())),
-                unary(
-                        "Authenticate",
-                        AuthenticateRequest.getDefaultInstance(),
-                        AuthenticateRequest.parser(),
-                        logins::begin),
-                unary("UserAdd", AuthUserAddRequest.getDefaultInstance(), AuthUserAddRequest.parser(), this::addUser),
+                services.method(NAME, "Authenticate", AuthenticateRequest.getDefaultInstance(), logins::begin),
+                services.method(NAME, "UserAdd", AuthUserAddRequest.getDefaultInstance(), this::addUser),
                 logged("UserGet", AuthUserGetRequest.getDefaultInstance(), Kind.AUTH_USER_GET),
                 logged("UserList", AuthUserListRequest.getDefaultInstance(), Kind.AUTH_USER_LIST),
                 logged("UserDelete", AuthUserDeleteRequest.getDefaultInstance(), Kind.AUTH_USER_DELETE),
-                unary(
+                services.method(
+                        NAME,
                         "UserChangePassword",
                         AuthUserChangePasswordRequest.getDefaultInstance(),
-                        AuthUserChangePasswordRequest.parser(),
                         this::changePassword),
                 logged("UserGrantRole", AuthUserGrantRoleRequest.getDefaultInstance(), Kind.AUTH_USER_GRANT_ROLE),
                 logged("UserRevokeRole", AuthUserRevokeRoleRequest.getDefaultInstance(), Kind.AUTH_USER_REVOKE_ROLE),
-                unary("RoleAdd", AuthRoleAddRequest.getDefaultInstance(), AuthRoleAddRequest.parser(), this::addRole),
+                services.method(NAME, "RoleAdd", AuthRoleAddRequest.getDefaultInstance(), this::addRole),
                 logged("RoleGet", AuthRoleGetRequest.getDefaultInstance(), Kind.AUTH_ROLE_GET),
                 logged("RoleList", AuthRoleListRequest.getDefaultInstance(), Kind.AUTH_ROLE_LIST),
                 logged("RoleDelete", AuthRoleDeleteRequest.getDefaultInstance(), Kind.AUTH_ROLE_DELETE),
@@ -95,30 +85,9 @@ public final class AuthService {
                         Kind.AUTH_ROLE_REVOKE_PERMISSION));
     }
 
-    @FunctionalInterface
-    private interface Handler<T> {
-        void handle(UnaryCall call, T request);
-    }
-
     /** A method whose request is proposed unchanged. */
     private RpcMethod logged(String method, Message prototype, Kind kind) {
-        return unary(method, prototype, prototype.getParserForType(), (call, request) -> propose(call, kind, request));
-    }
-
-    private <T extends Message> RpcMethod unary(
-            String method, Message prototype, Parser<T> parser, Handler<T> handler) {
-        StrictWalk walk = StrictWalk.of(prototype.getClass());
-        return new RpcMethod(
-                NAME,
-                method,
-                CallKind.UNARY,
-                call -> services.unary(call, walk, (same, message) -> {
-                    try {
-                        handler.handle(same, parser.parseFrom(message.asByteBuffer()));
-                    } catch (InvalidProtocolBufferException malformed) {
-                        same.finish(RefusalStatus.unreadable(malformed.getMessage()));
-                    }
-                }));
+        return services.method(NAME, method, prototype, (call, request) -> propose(call, kind, request));
     }
 
     private void propose(Call call, Kind kind, Message request) {
@@ -141,15 +110,10 @@ public final class AuthService {
             return;
         }
         AuthUserAddRequest.Builder complete = request.toBuilder().clearPassword();
-        Kind kind = Kind.AUTH_USER_ADD;
         if (request.getOptions().getNoPassword()) {
-            propose(call, kind, complete.build());
+            propose(call, Kind.AUTH_USER_ADD, complete.build());
         } else {
-            hash(
-                    call,
-                    kind,
-                    request.getPassword(),
-                    hash -> propose(call, kind, complete.setHashedPassword(hash).build()));
+            proposeHashed(call, Kind.AUTH_USER_ADD, request.getPassword(), complete::setHashedPassword);
         }
     }
 
@@ -160,15 +124,11 @@ public final class AuthService {
         if (request.getPassword().isEmpty()) {
             propose(call, kind, complete.build());
         } else {
-            hash(
-                    call,
-                    kind,
-                    request.getPassword(),
-                    hash -> propose(call, kind, complete.setHashedPassword(hash).build()));
+            proposeHashed(call, kind, request.getPassword(), complete::setHashedPassword);
         }
     }
 
-    private void hash(UnaryCall call, Kind kind, String password, Consumer<String> then) {
+    private void proposeHashed(UnaryCall call, Kind kind, String password, Function<String, Message.Builder> withHash) {
         if (password.getBytes(StandardCharsets.UTF_8).length > Passwords.PASSWORD_BYTES_MAX) {
             call.finish(RefusalStatus.PASSWORD_TOO_LONG);
             return;
@@ -185,7 +145,8 @@ public final class AuthService {
                                 Logins.asker(call),
                                 password,
                                 hash -> call.loop().execute(() -> {
-                                    if (!call.ended()) then.accept(hash);
+                                    if (!call.ended())
+                                        propose(call, kind, withHash.apply(hash).build());
                                 })));
     }
 }

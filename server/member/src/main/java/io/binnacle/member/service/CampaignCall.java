@@ -1,7 +1,6 @@
 package io.binnacle.member.service;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
@@ -25,36 +24,33 @@ import org.jspecify.annotations.Nullable;
  */
 final class CampaignCall implements CallReceiver {
 
+    private static final StrictWalk WALK = StrictWalk.of(CampaignRequest.class);
+
     private final Services services;
     private final InnerCalls calls;
     private final Call call;
-    private final StrictWalk walk;
     private @Nullable Candidacy candidacy;
     /** The caller's key while it is waiting; null before and after. */
     private @Nullable LeaderKey waiting;
 
-    CampaignCall(Services services, InnerCalls calls, Call call, StrictWalk walk) {
+    CampaignCall(Services services, InnerCalls calls, Call call) {
         this.services = services;
         this.calls = calls;
         this.call = call;
-        this.walk = walk;
     }
 
     @Override
     public void message(Bytes message) {
-        services.unary(call, walk, (same, request) -> begin(request)).message(message);
+        Services.Unary begin =
+                Services.parsing(CampaignRequest.getDefaultInstance(), (same, request) -> begin(request));
+        services.unary(call, WALK, begin).message(message);
     }
 
-    private void begin(Bytes message) {
-        try {
-            CampaignRequest request = CampaignRequest.parseFrom(message.asByteBuffer());
-            Candidacy entered =
-                    new Candidacy(calls, call, request.getName(), text -> call.finish(RefusalStatus.unknown(text)));
-            candidacy = entered;
-            entered.withLease(request.getLease(), lease -> enter(entered, request, lease));
-        } catch (InvalidProtocolBufferException malformed) {
-            call.finish(RefusalStatus.unreadable(malformed.getMessage()));
-        }
+    private void begin(CampaignRequest request) {
+        Candidacy entered =
+                new Candidacy(calls, call, request.getName(), text -> call.finish(RefusalStatus.unknown(text)));
+        candidacy = entered;
+        entered.withLease(request.getLease(), lease -> enter(entered, request, lease));
     }
 
     private void enter(Candidacy queue, CampaignRequest request, long lease) {

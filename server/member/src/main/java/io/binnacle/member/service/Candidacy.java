@@ -72,7 +72,6 @@ final class Candidacy {
                 orFail(granted -> then.accept(granted.getID())));
     }
 
-    /** Executes a transaction. */
     void txn(TxnRequest request, Consumer<TxnResponse> then) {
         calls.unary(call, "etcdserverpb.KV/Txn", request, TxnResponse.parser(), orFail(then));
     }

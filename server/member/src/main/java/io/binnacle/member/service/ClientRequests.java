@@ -36,7 +36,6 @@ public final class ClientRequests {
         known.increment();
     }
 
-    /** Visits all reported versions. */
     public void forEach(Visitor visitor) {
         unary.forEach((version, count) -> visitor.visit(version.toUtf8(), false, count.sum()));
         streams.forEach((version, count) -> visitor.visit(version.toUtf8(), true, count.sum()));

@@ -1,8 +1,6 @@
 package io.binnacle.member.service;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.api.etcdserverpb.MemberAddResponse;
 import io.binnacle.api.etcdserverpb.MemberListRequest;
@@ -14,7 +12,6 @@ import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
 import io.binnacle.api.etcdserverpb.MemberUpdateRequest;
 import io.binnacle.api.etcdserverpb.MemberUpdateResponse;
 import io.binnacle.api.kv.ResponseHeader;
-import io.binnacle.api.wire.StrictWalk;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.text.RawText;
 import io.binnacle.member.apply.Member;
@@ -23,7 +20,6 @@ import io.binnacle.member.cluster.Reconfiguration;
 import io.binnacle.member.cluster.Reconfiguration.Caller;
 import io.binnacle.member.cluster.Reconfiguration.Result;
 import io.binnacle.rpc.Call;
-import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.RpcMethod;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -39,52 +35,18 @@ public final class ClusterService {
     private final Services services;
     private final Reconfiguration changes;
 
-    /** Creates the service for a member. */
     public ClusterService(Services services, Reconfiguration changes) {
         this.services = services;
         this.changes = changes;
     }
 
-    /** The service's methods. */
     public List<RpcMethod> methods() {
         return List.of(
-                unary("MemberAdd", MemberAddRequest.parser(), MemberAddRequest.getDefaultInstance(), this::add),
-                unary(
-                        "MemberRemove",
-                        MemberRemoveRequest.parser(),
-                        MemberRemoveRequest.getDefaultInstance(),
-                        this::remove),
-                unary(
-                        "MemberUpdate",
-                        MemberUpdateRequest.parser(),
-                        MemberUpdateRequest.getDefaultInstance(),
-                        this::update),
-                unary(
-                        "MemberPromote",
-                        MemberPromoteRequest.parser(),
-                        MemberPromoteRequest.getDefaultInstance(),
-                        this::promote),
-                unary("MemberList", MemberListRequest.parser(), MemberListRequest.getDefaultInstance(), this::list));
-    }
-
-    @FunctionalInterface
-    private interface Handler<T> {
-        void handle(UnaryCall call, T request);
-    }
-
-    private <T extends Message> RpcMethod unary(String method, Parser<T> parser, T prototype, Handler<T> handler) {
-        StrictWalk walk = StrictWalk.of(prototype.getClass());
-        return new RpcMethod(
-                NAME,
-                method,
-                CallKind.UNARY,
-                call -> services.unary(call, walk, (same, message) -> {
-                    try {
-                        handler.handle(same, parser.parseFrom(message.asByteBuffer()));
-                    } catch (InvalidProtocolBufferException malformed) {
-                        same.finish(RefusalStatus.unreadable(malformed.getMessage()));
-                    }
-                }));
+                services.method(NAME, "MemberAdd", MemberAddRequest.getDefaultInstance(), this::add),
+                services.method(NAME, "MemberRemove", MemberRemoveRequest.getDefaultInstance(), this::remove),
+                services.method(NAME, "MemberUpdate", MemberUpdateRequest.getDefaultInstance(), this::update),
+                services.method(NAME, "MemberPromote", MemberPromoteRequest.getDefaultInstance(), this::promote),
+                services.method(NAME, "MemberList", MemberListRequest.getDefaultInstance(), this::list));
     }
 
     private void add(UnaryCall call, MemberAddRequest request) {
@@ -97,24 +59,13 @@ public final class ClusterService {
         changes.add(
                 newcomer,
                 deadline(call),
-                answering(
-                        call,
-                        members -> MemberAddResponse.newBuilder()
-                                .setMember(message(newcomer))
-                                .addAllMembers(messages(members))
-                                .build()));
+                answering(call, MemberAddResponse.newBuilder().setMember(message(newcomer))::addAllMembers));
     }
 
     private void remove(UnaryCall call, MemberRemoveRequest request) {
         if (!services.administers(call)) return;
         changes.remove(
-                request.getID(),
-                deadline(call),
-                answering(
-                        call,
-                        members -> MemberRemoveResponse.newBuilder()
-                                .addAllMembers(messages(members))
-                                .build()));
+                request.getID(), deadline(call), answering(call, MemberRemoveResponse.newBuilder()::addAllMembers));
     }
 
     private void update(UnaryCall call, MemberUpdateRequest request) {
@@ -123,11 +74,7 @@ public final class ClusterService {
                 request.getID(),
                 request.getPeerURLsList(),
                 deadline(call),
-                answering(
-                        call,
-                        members -> MemberUpdateResponse.newBuilder()
-                                .addAllMembers(messages(members))
-                                .build()));
+                answering(call, MemberUpdateResponse.newBuilder()::addAllMembers));
     }
 
     private void promote(UnaryCall call, MemberPromoteRequest request) {
@@ -137,11 +84,7 @@ public final class ClusterService {
                 request.getID(),
                 Services.token(call),
                 deadline(call),
-                answering(
-                        call,
-                        members -> MemberPromoteResponse.newBuilder()
-                                .addAllMembers(messages(members))
-                                .build()));
+                answering(call, MemberPromoteResponse.newBuilder()::addAllMembers));
     }
 
     private void list(Call call, MemberListRequest request) {
@@ -170,13 +113,15 @@ public final class ClusterService {
         return now + Math.min(PATIENCE_NANOS, left);
     }
 
-    private Caller answering(UnaryCall call, Function<List<Member>, Message> response) {
+    private Caller answering(
+            UnaryCall call, Function<List<io.binnacle.api.etcdserverpb.Member>, Message.Builder> response) {
         return new Caller() {
             @Override
             public void accept(Result result) {
                 call.loop().execute(() -> {
                     switch (result) {
-                        case Result.Changed(List<Member> members) -> reply(call, response.apply(members));
+                        case Result.Changed(List<Member> members) ->
+                            reply(call, response.apply(messages(members)).build());
                         case Result.Refused(Refusal why) -> Services.refuse(call, why);
                     }
                 });

@@ -1,12 +1,10 @@
 package io.binnacle.member.service;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
-import io.binnacle.api.v3electionpb.CampaignRequest;
 import io.binnacle.api.v3electionpb.LeaderKey;
 import io.binnacle.api.v3electionpb.LeaderRequest;
 import io.binnacle.api.v3electionpb.LeaderResponse;
@@ -25,10 +23,7 @@ import java.util.List;
 public final class ElectionService {
 
     private static final String NAME = "v3electionpb.Election";
-    private static final StrictWalk CAMPAIGN = StrictWalk.of(CampaignRequest.class);
-    private static final StrictWalk PROCLAIM = StrictWalk.of(ProclaimRequest.class);
     private static final StrictWalk LEADER = StrictWalk.of(LeaderRequest.class);
-    private static final StrictWalk RESIGN = StrictWalk.of(ResignRequest.class);
 
     private final Services services;
     private final InnerCalls calls;
@@ -39,49 +34,42 @@ public final class ElectionService {
         this.calls = new InnerCalls(inner);
     }
 
-    /** The service's methods. */
     public List<RpcMethod> methods() {
         return List.of(
-                new RpcMethod(
-                        NAME, "Campaign", CallKind.UNARY, call -> new CampaignCall(services, calls, call, CAMPAIGN)),
-                new RpcMethod(NAME, "Proclaim", CallKind.UNARY, call -> services.unary(call, PROCLAIM, this::proclaim)),
-                new RpcMethod(NAME, "Leader", CallKind.UNARY, call -> services.unary(call, LEADER, this::leader)),
+                new RpcMethod(NAME, "Campaign", CallKind.UNARY, call -> new CampaignCall(services, calls, call)),
+                services.method(NAME, "Proclaim", ProclaimRequest.getDefaultInstance(), this::proclaim),
+                services.method(NAME, "Leader", LeaderRequest.getDefaultInstance(), this::leader),
                 new RpcMethod(
                         NAME,
                         "Observe",
                         CallKind.SERVER_STREAM,
                         call -> new ObserveCall(services, calls, call, LEADER)),
-                new RpcMethod(NAME, "Resign", CallKind.UNARY, call -> services.unary(call, RESIGN, this::resign)));
+                services.method(NAME, "Resign", ResignRequest.getDefaultInstance(), this::resign));
     }
 
     private Candidacy candidacy(Call call, ByteString name) {
         return new Candidacy(calls, call, name, text -> call.finish(RefusalStatus.unknown(text)));
     }
 
-    private void proclaim(Call call, Bytes message) {
-        try {
-            ProclaimRequest request = ProclaimRequest.parseFrom(message.asByteBuffer());
-            if (!request.hasLeader()) {
-                call.finish(RefusalStatus.LEADER_FIELD_MISSING);
-                return;
-            }
-            LeaderKey leader = request.getLeader();
-            Candidacy own = candidacy(call, leader.getName());
-            own.withLease(
-                    leader.getLease(),
-                    lease -> own.txn(proclamation(leader, lease, request.getValue()), done -> {
-                        if (!done.getSucceeded()) {
-                            call.finish(RefusalStatus.ELECTION_NOT_LEADER);
-                        } else {
-                            call.reply(Bytes.of(ProclaimResponse.newBuilder()
-                                    .setHeader(done.getHeader())
-                                    .build()
-                                    .toByteArray()));
-                        }
-                    }));
-        } catch (InvalidProtocolBufferException malformed) {
-            call.finish(RefusalStatus.unreadable(malformed.getMessage()));
+    private void proclaim(Call call, ProclaimRequest request) {
+        if (!request.hasLeader()) {
+            call.finish(RefusalStatus.LEADER_FIELD_MISSING);
+            return;
         }
+        LeaderKey leader = request.getLeader();
+        Candidacy own = candidacy(call, leader.getName());
+        own.withLease(
+                leader.getLease(),
+                lease -> own.txn(proclamation(leader, lease, request.getValue()), done -> {
+                    if (!done.getSucceeded()) {
+                        call.finish(RefusalStatus.ELECTION_NOT_LEADER);
+                    } else {
+                        call.reply(Bytes.of(ProclaimResponse.newBuilder()
+                                .setHeader(done.getHeader())
+                                .build()
+                                .toByteArray()));
+                    }
+                }));
     }
 
     /** Builds a transaction that sets the candidate's key if its create revision is unchanged. */
@@ -97,46 +85,36 @@ public final class ElectionService {
                 .build();
     }
 
-    private void leader(Call call, Bytes message) {
-        try {
-            LeaderRequest request = LeaderRequest.parseFrom(message.asByteBuffer());
-            Candidacy queue = candidacy(call, request.getName());
-            queue.range(queue.first(), found -> {
-                if (found.getKvsCount() == 0) {
-                    call.finish(RefusalStatus.ELECTION_NO_LEADER);
-                    return;
-                }
-                LeaderResponse response = LeaderResponse.newBuilder()
-                        .setHeader(found.getHeader())
-                        .setKv(found.getKvs(0))
-                        .build();
-                call.reply(Bytes.of(response.toByteArray()));
-            });
-        } catch (InvalidProtocolBufferException malformed) {
-            call.finish(RefusalStatus.unreadable(malformed.getMessage()));
-        }
-    }
-
-    private void resign(Call call, Bytes message) {
-        try {
-            ResignRequest request = ResignRequest.parseFrom(message.asByteBuffer());
-            if (!request.hasLeader()) {
-                call.finish(RefusalStatus.LEADER_FIELD_MISSING);
+    private void leader(Call call, LeaderRequest request) {
+        Candidacy queue = candidacy(call, request.getName());
+        queue.range(queue.first(), found -> {
+            if (found.getKvsCount() == 0) {
+                call.finish(RefusalStatus.ELECTION_NO_LEADER);
                 return;
             }
-            LeaderKey leader = request.getLeader();
-            Candidacy own = candidacy(call, leader.getName());
-            own.withLease(
-                    leader.getLease(),
-                    lease -> own.txn(
-                            resignation(leader),
-                            done -> call.reply(Bytes.of(ResignResponse.newBuilder()
-                                    .setHeader(done.getHeader())
-                                    .build()
-                                    .toByteArray()))));
-        } catch (InvalidProtocolBufferException malformed) {
-            call.finish(RefusalStatus.unreadable(malformed.getMessage()));
+            LeaderResponse response = LeaderResponse.newBuilder()
+                    .setHeader(found.getHeader())
+                    .setKv(found.getKvs(0))
+                    .build();
+            call.reply(Bytes.of(response.toByteArray()));
+        });
+    }
+
+    private void resign(Call call, ResignRequest request) {
+        if (!request.hasLeader()) {
+            call.finish(RefusalStatus.LEADER_FIELD_MISSING);
+            return;
         }
+        LeaderKey leader = request.getLeader();
+        Candidacy own = candidacy(call, leader.getName());
+        own.withLease(
+                leader.getLease(),
+                lease -> own.txn(
+                        resignation(leader),
+                        done -> call.reply(Bytes.of(ResignResponse.newBuilder()
+                                .setHeader(done.getHeader())
+                                .build()
+                                .toByteArray()))));
     }
 
     /** Builds a transaction that deletes the candidate's key if its create revision is unchanged. */

@@ -26,7 +26,6 @@ import org.slf4j.LoggerFactory;
 public final class HealthService {
 
     private static final String NAME = "grpc.health.v1.Health";
-    private static final StrictWalk CHECK = StrictWalk.of(HealthCheckRequest.class);
     private static final StrictWalk LIST = StrictWalk.of(HealthListRequest.class);
 
     private static final Logger LOG = LoggerFactory.getLogger(HealthService.class);
@@ -37,7 +36,6 @@ public final class HealthService {
 
     private volatile boolean paused;
 
-    /** Creates the service for a member. */
     public HealthService(Services services) {
         this.services = services;
     }
@@ -58,25 +56,18 @@ public final class HealthService {
         return paused ? ServingStatus.NOT_SERVING : ServingStatus.SERVING;
     }
 
-    /** The service's methods. */
     public List<RpcMethod> methods() {
         return List.of(
-                new RpcMethod(NAME, "Check", CallKind.UNARY, call -> services.unary(call, CHECK, this::check)),
+                services.method(NAME, "Check", HealthCheckRequest.getDefaultInstance(), this::check),
                 new RpcMethod(NAME, "List", CallKind.UNARY, call -> services.unary(call, LIST, this::list)),
                 new RpcMethod(NAME, "Watch", CallKind.SERVER_STREAM, call -> new WatchCall(this, call)));
     }
 
-    private void check(Call call, Bytes message) {
-        try {
-            if (HealthCheckRequest.parseFrom(message.asByteBuffer())
-                    .getService()
-                    .isEmpty()) {
-                call.reply(status(now()));
-            } else {
-                call.finish(RefusalStatus.UNKNOWN_SERVICE);
-            }
-        } catch (InvalidProtocolBufferException malformed) {
-            call.finish(RefusalStatus.unreadable(malformed.getMessage()));
+    private void check(Call call, HealthCheckRequest request) {
+        if (request.getService().isEmpty()) {
+            call.reply(status(now()));
+        } else {
+            call.finish(RefusalStatus.UNKNOWN_SERVICE);
         }
     }
 

@@ -12,7 +12,6 @@ final class InnerCall implements ForwardingCall {
 
     /** Receives the call's responses. */
     interface Listener {
-        /** Called for each response message. */
         void message(Bytes message);
 
         /** Called after all messages, unless the call was cancelled. */

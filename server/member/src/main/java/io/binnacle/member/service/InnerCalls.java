@@ -30,7 +30,6 @@ final class InnerCalls {
 
     /** Receives the response or error of a unary call. */
     interface Answered<T> {
-        /** Called with the response. */
         void answered(T response);
 
         /** Called with the target service's error status. */

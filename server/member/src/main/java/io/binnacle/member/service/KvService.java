@@ -68,7 +68,6 @@ public final class KvService {
         this.longReads = new LongReads(offload, loopKeysMax);
     }
 
-    /** The service's methods. */
     public List<RpcMethod> methods() {
         return List.of(
                 new RpcMethod(

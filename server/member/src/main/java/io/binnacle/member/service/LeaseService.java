@@ -1,7 +1,6 @@
 package io.binnacle.member.service;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseLeasesRequest;
 import io.binnacle.api.etcdserverpb.LeaseLeasesResponse;
@@ -32,9 +31,6 @@ import java.util.List;
 public final class LeaseService {
 
     private static final String NAME = "etcdserverpb.Lease";
-    private static final StrictWalk GRANT = StrictWalk.of(LeaseGrantRequest.class);
-    private static final StrictWalk REVOKE = StrictWalk.of(LeaseRevokeRequest.class);
-    private static final StrictWalk TIME_TO_LIVE = StrictWalk.of(LeaseTimeToLiveRequest.class);
     private static final StrictWalk LEASES = StrictWalk.of(LeaseLeasesRequest.class);
 
     private final Services services;
@@ -46,56 +42,33 @@ public final class LeaseService {
         this.leases = leases;
     }
 
-    /** The service's methods. */
     public List<RpcMethod> methods() {
         return List.of(
-                new RpcMethod(NAME, "LeaseGrant", CallKind.UNARY, call -> services.unary(call, GRANT, this::grant)),
-                new RpcMethod(NAME, "LeaseRevoke", CallKind.UNARY, call -> services.unary(call, REVOKE, this::revoke)),
+                services.method(NAME, "LeaseGrant", LeaseGrantRequest.getDefaultInstance(), this::grant),
+                services.method(NAME, "LeaseRevoke", LeaseRevokeRequest.getDefaultInstance(), this::revoke),
                 new RpcMethod(NAME, "LeaseKeepAlive", CallKind.BIDI, call -> new KeepAliveCall(services, leases, call)),
-                new RpcMethod(
-                        NAME,
-                        "LeaseTimeToLive",
-                        CallKind.UNARY,
-                        call -> services.unary(call, TIME_TO_LIVE, this::timeToLive)),
+                services.method(NAME, "LeaseTimeToLive", LeaseTimeToLiveRequest.getDefaultInstance(), this::timeToLive),
                 new RpcMethod(NAME, "LeaseLeases", CallKind.UNARY, call -> services.unary(call, LEASES, this::leases)));
     }
 
-    private void grant(Call call, Bytes message) {
+    private void grant(Call call, LeaseGrantRequest request) {
         if (!services.hasRoom(call, Quota.LEASE_BYTES)) return;
         Identity who = services.requireUser(call) ? services.identify(call) : null;
         if (who == null) return;
-        try {
-            LeaseGrantRequest request = LeaseGrantRequest.parseFrom(message.asByteBuffer());
-            LeaseGrantRequest.Builder complete = request.toBuilder();
-            while (complete.getID() == 0) {
-                complete.setID(services.member().proposals().nextId() & Long.MAX_VALUE);
-            }
-            services.propose(call, Kind.LEASE_GRANT, Bytes.of(complete.build().toByteArray()), who);
-        } catch (InvalidProtocolBufferException malformed) {
-            call.finish(RefusalStatus.unreadable(malformed.getMessage()));
+        LeaseGrantRequest.Builder complete = request.toBuilder();
+        while (complete.getID() == 0) {
+            complete.setID(services.member().proposals().nextId() & Long.MAX_VALUE);
         }
+        services.propose(call, Kind.LEASE_GRANT, Bytes.of(complete.build().toByteArray()), who);
     }
 
-    private void revoke(Call call, Bytes message) {
+    private void revoke(Call call, LeaseRevokeRequest request) {
         Identity who = services.requireUser(call) ? services.identify(call) : null;
         if (who == null) return;
-        try {
-            Bytes request = Bytes.of(
-                    LeaseRevokeRequest.parseFrom(message.asByteBuffer()).toByteArray());
-            services.propose(call, Kind.LEASE_REVOKE, request, who);
-        } catch (InvalidProtocolBufferException malformed) {
-            call.finish(RefusalStatus.unreadable(malformed.getMessage()));
-        }
+        services.propose(call, Kind.LEASE_REVOKE, Bytes.of(request.toByteArray()), who);
     }
 
-    private void timeToLive(Call call, Bytes message) {
-        LeaseTimeToLiveRequest request;
-        try {
-            request = LeaseTimeToLiveRequest.parseFrom(message.asByteBuffer());
-        } catch (InvalidProtocolBufferException malformed) {
-            call.finish(RefusalStatus.unreadable(malformed.getMessage()));
-            return;
-        }
+    private void timeToLive(Call call, LeaseTimeToLiveRequest request) {
         Identity who = services.requireUser(call) ? services.identify(call) : null;
         if (who == null) return;
         AuthView auth = services.member().published().auth();

@@ -1,7 +1,6 @@
 package io.binnacle.member.service;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
@@ -26,35 +25,31 @@ import org.jspecify.annotations.Nullable;
  */
 final class LockCall implements CallReceiver {
 
+    private static final StrictWalk WALK = StrictWalk.of(LockRequest.class);
+
     private final Services services;
     private final InnerCalls calls;
     private final Call call;
-    private final StrictWalk walk;
     private @Nullable Candidacy candidacy;
     /** The caller's key while it is waiting; null before and after. */
     private @Nullable ByteString waiting;
 
-    LockCall(Services services, InnerCalls calls, Call call, StrictWalk walk) {
+    LockCall(Services services, InnerCalls calls, Call call) {
         this.services = services;
         this.calls = calls;
         this.call = call;
-        this.walk = walk;
     }
 
     @Override
     public void message(Bytes message) {
-        services.unary(call, walk, (same, request) -> begin(request)).message(message);
+        Services.Unary begin = Services.parsing(LockRequest.getDefaultInstance(), (same, request) -> begin(request));
+        services.unary(call, WALK, begin).message(message);
     }
 
-    private void begin(Bytes message) {
-        try {
-            LockRequest request = LockRequest.parseFrom(message.asByteBuffer());
-            Candidacy entered = new Candidacy(calls, call, request.getName(), this::fail);
-            candidacy = entered;
-            entered.withLease(request.getLease(), lease -> enter(entered, lease));
-        } catch (InvalidProtocolBufferException malformed) {
-            call.finish(RefusalStatus.unreadable(malformed.getMessage()));
-        }
+    private void begin(LockRequest request) {
+        Candidacy entered = new Candidacy(calls, call, request.getName(), this::fail);
+        candidacy = entered;
+        entered.withLease(request.getLease(), lease -> enter(entered, lease));
     }
 
     private void enter(Candidacy queue, long lease) {

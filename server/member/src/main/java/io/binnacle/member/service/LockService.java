@@ -1,12 +1,9 @@
 package io.binnacle.member.service;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
-import io.binnacle.api.v3lockpb.LockRequest;
 import io.binnacle.api.v3lockpb.UnlockRequest;
 import io.binnacle.api.v3lockpb.UnlockResponse;
-import io.binnacle.api.wire.StrictWalk;
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
@@ -18,8 +15,6 @@ import java.util.List;
 public final class LockService {
 
     private static final String NAME = "v3lockpb.Lock";
-    private static final StrictWalk LOCK = StrictWalk.of(LockRequest.class);
-    private static final StrictWalk UNLOCK = StrictWalk.of(UnlockRequest.class);
 
     private final Services services;
     private final InnerCalls calls;
@@ -30,39 +25,29 @@ public final class LockService {
         this.calls = new InnerCalls(inner);
     }
 
-    /** The service's methods. */
     public List<RpcMethod> methods() {
         return List.of(
-                new RpcMethod(NAME, "Lock", CallKind.UNARY, call -> new LockCall(services, calls, call, LOCK)),
-                new RpcMethod(NAME, "Unlock", CallKind.UNARY, call -> services.unary(call, UNLOCK, this::unlock)));
+                new RpcMethod(NAME, "Lock", CallKind.UNARY, call -> new LockCall(services, calls, call)),
+                services.method(NAME, "Unlock", UnlockRequest.getDefaultInstance(), this::unlock));
     }
 
-    private void unlock(Call call, Bytes message) {
-        try {
-            UnlockRequest request = UnlockRequest.parseFrom(message.asByteBuffer());
-            DeleteRangeRequest delete =
-                    DeleteRangeRequest.newBuilder().setKey(request.getKey()).build();
-            calls.unary(
-                    call,
-                    "etcdserverpb.KV/DeleteRange",
-                    delete,
-                    DeleteRangeResponse.parser(),
-                    new InnerCalls.Answered<>() {
-                        @Override
-                        public void answered(DeleteRangeResponse response) {
-                            call.reply(Bytes.of(UnlockResponse.newBuilder()
-                                    .setHeader(response.getHeader())
-                                    .build()
-                                    .toByteArray()));
-                        }
+    private void unlock(Call call, UnlockRequest request) {
+        DeleteRangeRequest delete =
+                DeleteRangeRequest.newBuilder().setKey(request.getKey()).build();
+        calls.unary(
+                call, "etcdserverpb.KV/DeleteRange", delete, DeleteRangeResponse.parser(), new InnerCalls.Answered<>() {
+                    @Override
+                    public void answered(DeleteRangeResponse response) {
+                        call.reply(Bytes.of(UnlockResponse.newBuilder()
+                                .setHeader(response.getHeader())
+                                .build()
+                                .toByteArray()));
+                    }
 
-                        @Override
-                        public void refused(Status why) {
-                            call.finish(RefusalStatus.unknown(why.message()));
-                        }
-                    });
-        } catch (InvalidProtocolBufferException malformed) {
-            call.finish(RefusalStatus.unreadable(malformed.getMessage()));
-        }
+                    @Override
+                    public void refused(Status why) {
+                        call.finish(RefusalStatus.unknown(why.message()));
+                    }
+                });
     }
 }

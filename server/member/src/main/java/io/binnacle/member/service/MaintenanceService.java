@@ -1,8 +1,5 @@
 package io.binnacle.member.service;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.DefragmentRequest;
@@ -73,28 +70,15 @@ public final class MaintenanceService {
         this.downgrades = new DowngradeCalls(services);
     }
 
-    /** The service's methods. */
     public List<RpcMethod> methods() {
         return List.of(
-                unary("Alarm", AlarmRequest.parser(), AlarmRequest.getDefaultInstance(), this::alarm),
-                unary("Status", StatusRequest.parser(), StatusRequest.getDefaultInstance(), this::status),
-                unary(
-                        "Defragment",
-                        DefragmentRequest.parser(),
-                        DefragmentRequest.getDefaultInstance(),
-                        this::defragment),
-                unary("Hash", HashRequest.parser(), HashRequest.getDefaultInstance(), this::hash),
-                unary("HashKV", HashKVRequest.parser(), HashKVRequest.getDefaultInstance(), this::hashKv),
-                unary(
-                        "MoveLeader",
-                        MoveLeaderRequest.parser(),
-                        MoveLeaderRequest.getDefaultInstance(),
-                        this::moveLeader),
-                unary(
-                        "Downgrade",
-                        DowngradeRequest.parser(),
-                        DowngradeRequest.getDefaultInstance(),
-                        downgrades::handle),
+                services.method(NAME, "Alarm", AlarmRequest.getDefaultInstance(), this::alarm),
+                statusMethod(),
+                services.method(NAME, "Defragment", DefragmentRequest.getDefaultInstance(), this::defragment),
+                services.method(NAME, "Hash", HashRequest.getDefaultInstance(), this::hash),
+                services.method(NAME, "HashKV", HashKVRequest.getDefaultInstance(), this::hashKv),
+                services.method(NAME, "MoveLeader", MoveLeaderRequest.getDefaultInstance(), this::moveLeader),
+                services.method(NAME, "Downgrade", DowngradeRequest.getDefaultInstance(), downgrades::handle),
                 new RpcMethod(
                         NAME,
                         "Snapshot",
@@ -102,25 +86,11 @@ public final class MaintenanceService {
                         call -> new SnapshotCall(services, call, offload, StrictWalk.of(SnapshotRequest.class))));
     }
 
-    @FunctionalInterface
-    private interface Handler<T> {
-        void handle(UnaryCall call, T request);
-    }
-
-    private <T extends Message> RpcMethod unary(String method, Parser<T> parser, T prototype, Handler<T> handler) {
-        StrictWalk walk = StrictWalk.of(prototype.getClass());
-        boolean onLearner = method.equals("Status");
-        return new RpcMethod(
-                NAME,
-                method,
-                CallKind.UNARY,
-                call -> services.unary(call, walk, message -> onLearner, (same, message) -> {
-                    try {
-                        handler.handle(same, parser.parseFrom(message.asByteBuffer()));
-                    } catch (InvalidProtocolBufferException malformed) {
-                        same.finish(RefusalStatus.unreadable(malformed.getMessage()));
-                    }
-                }));
+    /** Learners serve this method too. */
+    private RpcMethod statusMethod() {
+        StrictWalk walk = StrictWalk.of(StatusRequest.class);
+        Services.Unary status = Services.parsing(StatusRequest.getDefaultInstance(), this::status);
+        return new RpcMethod(NAME, "Status", CallKind.UNARY, call -> services.unary(call, walk, any -> true, status));
     }
 
     private void alarm(Call call, AlarmRequest request) {

@@ -32,7 +32,6 @@ public final class RefusalStatus {
 
     private RefusalStatus() {}
 
-    /** The client-facing status for a refusal. */
     public static Status of(Refusal why) {
         return Check.present(BY_REFUSAL.get(why));
     }

@@ -1,5 +1,8 @@
 package io.binnacle.member.service;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.kv.ResponseHeader;
 import io.binnacle.api.kv.ResponseWriter;
@@ -18,10 +21,13 @@ import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.health.MemberState;
 import io.binnacle.mvcc.ResponseBody;
 import io.binnacle.rpc.Call;
+import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.MessageBody;
+import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +48,7 @@ public final class Services {
     private final AnonymousCalls anonymous;
     private final CallEnds ends;
     private final SpaceGuard space;
-    private final Traffic traffic;
+    private final TrafficCounters traffic;
     private final ClientRequests clients = new ClientRequests();
     /** The cached result of {@link #isLearner}, valid until the membership changes. */
     private volatile LearnerCheck lastCheck;
@@ -59,15 +65,14 @@ public final class Services {
         this.anonymous = new AnonymousCalls(member);
         this.space = new SpaceGuard(member);
         this.ends = new CallEnds(member.clock(), slowNanos);
-        this.traffic = new Traffic(identities);
+        this.traffic = new TrafficCounters(identities);
     }
 
-    /** The logger for completed calls. */
     CallEnds ends() {
         return ends;
     }
 
-    Traffic traffic() {
+    TrafficCounters traffic() {
         return traffic;
     }
 
@@ -115,6 +120,26 @@ public final class Services {
     /** Creates the receiver for a unary call that learners serve if the message matches the predicate. */
     CallReceiver unary(Call call, StrictWalk walk, Predicate<Bytes> onLearner, Unary then) {
         return new UnaryCall(this, call, walk, onLearner, then).receiver();
+    }
+
+    /** A unary method that learners do not serve. Its handler gets the request validated and parsed. */
+    <T extends Message> RpcMethod method(String service, String name, T prototype, BiConsumer<UnaryCall, T> handler) {
+        StrictWalk walk = StrictWalk.of(prototype.getClass());
+        Unary parsed = parsing(prototype, handler);
+        return new RpcMethod(service, name, CallKind.UNARY, call -> unary(call, walk, parsed));
+    }
+
+    /** Parses each request for the handler, and rejects the call if that fails. */
+    static <T extends Message> Unary parsing(T prototype, BiConsumer<UnaryCall, T> handler) {
+        @SuppressWarnings("unchecked") // a generated message's parser returns that message's type
+        Parser<T> parser = (Parser<T>) prototype.getParserForType();
+        return (call, message) -> {
+            try {
+                handler.accept(call, parser.parseFrom(message.asByteBuffer()));
+            } catch (InvalidProtocolBufferException malformed) {
+                call.finish(RefusalStatus.unreadable(malformed.getMessage()));
+            }
+        };
     }
 
     /** Whether this member is a learner, which serves only a few kinds of request. */
@@ -192,7 +217,6 @@ public final class Services {
         return false;
     }
 
-    /** Ends the call with the status of a refusal. */
     static void refuse(Call call, Refusal why) {
         call.finish(RefusalStatus.of(why));
     }

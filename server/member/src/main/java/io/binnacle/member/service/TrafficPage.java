@@ -38,7 +38,7 @@ public final class TrafficPage implements HttpHandler {
     public void handle(HttpExchange exchange) {
         Refusal refusal = services.mayAdminister(exchange);
         if (refusal == null) {
-            visit(0, exchange, new Traffic.Totals(), new ArrayList<>());
+            visit(0, exchange, new TrafficCounters.Totals(), new ArrayList<>());
         } else {
             int status = refusal == Refusal.PERMISSION_DENIED ? 403 : 401;
             respond(exchange, status, new JsonObject().put("error", refusal.text()));
@@ -46,27 +46,27 @@ public final class TrafficPage implements HttpHandler {
     }
 
     /** Passes the sums from loop to loop, since each may read only its own tables. */
-    private void visit(int index, HttpExchange exchange, Traffic.Totals sum, List<Straggler> stragglers) {
+    private void visit(int index, HttpExchange exchange, TrafficCounters.Totals sum, List<Straggler> stragglers) {
         if (index == loops.size()) {
             exchange.loop().execute(() -> respond(exchange, 200, page(sum, stragglers)));
             return;
         }
         Loop loop = loops.get(index);
         loop.execute(() -> {
-            Traffic.Totals totals = services.traffic().totals(loop);
+            TrafficCounters.Totals totals = services.traffic().totals(loop);
             sum.add(totals.clients, totals.reads, totals.nanos);
             stragglers.addAll(watches.shard(index).stragglers());
             visit(index + 1, exchange, sum, stragglers);
         });
     }
 
-    private static JsonObject page(Traffic.Totals sum, List<Straggler> stragglers) {
+    private static JsonObject page(TrafficCounters.Totals sum, List<Straggler> stragglers) {
         return new JsonObject()
                 .put("seconds", Math.max(1, TimeUnit.NANOSECONDS.toSeconds(sum.nanos)))
                 .list(
                         "clients",
                         top(sum.clients.entrySet(), row -> row.getValue().weight(), TrafficPage::client))
-                .list("reads", top(sum.reads.values(), Traffic.Read::weight, TrafficPage::read))
+                .list("reads", top(sum.reads.values(), TrafficCounters.Read::weight, TrafficPage::read))
                 .list("watchers", top(stragglers, Straggler::behind, TrafficPage::watcher));
     }
 
@@ -79,8 +79,8 @@ public final class TrafficPage implements HttpHandler {
                 .toList();
     }
 
-    private static JsonObject client(Map.Entry<String, Traffic.Client> row) {
-        Traffic.Client client = row.getValue();
+    private static JsonObject client(Map.Entry<String, TrafficCounters.Client> row) {
+        TrafficCounters.Client client = row.getValue();
         return new JsonObject()
                 .put("address", row.getKey())
                 .put("user", client.user)
@@ -91,7 +91,7 @@ public final class TrafficPage implements HttpHandler {
                 .put("sentBytes", client.sentBytes);
     }
 
-    private static JsonObject read(Traffic.Read read) {
+    private static JsonObject read(TrafficCounters.Read read) {
         return new JsonObject()
                 .put("key", read.key.toUtf8())
                 .put("rangeEnd", read.rangeEnd.toUtf8())
@@ -105,8 +105,8 @@ public final class TrafficPage implements HttpHandler {
         Bytes end = watcher.range().to();
         return new JsonObject()
                 .put("address", watcher.client())
-                .put("key", Traffic.cut(watcher.range().from()).toUtf8())
-                .put("rangeEnd", end == null ? "\0" : Traffic.cut(end).toUtf8())
+                .put("key", TrafficCounters.cut(watcher.range().from()).toUtf8())
+                .put("rangeEnd", end == null ? "\0" : TrafficCounters.cut(end).toUtf8())
                 .put("behind", watcher.behind())
                 .put("cause", watcher.waitsForClient() ? "client" : "history");
     }

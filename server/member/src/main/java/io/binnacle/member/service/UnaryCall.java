@@ -77,7 +77,6 @@ final class UnaryCall implements ForwardingCall {
         if (listener != null) listener.ended(succeeded);
     }
 
-    /** The client's message. */
     Bytes requestMessage() {
         return request;
     }
@@ -92,7 +91,6 @@ final class UnaryCall implements ForwardingCall {
         return response;
     }
 
-    /** The response size in bytes. */
     long responseBytes() {
         return responseBytes;
     }
@@ -107,7 +105,6 @@ final class UnaryCall implements ForwardingCall {
         reading = what;
     }
 
-    /** The receiver for transport events. */
     CallReceiver receiver() {
         return new Receiver(this);
     }

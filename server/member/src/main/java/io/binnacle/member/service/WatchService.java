@@ -70,7 +70,6 @@ public final class WatchService {
                 catchUpWaker);
     }
 
-    /** The service's methods. */
     public List<RpcMethod> methods() {
         return List.of(new RpcMethod("etcdserverpb.Watch", "Watch", CallKind.BIDI, this::start));
     }

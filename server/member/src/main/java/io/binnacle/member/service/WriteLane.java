@@ -35,7 +35,7 @@ final class WriteLane {
     private final LocalMember member;
     private final SpaceGuard space;
     private final ArrayDeque<Write> waiting = new ArrayDeque<>();
-    /** Of all lanes, so that one connection can use all the room for proposals. */
+    /** Shared by all lanes, so that one connection can use all the room for proposals. */
     private final AtomicLong waitingBytes;
 
     private WriteWindow window;
@@ -96,7 +96,7 @@ final class WriteLane {
         return only instanceof Put put && space.keys().isVital(put.key());
     }
 
-    /** If not, something will advance the lane: the end of a write in the window, or a timer. */
+    /** Whether the write may be proposed now. If not, a timer or the end of another write will advance the lane. */
     private boolean mayBegin(Write write) {
         if ((!paces || hasRoom(write)) && !space.holds(write.op(), write.costBytes())) return true;
         if (!retryScheduled) {

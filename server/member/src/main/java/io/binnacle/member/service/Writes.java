@@ -45,7 +45,7 @@ final class Writes {
 
     /** Rejects the call unless its prefix and the database have space. A full prefix raises no alarm. */
     boolean fits(UnaryCall call, Op write, long costBytes) {
-        if (costBytes > 0 && services.space().isAlert() && isPermitted(call, write)) {
+        if (costBytes > 0 && services.space().mayRefuse() && isPermitted(call, write)) {
             String prefix = services.space().refusal(write);
             if (prefix != null) {
                 refuse(call, prefix);

@@ -28,7 +28,6 @@ public record MemberSetup(
         this(attributes, cluster, timing, log, storage, apply, AutopilotSettings.DEFAULT);
     }
 
-    /** A copy with other settings for the autopilot. */
     public MemberSetup with(AutopilotSettings other) {
         return new MemberSetup(attributes, cluster, timing, log, storage, apply, other);
     }
@@ -59,7 +58,6 @@ public record MemberSetup(
     public record Timing(
             long tickNanos, boolean tickAdvance, int electionTicks, boolean preVote, long requestTimeoutNanos) {
 
-        /** An election timeout in nanoseconds. */
         public long electionNanos() {
             return tickNanos * electionTicks;
         }

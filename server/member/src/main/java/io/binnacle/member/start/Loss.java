@@ -10,16 +10,15 @@ import java.util.List;
  * The finding that a member cannot go on under its id, and holds nothing that its cluster lacks.
  *
  * @param clusterId its cluster; 0 if that is not known
- * @param memberId the id that its remains belong to; 0 if there are none, or {@link #UNKNOWN}
+ * @param memberId the id that its old data belongs to; 0 if there is none, or {@link #UNKNOWN}
  * @param peerUrls where other members may be found
  * @param evidence what was found, for the operator
  */
 public record Loss(long clusterId, long memberId, List<String> peerUrls, String evidence) {
 
-    /** In place of the id of remains that do not say whose they are. */
+    /** The member id of old data that does not say whose it is. */
     public static final long UNKNOWN = -1;
 
-    /** Copies the list. */
     public Loss {
         peerUrls = List.copyOf(peerUrls);
     }
@@ -33,7 +32,6 @@ public record Loss(long clusterId, long memberId, List<String> peerUrls, String 
                 json.get("evidence").text());
     }
 
-    /** The form in which it is stored. */
     public JsonObject toJson() {
         return new JsonObject()
                 .put("cluster", Member.hex(clusterId))

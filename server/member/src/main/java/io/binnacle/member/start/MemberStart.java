@@ -371,7 +371,6 @@ public final class MemberStart {
         }
     }
 
-    /** Creates the log for a new member. */
     private OpenLog newLog(NewIdentity decision, Backend backend) throws StartError, IOException {
         if (backend.consistentIndex() > 0) {
             throw new StartError("the database " + directory.db() + " holds entries up to "

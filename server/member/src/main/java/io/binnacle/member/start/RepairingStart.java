@@ -31,7 +31,6 @@ public final class RepairingStart {
     private final DatabaseSwap swap;
     private final Supplier<MemberStart> starts;
 
-    /** Takes what {@link MemberStart} takes. */
     public RepairingStart(
             MemberSetup setup,
             MemberWorld world,
@@ -46,7 +45,10 @@ public final class RepairingStart {
         this.starts = () -> new MemberStart(setup, world, listener, policy).at(granted);
     }
 
-    /** Whether a member may reopen itself to replace its database. With these flags that must not force a cluster. */
+    /**
+     * Whether a member may reopen itself to replace its database. With {@code --force-new-cluster} it may not, since
+     * reopening would remove its peers again.
+     */
     public static boolean repairs(MemberSetup setup) {
         return setup.autopilot().allows(Action.FENCE) && !setup.cluster().forceNewCluster();
     }
@@ -76,7 +78,9 @@ public final class RepairingStart {
         }
     }
 
-    /** The second start finds no received database, so there is no third. */
+    /**
+     * Starts on a database that a leader has sent, or else on a stand-in. That uses up the file, so it recurses once.
+     */
     private LocalMember withoutDatabase(String why, List<Member> members) throws StartError, IOException {
         return swap.takeReceived() ? start() : starts.get().standIn(why, members);
     }

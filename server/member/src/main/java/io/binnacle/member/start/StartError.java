@@ -15,7 +15,6 @@ public final class StartError extends Exception {
     private final String file;
     private final transient @Nullable Loss loss;
 
-    /** Creates an error with a message. */
     public StartError(String message) {
         super(message);
         this.exitCode = REFUSED;
@@ -31,7 +30,6 @@ public final class StartError extends Exception {
         this.loss = loss;
     }
 
-    /** Creates an error with a message and a cause. */
     public StartError(String message, Throwable cause) {
         this(message, cause, REFUSED, "");
     }

@@ -7,9 +7,7 @@ import java.util.List;
 final class NoTransport implements Transport {
 
     @Override
-    public void send(List<Message> messages) {
-        // messages are dropped
-    }
+    public void send(List<Message> messages) {}
 
     @Override
     public void sendSnapshot(Message message, SnapshotSource database) {
@@ -17,24 +15,16 @@ final class NoTransport implements Transport {
     }
 
     @Override
-    public void addPeer(long id, List<String> peerUrls) {
-        // no connections
-    }
+    public void addPeer(long id, List<String> peerUrls) {}
 
     @Override
-    public void updatePeer(long id, List<String> peerUrls) {
-        // no connections
-    }
+    public void updatePeer(long id, List<String> peerUrls) {}
 
     @Override
-    public void removePeer(long id) {
-        // no connections
-    }
+    public void removePeer(long id) {}
 
     @Override
-    public void removeAll() {
-        // no connections
-    }
+    public void removeAll() {}
 
     @Override
     public long activeSince(long id) {

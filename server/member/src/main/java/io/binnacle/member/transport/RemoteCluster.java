@@ -27,7 +27,6 @@ public interface RemoteCluster {
 
     /** A cluster as one of its members sees it. */
     record Found(long clusterId, List<Member> members) {
-        /** Copies the list. */
         public Found {
             members = List.copyOf(members);
         }

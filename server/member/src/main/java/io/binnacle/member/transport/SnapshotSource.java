@@ -6,7 +6,6 @@ import java.nio.ByteBuffer;
 /** The bytes of a database as of one entry, pinned until closed. Use from one thread at a time. */
 public interface SnapshotSource extends AutoCloseable {
 
-    /** The total length in bytes. */
     long length();
 
     /** Reads from the offset until the buffer is full or the data ends. */

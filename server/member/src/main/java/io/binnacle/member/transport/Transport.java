@@ -22,7 +22,6 @@ public interface Transport {
     /** Adds a peer; does nothing if it is already known. */
     void addPeer(long id, List<String> peerUrls);
 
-    /** Updates a peer's URLs. */
     void updatePeer(long id, List<String> peerUrls);
 
     /** Disconnects and removes a peer. */

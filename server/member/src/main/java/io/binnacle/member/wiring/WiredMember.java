@@ -17,7 +17,6 @@ import io.binnacle.member.autopilot.repair.SelfRepair;
 import io.binnacle.member.autopilot.space.SpacePilot;
 import io.binnacle.member.cluster.AutoCompactor;
 import io.binnacle.member.cluster.DiskWatchdog;
-import io.binnacle.member.cluster.HttpMembers;
 import io.binnacle.member.cluster.InitialPeerCheck;
 import io.binnacle.member.cluster.LeaderCalls;
 import io.binnacle.member.cluster.LeaderLeases;
@@ -117,7 +116,7 @@ public final class WiredMember {
         boolean done = false;
         try {
             checkClusterVersion();
-            this.others = new HttpMembers(host.peerCalls());
+            this.others = new OtherMembers(host.peerCalls());
             this.leader = new LeaderCalls(member, others);
             this.changes = new Reconfiguration(member, leader, settings.duties().strictReconfiguration());
 
@@ -230,12 +229,10 @@ public final class WiredMember {
         };
     }
 
-    /** All gRPC methods served to clients. */
     public List<RpcMethod> methods() {
         return methods;
     }
 
-    /** The member itself. */
     public LocalMember member() {
         return member;
     }
@@ -245,7 +242,6 @@ public final class WiredMember {
         return repair;
     }
 
-    /** The clients' watchers. */
     public WatchHub watches() {
         return watches.hub();
     }
@@ -255,7 +251,6 @@ public final class WiredMember {
         return services.clients();
     }
 
-    /** Changes the membership. */
     public Reconfiguration changes() {
         return changes;
     }

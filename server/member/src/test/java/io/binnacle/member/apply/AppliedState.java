@@ -7,6 +7,8 @@ import io.binnacle.backend.ModelBackend;
 import io.binnacle.base.Bytes;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
+import io.binnacle.io.sim.SimClock;
+import io.binnacle.io.sim.SimTime;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.mvcc.KvExecutor;
 import io.binnacle.mvcc.MvccConfig;
@@ -21,17 +23,7 @@ final class AppliedState implements ApplyEvents {
 
     static final long TTL_SECONDS_MIN = 2;
 
-    private static final Clock STANDING = new Clock() {
-        @Override
-        public long nanoTime() {
-            return 0;
-        }
-
-        @Override
-        public long wallMillis() {
-            return 0;
-        }
-    };
+    private static final Clock STANDING = new SimClock(new SimTime(), 0);
 
     final Backend backend;
     final Leases leases;

@@ -9,7 +9,6 @@ import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.SharedFolder;
-import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Member;
@@ -59,10 +58,8 @@ class PeerAnswersTest {
     private @Nullable Refusal denied;
 
     PeerAnswersTest() throws Exception {
-        SimDisk disk = new SimDisk(new Random(2));
-        disk.createDirectories(Path.of("/d"));
-        member = sim.start(disk, SimMember.setup(10_000));
-        others = new HttpMembers(this::call);
+        member = sim.start();
+        others = new OtherMembers(this::call);
         VersionMonitor.duties(member, others, TimeUnit.SECONDS.toNanos(5)).forEach(sim::add);
         Reconfiguration changes = new Reconfiguration(member, new LeaderCalls(member, others), true);
         HttpRoutes.Builder rest = HttpRoutes.builder(exchange -> PeerHttp.error(exchange, 404, "404 page not found"));
@@ -268,7 +265,7 @@ class PeerAnswersTest {
     void aMalformedAnswerCountsAsUnreachable() {
         PeerCalls html = (urls, method, path, headers, body, timeout, then) ->
                 then.accept(new PeerAnswer.Answered(200, Metadata.EMPTY, Bytes.utf8("<html>")));
-        OtherMembers broken = new HttpMembers(html);
+        OtherMembers broken = new OtherMembers(html);
 
         assertThat(this.<OtherMembers.Versions>told(then -> broken.versions(self, 1, then)))
                 .isInstanceOf(Reply.Unreachable.class);

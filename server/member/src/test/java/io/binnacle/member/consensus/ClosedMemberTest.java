@@ -3,9 +3,7 @@ package io.binnacle.member.consensus;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -15,10 +13,8 @@ class ClosedMemberTest {
 
     @Test
     void aReadThatComesAfterTheEndIsRefusedInsteadOfWaitingForANewerState() throws Exception {
-        SimDisk disk = new SimDisk(new Random(1));
-        disk.createDirectories(Path.of("/d"));
         SimMember life = new SimMember(new Random(1), new SimTime());
-        LocalMember member = life.start(disk, SimMember.setup(10_000));
+        LocalMember member = life.start();
 
         life.endAgents(); // their final turns may take a long time
         assertRefused(member);

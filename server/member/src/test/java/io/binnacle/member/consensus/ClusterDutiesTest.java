@@ -3,9 +3,6 @@ package io.binnacle.member.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.membershippb.DowngradeInfoSetRequest;
 import io.binnacle.base.Bytes;
@@ -21,9 +18,9 @@ import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.cluster.OtherMembers;
 import io.binnacle.member.cluster.PeerCalls;
-import io.binnacle.member.cluster.Reply;
 import io.binnacle.member.cluster.VersionMonitor;
 import io.binnacle.member.hashes.HashMonitor;
+import io.binnacle.member.logging.CapturedLog;
 import io.binnacle.member.peer.PeerAnswer;
 import io.binnacle.mvcc.HashAnswer;
 import io.binnacle.rpc.Metadata;
@@ -39,7 +36,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** Three members agree on a version and detect which of them has corrupted keys. */
 class ClusterDutiesTest {
@@ -51,7 +47,7 @@ class ClusterDutiesTest {
     private final Direct others = new Direct();
 
     /** In-process calls between members, with responses that the test can alter. */
-    private final class Direct implements OtherMembers, PeerCalls {
+    private final class Direct implements PeerCalls {
         final Map<Long, String> versions = new HashMap<>();
         final Set<Long> silent = new HashSet<>();
         final Set<Long> damaged = new HashSet<>();
@@ -65,18 +61,13 @@ class ClusterDutiesTest {
                     .orElse(null);
         }
 
-        @Override
-        public void versions(Member of, long timeoutNanos, Consumer<Reply<Versions>> then) {
-            LocalMember there = at(of.id());
-            if (there == null) {
-                then.accept(new Reply.Unreachable<>("silent"));
-            } else {
-                then.accept(new Reply.Got<>(
-                        new Versions(versions.getOrDefault(of.id(), SemVer.SERVER.toString()), "3.7.0")));
-            }
+        private PeerAnswer versionOf(long id) {
+            if (at(id) == null) return new PeerAnswer.Failed("silent");
+            JsonObject json = new JsonObject().put("etcdserver", versions.getOrDefault(id, SemVer.SERVER.toString()));
+            return new PeerAnswer.Answered(200, Metadata.EMPTY, json.toBytes());
         }
 
-        /** Serves the one route that is asked directly, that of the hashes. */
+        /** Serves versions and hashes. */
         @Override
         public void call(
                 List<String> urls,
@@ -87,6 +78,10 @@ class ClusterDutiesTest {
                 long timeoutNanos,
                 Consumer<PeerAnswer> then) {
             long id = MemberIds.member(urls, "etcd-cluster");
+            if (path.equals("/version")) {
+                then.accept(versionOf(id));
+                return;
+            }
             long revision = Long.parseLong(body.toUtf8().replaceAll("\\D", ""));
             if (!(Check.present(at(id)).database().hash(revision) instanceof HashAnswer.Hash hash)) {
                 then.accept(new PeerAnswer.Failed("it lags"));
@@ -97,33 +92,15 @@ class ClusterDutiesTest {
                     .put("compact_revision", hash.compactRevision());
             then.accept(new PeerAnswer.Answered(200, Metadata.EMPTY, json.toBytes()));
         }
-
-        @Override
-        public void promote(
-                Member leader, long id, @Nullable String token, long timeoutNanos, Consumer<Reply<List<Member>>> then) {
-            throw new UnsupportedOperationException("nobody is promoted here");
-        }
-
-        @Override
-        public void renewLease(Member leader, long id, long timeoutNanos, Consumer<Reply<Long>> then) {
-            throw new UnsupportedOperationException("no leases here");
-        }
-
-        @Override
-        public void leaseTimes(
-                Member leader, long id, boolean keys, long timeoutNanos, Consumer<Reply<LeaseTimes>> then) {
-            throw new UnsupportedOperationException("no leases here");
-        }
     }
 
     private void found(long keysNanos, long compactionsNanos) throws Exception {
         Offload offload = group.scheduler.offload(TimeUnit.MILLISECONDS.toNanos(5));
         group.duties = made -> Stream.concat(
-                        VersionMonitor.duties(made, others, CHECK_NANOS).stream(),
+                        VersionMonitor.duties(made, new OtherMembers(others), CHECK_NANOS).stream(),
                         HashMonitor.duties(made, others, offload, keysNanos, compactionsNanos).stream())
                 .toList();
         group.found("m1", "m2", "m3");
-        group.awaitReady();
     }
 
     private static @Nullable String version(SimGroup.Node node) {
@@ -147,14 +124,6 @@ class ClusterDutiesTest {
                                 .equals(version)));
     }
 
-    private SimGroup.Node follower() {
-        SimGroup.Node leader = group.awaitLeader();
-        return group.running().stream()
-                .filter(node -> node != leader)
-                .findFirst()
-                .orElseThrow();
-    }
-
     private void put(int keys) {
         List<SimGroup.Put> puts = new ArrayList<>();
         SimGroup.Node leader = group.awaitLeader();
@@ -168,6 +137,11 @@ class ClusterDutiesTest {
         group.awaitLeader().member().proposals().propose(kind, request, Identity.NONE, outcomes::add);
         group.until(kind.toString(), () -> !outcomes.isEmpty());
         return outcomes.getFirst();
+    }
+
+    private void enableDowngrade() {
+        var request = DowngradeInfoSetRequest.newBuilder().setEnabled(true).setVer("3.6.0");
+        propose(Kind.DOWNGRADE_INFO_SET, Bytes.of(request.build().toByteArray()));
     }
 
     private boolean corrupt() {
@@ -213,17 +187,10 @@ class ClusterDutiesTest {
         long old = MemberIds.member(List.of(SimGroup.url("m1")), "etcd-cluster");
         others.versions.put(old, "3.6.13");
         others.versions.put(MemberIds.member(List.of(SimGroup.url("m2")), "etcd-cluster"), "3.6.16");
-        ListAppender<ILoggingEvent> lines = new ListAppender<>();
-        lines.start();
-        Logger logger = (Logger) LoggerFactory.getLogger("io.binnacle.member.cluster.VersionSurvey");
-        logger.setLevel(Level.WARN);
-        logger.addAppender(lines);
-        try {
+        CapturedLog lines = new CapturedLog("io.binnacle.member.cluster.VersionSurvey", Level.WARN);
+        try (lines) {
             found(0, 0);
             group.pass(TimeUnit.MINUTES.toMillis(1));
-        } finally {
-            logger.detachAppender(lines);
-            logger.setLevel(null);
         }
 
         assertThat(lines.list)
@@ -250,13 +217,7 @@ class ClusterDutiesTest {
     void aDowngradeLowersClusterAndStorageAndLastsWhileAMemberIsNew() throws Exception {
         found(0, 0);
         awaitStorage("3.7.0");
-        propose(
-                Kind.DOWNGRADE_INFO_SET,
-                Bytes.of(DowngradeInfoSetRequest.newBuilder()
-                        .setEnabled(true)
-                        .setVer("3.6.0")
-                        .build()
-                        .toByteArray()));
+        enableDowngrade();
 
         awaitVersion("3.6.0");
         awaitStorage("3.6.0");
@@ -276,16 +237,10 @@ class ClusterDutiesTest {
     void theStorageVersionFallsOnlyAfterTheSnapshotThatAnOlderReleaseNeeds() throws Exception {
         found(0, 0);
         awaitStorage("3.7.0");
-        SimGroup.Node slow = follower();
+        SimGroup.Node slow = group.follower();
         slow.stallCommits(true); // a snapshot is written after the database
 
-        propose(
-                Kind.DOWNGRADE_INFO_SET,
-                Bytes.of(DowngradeInfoSetRequest.newBuilder()
-                        .setEnabled(true)
-                        .setVer("3.6.0")
-                        .build()
-                        .toByteArray()));
+        enableDowngrade();
         awaitVersion("3.6.0");
         group.pass(10_000);
 
@@ -298,14 +253,8 @@ class ClusterDutiesTest {
     void theStorageVersionWaitsForThatSnapshotThoughTheMemberEndsBeforeItIsWritten() throws Exception {
         found(0, 0);
         awaitStorage("3.7.0");
-        SimGroup.Node ends = follower();
-        propose(
-                Kind.DOWNGRADE_INFO_SET,
-                Bytes.of(DowngradeInfoSetRequest.newBuilder()
-                        .setEnabled(true)
-                        .setVer("3.6.0")
-                        .build()
-                        .toByteArray()));
+        SimGroup.Node ends = group.follower();
+        enableDowngrade();
         group.until("the lower version", () -> "3.6.0".equals(version(ends)));
         long lowered = ends.applied();
         group.until(
@@ -337,7 +286,7 @@ class ClusterDutiesTest {
     void theMemberWithOtherKeysIsNamedInAnAlarmThatStopsAllWrites() throws Exception {
         found(CHECK_NANOS, 0);
         put(20);
-        SimGroup.Node damaged = follower();
+        SimGroup.Node damaged = group.follower();
         others.damaged.add(damaged.member().id());
 
         group.until("the alarm", this::corrupt);
@@ -362,7 +311,7 @@ class ClusterDutiesTest {
                                 .compactionHashes()
                                 .all()
                                 .isEmpty()));
-        SimGroup.Node damaged = follower();
+        SimGroup.Node damaged = group.follower();
         others.damaged.add(damaged.member().id());
 
         group.until("the alarm", this::corrupt);

@@ -80,10 +80,13 @@ class DamagedLogTest {
     }
 
     private byte[] content(Path path) throws IOException {
-        try (DiskFile file = disk.open(path, Disk.Open.READ)) {
-            byte[] bytes = new byte[(int) Math.min(file.size(), 1 << 20)];
-            file.read(0, ByteBuffer.wrap(bytes));
-            return bytes;
+        return disk.read(path, 1 << 20).toByteArray();
+    }
+
+    private void overwrite(int position, byte[] bytes) throws IOException {
+        try (DiskFile file = disk.open(segment(), Disk.Open.WRITE)) {
+            file.write(position, ByteBuffer.wrap(bytes));
+            file.sync();
         }
     }
 
@@ -116,10 +119,7 @@ class DamagedLogTest {
                         + SimMember.DATA.resolve("member/snap/db"));
 
         assertThat(log().equals(before)).isTrue();
-        try (DiskFile file = disk.open(segment(), Disk.Open.WRITE)) {
-            file.write(0, ByteBuffer.wrap(whole));
-            file.sync();
-        }
+        overwrite(0, whole);
         startsWithEverything();
     }
 
@@ -146,19 +146,13 @@ class DamagedLogTest {
         int end = whole.length;
         while (whole[end - 1] == 0) end--;
         int from = end / 2 / 512 * 512;
-        try (DiskFile file = disk.open(segment(), Disk.Open.WRITE)) {
-            file.write(from, ByteBuffer.wrap(new byte[end - from]));
-            file.sync();
-        }
+        overwrite(from, new byte[end - from]);
         Map<String, Bytes> before = log();
 
         assertThatThrownBy(this::start).isInstanceOfAny(StartError.class, WalException.class);
 
         assertThat(log().equals(before)).isTrue();
-        try (DiskFile file = disk.open(segment(), Disk.Open.WRITE)) {
-            file.write(0, ByteBuffer.wrap(whole));
-            file.sync();
-        }
+        overwrite(0, whole);
         startsWithEverything();
     }
 

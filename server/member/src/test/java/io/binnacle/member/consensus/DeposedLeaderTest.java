@@ -27,7 +27,6 @@ class DeposedLeaderTest {
 
     private SimGroup.Node found() throws Exception {
         group.found("m1", "m2", "m3");
-        group.awaitReady();
         group.settle();
         return group.awaitLeader();
     }

@@ -54,7 +54,6 @@ class EveryCallTest {
     @Test
     void afterAMixedRunNothingIsLeft() throws Exception {
         group.found("m1", "m2", "m3");
-        group.awaitReady();
         for (int round = 0; round < ROUNDS; round++) {
             trouble();
             for (SimGroup.Node node : group.running()) {
@@ -80,7 +79,6 @@ class EveryCallTest {
     @Test
     void aMemberThatStopsAnswersAll() throws Exception {
         group.found("m1", "m2", "m3");
-        group.awaitReady();
         for (int round = 0; round < ROUNDS; round++) {
             SimGroup.Node stops = group.running().get(group.random.nextInt(3));
             if (group.random.nextBoolean()) cutOff(stops);

@@ -8,24 +8,20 @@ import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
-import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
 import io.binnacle.member.apply.Identity;
-import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.cluster.LeaderCalls;
 import io.binnacle.member.cluster.LeaderLeases;
 import io.binnacle.member.cluster.OtherMembers;
+import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.cluster.Reply;
 import io.binnacle.rpc.Loop;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** An expired lease cannot be revoked while database corruption blocks writes. */
@@ -82,37 +78,9 @@ class ExpiredLeaseTest {
         }
     }
 
-    /** A stub for the nonexistent peers of a single-member cluster. */
-    private static final class Nobody implements OtherMembers {
-
-        @Override
-        public void versions(Member of, long timeoutNanos, Consumer<Reply<Versions>> then) {
-            throw new AssertionError("there is nobody");
-        }
-
-        @Override
-        public void promote(
-                Member leader, long id, @Nullable String token, long timeoutNanos, Consumer<Reply<List<Member>>> then) {
-            throw new AssertionError("there is nobody");
-        }
-
-        @Override
-        public void renewLease(Member leader, long id, long timeoutNanos, Consumer<Reply<Long>> then) {
-            throw new AssertionError("there is nobody");
-        }
-
-        @Override
-        public void leaseTimes(
-                Member leader, long id, boolean keys, long timeoutNanos, Consumer<Reply<LeaseTimes>> then) {
-            throw new AssertionError("there is nobody");
-        }
-    }
-
     @Test
     void whoKeepsItAliveIsToldAfterTheRequestTimeout() throws Exception {
-        SimDisk disk = new SimDisk(new Random(1));
-        disk.createDirectories(Path.of("/d"));
-        LocalMember member = life.start(disk, SimMember.setup(10_000));
+        LocalMember member = life.start();
         propose(
                 member,
                 Kind.LEASE_GRANT,
@@ -129,7 +97,10 @@ class ExpiredLeaseTest {
         life.run(() -> time.nanos() >= expiredNanos);
 
         List<Reply<Long>> replies = new ArrayList<>();
-        LeaderLeases leases = new LeaderLeases(member, new LeaderCalls(member, new Nobody()));
+        PeerCalls nobody = (urls, method, path, headers, body, timeout, then) -> {
+            throw new AssertionError("there is nobody");
+        };
+        LeaderLeases leases = new LeaderLeases(member, new LeaderCalls(member, new OtherMembers(nobody)));
         leases.renew(loop, 7, replies::add);
         life.run(() -> {
             loop.turn();

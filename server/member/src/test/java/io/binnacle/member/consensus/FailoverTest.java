@@ -32,7 +32,6 @@ class FailoverTest {
     void aStartingMemberSoonRepeatsAPublicationThatNeverReachedTheLeader() throws Exception {
         SimGroup group = new SimGroup(SEED);
         group.found("m1", "m2", "m3");
-        group.awaitReady();
         SimGroup.Node follower = group.node(group.awaitLeader().equals(group.node("m1")) ? "m2" : "m1");
         long id = follower.member().id();
         follower.crash(false);
@@ -51,7 +50,6 @@ class FailoverTest {
     void aNewMemberJoinsAlthoughTheFirstOneItAsksLagsBehind() throws Exception {
         SimGroup group = new SimGroup(SEED);
         group.found("m1", "m2", "m3");
-        group.awaitReady();
         long lagging = group.node("m1").member().id();
         group.network.cut((from, to) -> from == lagging || to == lagging);
         group.pass(5000);
@@ -69,7 +67,6 @@ class FailoverTest {
         SimGroup group = new SimGroup(SEED);
         group.network.inOrder();
         group.found(members);
-        group.awaitReady();
         for (int kill = 1; kill <= KILLS; kill++) {
             SimGroup.Node leader = group.awaitLeader();
             group.settle();

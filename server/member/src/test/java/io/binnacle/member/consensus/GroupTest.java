@@ -18,9 +18,7 @@ import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.mvcc.KvExecutor;
 import io.binnacle.raft.confchange.ConfChangeType;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A group's members, complete except for sockets, stay in agreement under any fault. */
@@ -32,7 +30,6 @@ class GroupTest {
     @Test
     void threeFoundersElectALeaderAndReplicate() throws Exception {
         group.found("m1", "m2", "m3");
-        group.awaitReady();
 
         putEach(60);
         group.settle();
@@ -48,7 +45,6 @@ class GroupTest {
     void fiveMembersGoOnWhileAnyTwoAreAway() throws Exception {
         group.network.faults(0.05, 0.05);
         group.found("m1", "m2", "m3", "m4", "m5");
-        group.awaitReady();
 
         SimGroup.Node first = group.awaitLeader();
         first.crash(true);
@@ -67,10 +63,9 @@ class GroupTest {
     @Test
     void aFollowerThatWasAwayForLongTakesASnapshotWhileItsReadersFinishOnWhatTheyHold() throws Exception {
         group.found("m1", "m2", "m3");
-        group.awaitReady();
         putEach(10);
         group.settle();
-        SimGroup.Node away = follower();
+        SimGroup.Node away = group.follower();
         long id = away.member().id();
         Published held = away.member().database().hold();
         group.network.cut((from, to) -> from == id || to == id);
@@ -104,9 +99,8 @@ class GroupTest {
     @Test
     void aMemberThatWasAwayForLongServesAsSoonAsItHasTheDatabase() throws Exception {
         group.found("m1", "m2", "m3");
-        group.awaitReady();
         for (int round = 0; round < 30; round++) {
-            SimGroup.Node away = follower();
+            SimGroup.Node away = group.follower();
             away.crash(false);
             for (int at = 0; at < 20; at++) putAll(group.awaitLeader(), 10, "r" + round);
             group.pass(31_000); // outlasts retention of the previous round's log
@@ -127,10 +121,9 @@ class GroupTest {
     @Test
     void aMemberThatStartsUnderALeaderThatHearsNobodyServesAsSoonAsThereIsAnother() throws Exception {
         group.found("m1", "m2", "m3");
-        group.awaitReady();
         group.settle();
         SimGroup.Node deaf = group.awaitLeader();
-        SimGroup.Node starts = follower();
+        SimGroup.Node starts = group.follower();
         long id = deaf.member().id();
         starts.crash(false);
         group.network.cut((from, to) -> to == id);
@@ -148,8 +141,7 @@ class GroupTest {
     @Test
     void aFollowerIsFedFromTheLogsFilesWhereMemoryHasNoMoreOfIt() throws Exception {
         group.found(setup -> limited(setup, 100_000, 50_000, 4_000), "m1", "m2", "m3");
-        group.awaitReady();
-        SimGroup.Node away = follower();
+        SimGroup.Node away = group.follower();
         away.crash(false);
 
         SimGroup.Node leader = group.awaitLeader();
@@ -165,7 +157,6 @@ class GroupTest {
     void everyMembersPowerMayFailAtAnyTimeAndNothingAcknowledgedIsLost() throws Exception {
         group.network.faults(0.02, 0.02);
         group.found("m1", "m2", "m3");
-        group.awaitReady();
         List<String> names = List.copyOf(group.nodes.keySet());
         List<Written> written = new ArrayList<>();
         for (int round = 0; round < 12; round++) {
@@ -194,7 +185,6 @@ class GroupTest {
     @Test
     void aLeaderThatIsCutOffAnswersNoLinearizableReadAndGivesItsLeadUp() throws Exception {
         group.found("m1", "m2", "m3");
-        group.awaitReady();
         SimGroup.Node old = group.awaitLeader();
         putAll(old, 1, "old");
         long id = old.member().id();
@@ -208,7 +198,7 @@ class GroupTest {
         SimGroup.Node fresh = group.awaitLeader();
         putAll(fresh, 1, "new");
         SimGroup.Read after = old.read("k0");
-        SimGroup.Read elsewhere = follower(fresh, old).read("k0");
+        SimGroup.Read elsewhere = group.follower(fresh, old).read("k0");
         group.until("all reads ended", () -> during.done && after.done && elsewhere.done);
 
         assertThat(during.refusal).isNotNull();
@@ -226,7 +216,6 @@ class GroupTest {
     @Test
     void aCandidateAsksForVotesOnlyOnceItsOwnIsDurable() throws Exception {
         group.found("m1", "m2", "m3");
-        group.awaitReady();
         group.settle();
         SimGroup.Node leader = group.awaitLeader();
         long away = leader.member().id();
@@ -249,8 +238,7 @@ class GroupTest {
     @Test
     void withoutALeaderProposalsWaitForOneAndSayWhatHappenedWhenNoneComes() throws Exception {
         group.found("m1", "m2", "m3");
-        group.awaitReady();
-        SimGroup.Node survivor = follower();
+        SimGroup.Node survivor = group.follower();
         for (SimGroup.Node node : group.running()) {
             if (node != survivor) node.crash(false);
         }
@@ -274,13 +262,12 @@ class GroupTest {
     @Test
     void membersComeAsLearnersArePromotedAndGo() throws Exception {
         group.found("m1", "m2", "m3");
-        group.awaitReady();
         SimGroup.Node leader = group.awaitLeader();
         for (int round = 0; round < 20; round++) putAll(leader, 10, "r" + round);
 
         long id = 0x4444;
         Member learner = new Member(id, List.of(SimGroup.url("m4")), true, "", List.of());
-        SimGroup.Node through = follower();
+        SimGroup.Node through = group.follower();
         assertThat(group.change(through, ConfChangeType.ADD_LEARNER_NODE, id, learner.toJson()))
                 .isInstanceOf(Outcome.Done.class);
         group.settle();
@@ -299,7 +286,10 @@ class GroupTest {
 
         SimGroup.Node gone = group.awaitLeader();
         assertThat(group.change(
-                        follower(), ConfChangeType.REMOVE_NODE, gone.member().id(), null))
+                        group.follower(),
+                        ConfChangeType.REMOVE_NODE,
+                        gone.member().id(),
+                        null))
                 .isInstanceOf(Outcome.Done.class);
         group.until("the removed one ends", () -> gone.removed);
         gone.crash(false);
@@ -318,7 +308,6 @@ class GroupTest {
     @Test
     void aLeaseOutlivesItsLeaderAndEndsUnderTheNext() throws Exception {
         group.found("m1", "m2", "m3");
-        group.awaitReady();
         SimGroup.Node leader = group.awaitLeader();
         SimGroup.Put grant = leader.propose(
                 Kind.LEASE_GRANT,
@@ -348,9 +337,8 @@ class GroupTest {
     @Test
     void theLeadIsHandedOverOnRequest() throws Exception {
         group.found("m1", "m2", "m3");
-        group.awaitReady();
         SimGroup.Node leader = group.awaitLeader();
-        SimGroup.Node next = follower();
+        SimGroup.Node next = group.follower();
 
         leader.member().raft().transferLeadership(next.member().id());
         group.until("it leads", () -> next.member().raft().leadership().local());
@@ -388,13 +376,7 @@ class GroupTest {
     static MemberSetup limited(MemberSetup from, long snapshotCount, long catchupEntries, long logBytesMax) {
         return new MemberSetup(
                 from.attributes(),
-                new MemberSetup.Cluster(
-                        from.cluster().advertisePeerUrls(),
-                        from.cluster().initialCluster(),
-                        from.cluster().initialClusterToken(),
-                        from.cluster().joinsExisting(),
-                        from.cluster().learnersMax(),
-                        false),
+                from.cluster(),
                 from.timing(),
                 new MemberSetup.Log(
                         from.log().walDir(),
@@ -404,16 +386,6 @@ class GroupTest {
                         from.log().walsMax(),
                         logBytesMax),
                 from.storage());
-    }
-
-    private SimGroup.Node follower(SimGroup.Node... butNot) {
-        SimGroup.Node leader = group.awaitLeader();
-        Set<SimGroup.Node> out = new HashSet<>(List.of(butNot));
-        out.add(leader);
-        return group.running().stream()
-                .filter(node -> !out.contains(node))
-                .findFirst()
-                .orElseThrow();
     }
 
     private void putAll(SimGroup.Node through, int count, String value) {

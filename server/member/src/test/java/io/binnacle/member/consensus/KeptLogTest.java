@@ -26,12 +26,8 @@ class KeptLogTest {
     void oneSnapshotIsEnoughHoweverMuchIsWrittenWhileItIsOnItsWay() throws Exception {
         group.log = new WalConfig(8192, 1024);
         group.found(setup -> GroupTest.limited(setup, 50, 20, 40_000), "m1", "m2", "m3");
-        group.awaitReady();
         SimGroup.Node leader = group.awaitLeader();
-        SimGroup.Node away = group.running().stream()
-                .filter(node -> node != leader)
-                .findFirst()
-                .orElseThrow();
+        SimGroup.Node away = group.follower();
         away.crash(false);
         write(leader, 30);
 
@@ -52,12 +48,8 @@ class KeptLogTest {
     void aTransferThatTheLogOutgrowsIsAbortedAndRepeated() throws Exception {
         group.limits = new MemberLimits(StoreLimits.DEFAULT, 256, 1 << 20, 5000, 10_000);
         group.found("m1", "m2", "m3");
-        group.awaitReady();
         SimGroup.Node leader = group.awaitLeader();
-        SimGroup.Node away = group.running().stream()
-                .filter(node -> node != leader)
-                .findFirst()
-                .orElseThrow();
+        SimGroup.Node away = group.follower();
         away.crash(false);
         write(leader, 30);
         List<SnapshotSource> transfers = new ArrayList<>();
@@ -87,7 +79,6 @@ class KeptLogTest {
     @Test
     void entriesStayInMemoryOnlyWhileAFollowerLacksThem() throws Exception {
         group.found(setup -> GroupTest.limited(setup, 10_000, 5000, 256 << 20), "m1", "m2", "m3");
-        group.awaitReady();
         SimGroup.Node leader = group.awaitLeader();
         List<SimGroup.Node> followers =
                 group.running().stream().filter(node -> node != leader).toList();

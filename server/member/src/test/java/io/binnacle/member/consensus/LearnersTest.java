@@ -28,7 +28,6 @@ class LearnersTest {
 
     private SimGroup.Node join(String... founders) throws Exception {
         group.found(founders);
-        group.awaitReady();
         assertThat(group.change(
                         group.awaitLeader(),
                         ConfChangeType.ADD_LEARNER_NODE,
@@ -93,7 +92,6 @@ class LearnersTest {
         for (long snapshotCount : new long[] {1, 10_000}) {
             SimGroup old = new SimGroup(seed);
             old.found(setup -> GroupTest.limited(setup, snapshotCount, 5, 1 << 20), "m1");
-            old.awaitReady();
             SimGroup.Node node = old.node("m1");
             Bytes record = learner(SimGroup.url("m9")).toJson();
             assertThat(old.change(node, ConfChangeType.ADD_LEARNER_NODE, ID, record))

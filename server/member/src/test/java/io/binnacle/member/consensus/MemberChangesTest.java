@@ -26,7 +26,6 @@ class MemberChangesTest {
     @Test
     void allOfManyAtATimeAreMadeWhicheverMemberIsAsked() throws Exception {
         group.found("m1", "m2", "m3");
-        group.awaitReady();
         group.awaitLeader();
 
         for (SimGroup.Node node : group.running()) {
@@ -69,7 +68,6 @@ class MemberChangesTest {
     @Test
     void withoutALeaderOneWaitsAsLongAsItsCaller() throws Exception {
         group.found("m1", "m2", "m3");
-        group.awaitReady();
         SimGroup.Node survivor = group.awaitLeader();
         for (SimGroup.Node node : group.running()) {
             if (node != survivor) node.crash(false);
@@ -94,7 +92,6 @@ class MemberChangesTest {
     @Test
     void whatItsCallerHasGivenUpIsNotMadeWhenALeaderComes() throws Exception {
         group.found("m1", "m2", "m3");
-        group.awaitReady();
         SimGroup.Node survivor = group.awaitLeader();
         Member other = group.describe(group.running().stream()
                 .filter(node -> node != survivor)
@@ -142,7 +139,6 @@ class MemberChangesTest {
 
     private SimGroup.Node leaderThatIsCutOff() throws Exception {
         group.found("m1", "m2", "m3");
-        group.awaitReady();
         SimGroup.Node leader = group.awaitLeader();
         group.settle();
         long id = leader.member().id();

@@ -15,7 +15,6 @@ class RemovalCrashTest {
         for (long seed = 1; seed <= 10; seed++) {
             SimGroup group = new SimGroup(seed);
             group.found("m1", "m2");
-            group.awaitReady();
             SimGroup.Node stays = group.awaitLeader();
             SimGroup.Node leaves = group.node(stays.equals(group.node("m1")) ? "m2" : "m1");
             long id = leaves.member().id();

@@ -314,7 +314,6 @@ final class SimGroup {
         Refusal refusal;
     }
 
-    /** Creates a prospective member with an empty disk. */
     Node newcomer(String name, List<String> cluster) throws IOException {
         Node node = new Node(name, setup(name, cluster, true));
         nodes.put(name, node);
@@ -373,7 +372,7 @@ final class SimGroup {
                 new MemberSetup.Storage(DATA, -1, 1000, 0));
     }
 
-    /** Creates and starts founding members with these names. */
+    /** Starts founding members with these names, and waits until all are ready. */
     void found(String... names) throws Exception {
         found(UnaryOperator.identity(), names);
     }
@@ -384,6 +383,7 @@ final class SimGroup {
             nodes.put(name, node);
             node.start();
         }
+        awaitReady();
     }
 
     Node node(String name) {
@@ -414,6 +414,14 @@ final class SimGroup {
     Node awaitLeader() {
         until("a leader", () -> leader() != null);
         return java.util.Objects.requireNonNull(leader());
+    }
+
+    Node follower(Node... butNot) {
+        Node leader = awaitLeader();
+        return running().stream()
+                .filter(node -> node != leader && !List.of(butNot).contains(node))
+                .findFirst()
+                .orElseThrow();
     }
 
     void until(String what, BooleanSupplier done) {

@@ -65,7 +65,6 @@ public final class SimMember {
         return setup(snapshotCount, -1);
     }
 
-    /** A setup with a database quota in bytes. */
     public static MemberSetup setup(long snapshotCount, long quotaBytes) {
         List<String> peers = List.of(PEER_URL);
         return new MemberSetup(
@@ -74,6 +73,13 @@ public final class SimMember {
                 new MemberSetup.Timing(TimeUnit.MILLISECONDS.toNanos(100), true, 10, true, TimeUnit.SECONDS.toNanos(7)),
                 new MemberSetup.Log(DATA.resolve("member/wal"), snapshotCount, 2, 5, 2, 256L << 20),
                 new MemberSetup.Storage(DATA, quotaBytes, 1000, 0));
+    }
+
+    /** Starts the member on an empty disk. */
+    public LocalMember start() throws StartError, IOException, Failed {
+        SimDisk disk = new SimDisk(new Random(1));
+        disk.createDirectories(Path.of("/d"));
+        return start(disk, setup(10_000));
     }
 
     /** Starts the member and lets it run until it has published itself. */
@@ -148,7 +154,6 @@ public final class SimMember {
         return made;
     }
 
-    /** Adds another agent to be scheduled. */
     public void add(Agent agent) {
         agents.add(agent);
     }
@@ -162,7 +167,6 @@ public final class SimMember {
         }
     }
 
-    /** Runs the agents until the condition holds. */
     public void run(BooleanSupplier done) throws Failed {
         for (int idle = 0; !done.getAsBoolean(); idle++) {
             if (idle > 500_000) throw stuck();
@@ -186,7 +190,6 @@ public final class SimMember {
         stalled = agent;
     }
 
-    /** One turn of one agent. */
     @SuppressWarnings("ReferenceEquality") // agents are compared by identity
     void turn() throws Failed {
         turns++;

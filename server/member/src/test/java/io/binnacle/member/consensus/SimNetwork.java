@@ -100,7 +100,6 @@ final class SimNetwork {
         return snapshots;
     }
 
-    /** The number of vote requests sent. */
     long voteRequests() {
         return voteRequests;
     }
@@ -144,7 +143,6 @@ final class SimNetwork {
         });
     }
 
-    /** The transport of one member. */
     Transport transport(long self, List<Long> reached, java.util.function.LongSupplier nanos) {
         return new Transport() {
 

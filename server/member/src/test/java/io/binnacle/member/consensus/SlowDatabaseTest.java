@@ -7,13 +7,11 @@ import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
-import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.applyloop.Published;
 import io.binnacle.mvcc.KvExecutor;
-import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -35,9 +33,7 @@ class SlowDatabaseTest {
 
     @Test
     void aSyncOfFiveSecondsSlowsWritersButStopsNeitherHeartbeatsNorReads() throws Exception {
-        SimDisk disk = new SimDisk(new Random(1));
-        disk.createDirectories(Path.of("/d"));
-        LocalMember member = life.start(disk, SimMember.setup(10_000));
+        LocalMember member = life.start();
         write(member, 50);
         long term = member.raft().leadership().term();
 

@@ -16,7 +16,6 @@ class SlowReadIndexTest {
     SlowReadIndexTest() throws Exception {
         group.network.inOrder();
         group.found("m1", "m2", "m3");
-        group.awaitReady();
         SimGroup.Put put = group.awaitLeader().put("k", "v");
         group.until("the put", put::done);
         follower = group.running().stream()

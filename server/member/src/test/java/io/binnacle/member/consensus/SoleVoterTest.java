@@ -23,7 +23,6 @@ class SoleVoterTest {
     void whoIsLeftOfTwoReadsWhatTheOtherHadAcknowledged() throws Exception {
         group.network.inOrder();
         group.found("m1", "m2");
-        group.awaitReady();
         group.settle();
         SimGroup.Node leaves = group.awaitLeader();
         SimGroup.Node stays = group.running().stream()
@@ -64,7 +63,6 @@ class SoleVoterTest {
     @Test
     void whoPromotesALearnerReadsWhatThatOneHasAcknowledged() throws Exception {
         group.found("m1");
-        group.awaitReady();
         SimGroup.Node alone = group.awaitLeader();
         long id = 0x2222;
         Bytes learner = new Member(id, List.of(SimGroup.url("m2")), true, "", List.of()).toJson();

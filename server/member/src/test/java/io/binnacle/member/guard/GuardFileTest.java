@@ -27,7 +27,7 @@ class GuardFileTest {
     @Test
     void aCopyStaysOneUntilItHasCaughtUpAndKeepsOnlyItsVerdict() throws IOException {
         GuardFile original = new GuardFile(disk, member);
-        original.progress(Progress.NONE.with(9, 70, 0));
+        original.progress(AppliedIndexes.NONE.with(9, 70, 0));
         original.damage("a \"reason\"");
         assertThat(new GuardFile(disk, member).progress().of(9)).isEqualTo(70);
 
@@ -36,7 +36,7 @@ class GuardFileTest {
         GuardFile copy = new GuardFile(disk, member);
 
         assertThat(copy.isStale()).isTrue();
-        assertThat(copy.progress()).isEqualTo(Progress.NONE);
+        assertThat(copy.progress()).isEqualTo(AppliedIndexes.NONE);
         assertThat(copy.damage()).isEqualTo("a \"reason\"");
         copy.stale(false);
         copy.save();
@@ -46,7 +46,7 @@ class GuardFileTest {
     @Test
     void aFileThatKnowsMoreOfItsOwnerThanTheLogShowsThatTheLogWasPutBack() throws IOException {
         GuardFile file = new GuardFile(disk, member);
-        file.progress(Progress.NONE.with(member.id(), 70, 0));
+        file.progress(AppliedIndexes.NONE.with(member.id(), 70, 0));
         file.save();
 
         assertThat(new GuardFile(disk, member).isStale()).isTrue();

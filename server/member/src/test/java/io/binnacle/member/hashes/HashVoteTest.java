@@ -87,6 +87,13 @@ class HashVoteTest {
         assertThat(new HashVote(members, peers).judge(own).kind()).isEqualTo(expected);
     }
 
+    /** Nobody else could ever confirm these members, so one that was fenced would stay so for good. */
+    @ParameterizedTest
+    @CsvSource({"As A, IN_MAJORITY", "A As, IN_MAJORITY", "As, IN_MAJORITY", "As -, UNCLEAR", "As A -, UNCLEAR"})
+    void copiesCountWhereAllVotersAgree(String cluster, Kind expected) {
+        onlyAMajorityOfAllVotersDecides(cluster, expected);
+    }
+
     @Test
     void etcdMembersAloneOutvoteNobody() {
         onlyAMajorityOfAllVotersDecides("A Be Be", Kind.DISPUTED);

@@ -20,7 +20,6 @@ record RecordedStream(String name, StreamKind kind, long reader, long writer, bo
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    /** The recordings. */
     static List<Path> recordings() throws IOException {
         try (Stream<Path> all = Files.list(SharedFolder.file("golden/etcd/peer"))) {
             return all.sorted().toList();

@@ -94,7 +94,6 @@ class SnapshotTransferTest {
         }
     }
 
-    /** The names of the files in the directory. */
     private List<String> names() {
         try (Stream<Path> files = Files.list(folder)) {
             return files.map(file -> file.getFileName().toString()).sorted().toList();

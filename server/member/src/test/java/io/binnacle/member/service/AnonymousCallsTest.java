@@ -20,7 +20,6 @@ import io.binnacle.base.Check;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
 import io.binnacle.member.auth.Passwords;
-import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.SimMember;
 import io.binnacle.rpc.Metadata;
@@ -55,12 +54,7 @@ class AnonymousCallsTest {
         disk.createDirectories(Path.of("/d"));
         member = sim.start(disk, SimMember.setup(10_000, REQUEST_BYTES_MAX));
         SecureRandom secrets = new SecureRandom();
-        Services services = new Services(
-                member,
-                new Identities(member, new TokenScheme.Simple(secrets), false),
-                REQUEST_BYTES_MAX,
-                128,
-                Long.MAX_VALUE);
+        Services services = TestCall.services(member, REQUEST_BYTES_MAX, 128, Long.MAX_VALUE);
         Passwords passwords = new Passwords(
                 job -> {
                     passwordJobs++;
@@ -74,22 +68,16 @@ class AnonymousCallsTest {
         auth(
                 Metadata.EMPTY,
                 "UserAdd",
-                AuthUserAddRequest.newBuilder().setName("root").setPassword("r").build());
+                AuthUserAddRequest.newBuilder().setName("root").setPassword("r"));
         auth(
                 Metadata.EMPTY,
                 "UserGrantRole",
-                AuthUserGrantRoleRequest.newBuilder()
-                        .setUser("root")
-                        .setRole("root")
-                        .build());
-        auth(Metadata.EMPTY, "AuthEnable", AuthEnableRequest.getDefaultInstance());
+                AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root"));
+        auth(Metadata.EMPTY, "AuthEnable", AuthEnableRequest.newBuilder());
         FakeCall login = auth(
                 Metadata.EMPTY,
                 "Authenticate",
-                AuthenticateRequest.newBuilder()
-                        .setName("root")
-                        .setPassword("r")
-                        .build());
+                AuthenticateRequest.newBuilder().setName("root").setPassword("r"));
         root = Metadata.of(
                 "token",
                 AuthenticateResponse.parseFrom(login.answer.toByteArray()).getToken());
@@ -101,8 +89,8 @@ class AnonymousCallsTest {
         return call;
     }
 
-    private FakeCall auth(Metadata as, String method, MessageLite message) throws Exception {
-        return call(as, "/etcdserverpb.Auth/" + method, Bytes.of(message.toByteArray()));
+    private FakeCall auth(Metadata as, String method, MessageLite.Builder message) throws Exception {
+        return call(as, "/etcdserverpb.Auth/" + method, Bytes.of(message.build().toByteArray()));
     }
 
     private static String told(FakeCall call) {
@@ -131,17 +119,14 @@ class AnonymousCallsTest {
         assertThat(told(auth(
                         Metadata.EMPTY,
                         "RoleAdd",
-                        AuthRoleAddRequest.newBuilder().setName("r").build())))
+                        AuthRoleAddRequest.newBuilder().setName("r"))))
                 .isEqualTo(NOBODY);
         assertThat(told(auth(
                         Metadata.EMPTY,
                         "UserAdd",
-                        AuthUserAddRequest.newBuilder()
-                                .setName("u")
-                                .setPassword("p")
-                                .build())))
+                        AuthUserAddRequest.newBuilder().setName("u").setPassword("p"))))
                 .isEqualTo(NOBODY);
-        assertThat(told(auth(Metadata.EMPTY, "UserGet", AuthUserGetRequest.getDefaultInstance())))
+        assertThat(told(auth(Metadata.EMPTY, "UserGet", AuthUserGetRequest.newBuilder())))
                 .isEqualTo("etcdserver: user name not found");
         assertThat(told(call(Metadata.of("token", "x.1"), PUT, put("k", 1).encoded())))
                 .isEqualTo("etcdserver: invalid auth token");
@@ -198,7 +183,7 @@ class AnonymousCallsTest {
 
     @Test
     void everybodyWritesAgainOnceUsersAreOff() throws Exception {
-        auth(root, "AuthDisable", AuthDisableRequest.getDefaultInstance());
+        auth(root, "AuthDisable", AuthDisableRequest.newBuilder());
 
         assertThat(told(call(Metadata.EMPTY, PUT, put("k", 1).encoded()))).isEmpty();
     }
@@ -207,16 +192,13 @@ class AnonymousCallsTest {
     void aUserWithoutAPasswordIsRefusedOnlyAfterAPasswordCheck() throws Exception {
         AuthUserAddRequest.Builder user = AuthUserAddRequest.newBuilder().setName("certified");
         user.getOptionsBuilder().setNoPassword(true);
-        assertThat(told(auth(root, "UserAdd", user.build()))).isEmpty();
+        assertThat(told(auth(root, "UserAdd", user))).isEmpty();
         passwordJobs = 0;
 
         FakeCall login = auth(
                 Metadata.EMPTY,
                 "Authenticate",
-                AuthenticateRequest.newBuilder()
-                        .setName("certified")
-                        .setPassword("x")
-                        .build());
+                AuthenticateRequest.newBuilder().setName("certified").setPassword("x"));
 
         assertThat(told(login)).isEqualTo("auth: authentication failed, password was given for no password user");
         assertThat(passwordJobs).isEqualTo(1);

@@ -3,11 +3,9 @@ package io.binnacle.member.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
 import io.binnacle.jsonapi.JsonApi;
 import io.binnacle.jsonapi.JsonMethods;
-import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.SimMember;
 import io.binnacle.rpc.FakeExchange;
@@ -15,8 +13,6 @@ import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.RpcObserver;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -38,15 +34,8 @@ class LargeRangeTest {
     private final JsonApi gateway;
 
     LargeRangeTest() throws Exception {
-        SimDisk disk = new SimDisk(new Random(1));
-        disk.createDirectories(Path.of("/d"));
-        LocalMember member = sim.start(disk, SimMember.setup(10_000));
-        Services services = new Services(
-                member,
-                new Identities(member, new TokenScheme.Simple(new SecureRandom()), false),
-                4 << 20,
-                KEYS,
-                Long.MAX_VALUE);
+        LocalMember member = sim.start();
+        Services services = TestCall.services(member, 4 << 20, KEYS, Long.MAX_VALUE);
         List<RpcMethod> methods = new ArrayList<>(JsonMethods.refusing());
         methods.addAll(new KvService(services, aside::add, KvService.LOOP_KEYS_MAX).methods());
         gateway = new JsonApi(methods, RpcObserver.NONE, 1, 4 << 20, 0);

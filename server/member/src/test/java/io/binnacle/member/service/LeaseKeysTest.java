@@ -15,14 +15,11 @@ import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
-import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
 import io.binnacle.jsonapi.JsonApi;
 import io.binnacle.jsonapi.JsonMethods;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Outcome;
-import io.binnacle.member.auth.TokenScheme;
-import io.binnacle.member.cluster.HttpMembers;
 import io.binnacle.member.cluster.LeaderCalls;
 import io.binnacle.member.cluster.LeaderLeases;
 import io.binnacle.member.cluster.OtherMembers;
@@ -33,8 +30,6 @@ import io.binnacle.rpc.FakeExchange;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.RpcObserver;
-import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -48,16 +43,9 @@ class LeaseKeysTest {
     private final JsonApi gateway;
 
     LeaseKeysTest() throws Exception {
-        SimDisk disk = new SimDisk(new Random(1));
-        disk.createDirectories(Path.of("/d"));
-        member = sim.start(disk, SimMember.setup(10_000));
-        Services services = new Services(
-                member,
-                new Identities(member, new TokenScheme.Simple(new SecureRandom()), false),
-                4 << 20,
-                128,
-                Long.MAX_VALUE);
-        OtherMembers nobody = new HttpMembers((urls, method, path, headers, body, timeout, then) ->
+        member = sim.start();
+        Services services = TestCall.services(member, 4 << 20, 128, Long.MAX_VALUE);
+        OtherMembers nobody = new OtherMembers((urls, method, path, headers, body, timeout, then) ->
                 then.accept(new PeerAnswer.Failed("there is nobody")));
         LeaderLeases leases = new LeaderLeases(member, new LeaderCalls(member, nobody));
         List<RpcMethod> methods = new ArrayList<>(JsonMethods.refusing());
@@ -65,13 +53,13 @@ class LeaseKeysTest {
         gateway = new JsonApi(methods, RpcObserver.NONE, 1, 4 << 20, 0);
     }
 
-    private List<Outcome> propose(Kind kind, MessageLite request, Identity who) {
+    private List<Outcome> propose(Kind kind, MessageLite.Builder request, Identity who) {
         List<Outcome> outcomes = new ArrayList<>();
-        member.proposals().propose(kind, Bytes.of(request.toByteArray()), who, outcomes::add);
+        member.proposals().propose(kind, Bytes.of(request.build().toByteArray()), who, outcomes::add);
         return outcomes;
     }
 
-    private Outcome.Done done(Kind kind, MessageLite request) throws Exception {
+    private Outcome.Done done(Kind kind, MessageLite.Builder request) throws Exception {
         List<Outcome> outcomes = propose(kind, request, Identity.NONE);
         sim.run(() -> !outcomes.isEmpty());
         return (Outcome.Done) outcomes.getFirst();
@@ -83,31 +71,24 @@ class LeaseKeysTest {
                 AuthUserAddRequest.newBuilder()
                         .setName(name)
                         .setHashedPassword("YQ==")
-                        .setOptions(UserAddOptions.getDefaultInstance())
-                        .build());
+                        .setOptions(UserAddOptions.getDefaultInstance()));
     }
 
     @Test
     void aKeyThatIsAttachedWhileTheLeaderIsAskedIsJudgedToo() throws Exception {
-        done(
-                Kind.LEASE_GRANT,
-                LeaseGrantRequest.newBuilder().setID(7).setTTL(1000).build());
+        done(Kind.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(7).setTTL(1000));
         user("root");
         user("guest");
-        done(Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("root").build());
+        done(Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("root"));
         done(
                 Kind.AUTH_USER_GRANT_ROLE,
-                AuthUserGrantRoleRequest.newBuilder()
-                        .setUser("root")
-                        .setRole("root")
-                        .build());
-        done(Kind.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
+                AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root"));
+        done(Kind.AUTH_ENABLE, AuthEnableRequest.newBuilder());
         String token = AuthenticateResponse.parseFrom(done(
                                 Kind.AUTHENTICATE,
                                 InternalAuthenticateRequest.newBuilder()
                                         .setName("guest")
-                                        .setSimpleToken("guest")
-                                        .build())
+                                        .setSimpleToken("guest"))
                         .body()
                         .asByteBuffer())
                 .getToken();
@@ -116,8 +97,7 @@ class LeaseKeysTest {
                 Kind.PUT,
                 PutRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8("secret"))
-                        .setLease(7)
-                        .build(),
+                        .setLease(7),
                 new Identity("root", member.published().auth().revision()));
         sim.run(() -> !member.applying().isCaughtUp()); // committed but not yet applied
 

@@ -17,17 +17,13 @@ import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
-import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.SimMember;
 import io.binnacle.mvcc.MvccView;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
-import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,15 +45,8 @@ class LongReadsTest {
     private final List<RpcMethod> methods = new ArrayList<>();
 
     LongReadsTest() throws Exception {
-        SimDisk disk = new SimDisk(new Random(1));
-        disk.createDirectories(Path.of("/d"));
-        member = sim.start(disk, SimMember.setup(10_000));
-        Services services = new Services(
-                member,
-                new Identities(member, new TokenScheme.Simple(new SecureRandom()), false),
-                4 << 20,
-                20_000,
-                Long.MAX_VALUE);
+        member = sim.start();
+        Services services = TestCall.services(member, 4 << 20, 20_000, Long.MAX_VALUE);
         methods.addAll(new KvService(services, aside::add, KvService.LOOP_KEYS_MAX).methods());
         methods.addAll(new MaintenanceService(services, aside::add, unused -> {}).methods());
         for (int key = 0; key < LARGE_KEYS; key++) put("large" + key, new byte[1 << 20]);

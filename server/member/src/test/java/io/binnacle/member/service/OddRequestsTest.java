@@ -11,7 +11,6 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
-import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.SimMember;
 import io.binnacle.member.setup.MemberSetup;
@@ -19,7 +18,6 @@ import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.wal.WalReading;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -48,8 +46,7 @@ class OddRequestsTest {
                         usual.log(),
                         usual.storage(),
                         everyRequestIsSlow));
-        Services services = new Services(
-                member, new Identities(member, new TokenScheme.Simple(new SecureRandom()), false), 4 << 20, 128, -1);
+        Services services = TestCall.services(member, 4 << 20, 128, -1);
         methods = new KvService(services, Runnable::run, KvService.LOOP_KEYS_MAX).methods();
     }
 

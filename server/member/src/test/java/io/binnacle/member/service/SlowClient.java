@@ -54,7 +54,6 @@ final class SlowClient extends TestCall {
         for (int due = timers.size(); due > 0; due--) timers.remove().run();
     }
 
-    /** The number of pending timers. */
     int timers() {
         return timers.size();
     }

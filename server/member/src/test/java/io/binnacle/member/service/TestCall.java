@@ -1,8 +1,11 @@
 package io.binnacle.member.service;
 
+import io.binnacle.member.auth.TokenScheme;
+import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
+import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +16,11 @@ abstract class TestCall implements Call {
     /** The final status; null until the call ends. */
     @Nullable
     Status status;
+
+    static Services services(LocalMember member, int requestBytesMax, int txnOpsMax, long slowNanos) {
+        Identities identities = new Identities(member, new TokenScheme.Simple(new SecureRandom()), false);
+        return new Services(member, identities, requestBytesMax, txnOpsMax, slowNanos);
+    }
 
     @Override
     public String path() {

@@ -20,12 +20,11 @@ record ClusterLease(Upstream upstream, long id, long revision) {
     private static final long REVOKE_SECONDS_MAX = 1; // short, so an unreachable cluster does not delay shutdown
     private static final String SERVICE = "/etcdserverpb.Lease/";
 
-    /** Requests a lease with this TTL. */
     static ClusterLease grant(Upstream upstream, long ttlSeconds) throws Refused, InterruptedException {
         LeaseGrantRequest request =
                 LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build();
         Bytes reply = upstream.ask(
-                SERVICE + "LeaseGrant", false, Bytes.of(request.toByteArray()), Caller.self(ASK_SECONDS_MAX));
+                SERVICE + "LeaseGrant", false, Bytes.of(request.toByteArray()), CallContext.self(ASK_SECONDS_MAX));
         try {
             LeaseGrantResponse granted = LeaseGrantResponse.parseFrom(reply.asByteBuffer());
             return new ClusterLease(
@@ -37,7 +36,7 @@ record ClusterLease(Upstream upstream, long id, long revision) {
 
     /** Renews the lease and returns its TTL in seconds, or 0 if it has expired. */
     long renew() throws Refused, InterruptedException {
-        Onward call = upstream.open(SERVICE + "LeaseKeepAlive", Caller.self(ASK_SECONDS_MAX));
+        Onward call = upstream.open(SERVICE + "LeaseKeepAlive", CallContext.self(ASK_SECONDS_MAX));
         try {
             call.send(
                     Bytes.of(
@@ -57,6 +56,6 @@ record ClusterLease(Upstream upstream, long id, long revision) {
     void revoke() throws Refused, InterruptedException {
         LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(id).build();
         var unused = upstream.ask(
-                SERVICE + "LeaseRevoke", false, Bytes.of(request.toByteArray()), Caller.self(REVOKE_SECONDS_MAX));
+                SERVICE + "LeaseRevoke", false, Bytes.of(request.toByteArray()), CallContext.self(REVOKE_SECONDS_MAX));
     }
 }

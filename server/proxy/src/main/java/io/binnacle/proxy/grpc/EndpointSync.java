@@ -30,7 +30,7 @@ final class EndpointSync implements Runnable {
             while (true) {
                 TimeUnit.NANOSECONDS.sleep(intervalNanos);
                 try {
-                    Caller self = new Caller(Map.of(), System.nanoTime() + REQUEST_NANOS);
+                    CallContext self = new CallContext(Map.of(), System.nanoTime() + REQUEST_NANOS);
                     Bytes reply = upstream.ask("/etcdserverpb.Cluster/MemberList", true, Bytes.EMPTY, self);
                     List<String> urls = MemberListResponse.parseFrom(reply.toByteArray()).getMembersList().stream()
                             .filter(member -> !member.getName().isEmpty() && !member.getIsLearner())

@@ -34,7 +34,7 @@ final class Feed implements Runnable {
     private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
     private final WatchGroup group;
-    private final Caller caller;
+    private final CallContext caller;
     private boolean heard; // the current member has responded; feed thread only
     private volatile @Nullable Onward present;
     final Set<Watcher> watchers = new LinkedHashSet<>();
@@ -56,7 +56,7 @@ final class Feed implements Runnable {
     /** Starts with one watcher, at that watcher's start revision. */
     Feed(WatchGroup group, Watcher first) {
         this.group = group;
-        this.caller = new Caller(group.metadata(), Caller.FOREVER);
+        this.caller = new CallContext(group.metadata(), CallContext.FOREVER);
         this.next = first.from();
         this.delivered = Math.max(0, next - 1);
         watchers.add(first);

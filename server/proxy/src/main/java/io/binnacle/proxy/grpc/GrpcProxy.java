@@ -58,7 +58,6 @@ public final class GrpcProxy implements AutoCloseable {
         if (settings.syncNanos() > 0) LastingTask.start("sync", new EndpointSync(upstream, settings.syncNanos()));
     }
 
-    /** The methods served to clients. */
     public List<RpcMethod> methods() {
         Map<String, CallHandler> special = special();
         List<RpcMethod> methods = new ArrayList<>();
@@ -128,7 +127,7 @@ public final class GrpcProxy implements AutoCloseable {
      * @param through the connection to test: to the cluster or to the proxy itself
      */
     public static String trouble(Upstream through) throws InterruptedException {
-        Caller self = Caller.self(HEALTH_SECONDS_MAX);
+        CallContext self = CallContext.self(HEALTH_SECONDS_MAX);
         try {
             var unused = through.ask("/etcdserverpb.KV/Range", true, Bytes.of(new byte[] {0x0a, 1, 'a'}), self);
             return "";
@@ -139,12 +138,10 @@ public final class GrpcProxy implements AutoCloseable {
         }
     }
 
-    /** The number of reads served from the cache. */
     public long cacheHits() {
         return cache.hits();
     }
 
-    /** The number of reads that missed the cache. */
     public long cacheMisses() {
         return cache.misses();
     }
@@ -154,7 +151,6 @@ public final class GrpcProxy implements AutoCloseable {
         return leasing.answered();
     }
 
-    /** The number of cached responses. */
     public int cacheSize() {
         return cache.size();
     }

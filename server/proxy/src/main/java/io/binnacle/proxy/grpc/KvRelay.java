@@ -52,7 +52,7 @@ final class KvRelay {
         MessageLite of(byte[] reply) throws InvalidProtocolBufferException;
     }
 
-    Bytes range(Bytes request, Caller caller) throws Refused, InterruptedException {
+    Bytes range(Bytes request, CallContext caller) throws Refused, InterruptedException {
         Range read = decoded(request, Range::decode);
         boolean shared = caller.anonymous(); // one user's results must not leak to others
         Bytes kept = shared && read.serializable() ? cache.get(read) : null;
@@ -69,13 +69,13 @@ final class KvRelay {
         return reply;
     }
 
-    Bytes put(Bytes request, Caller caller) throws Refused, InterruptedException {
+    Bytes put(Bytes request, CallContext caller) throws Refused, InterruptedException {
         Put put = decoded(request, Put::decode);
         return write(
                 "Put", outer(request, put, put.key()), put, caller, bytes -> keys.inner(PutResponse.parseFrom(bytes)));
     }
 
-    Bytes deleteRange(Bytes request, Caller caller) throws Refused, InterruptedException {
+    Bytes deleteRange(Bytes request, CallContext caller) throws Refused, InterruptedException {
         DeleteRange deletion = decoded(request, DeleteRange::decode);
         return write(
                 "DeleteRange",
@@ -85,7 +85,7 @@ final class KvRelay {
                 bytes -> keys.inner(DeleteRangeResponse.parseFrom(bytes)));
     }
 
-    Bytes txn(Bytes request, Caller caller) throws Refused, InterruptedException {
+    Bytes txn(Bytes request, CallContext caller) throws Refused, InterruptedException {
         Txn txn = decoded(request, Txn::decode);
         if (!keys.isWhole() && Keyspace.isDeep(txn)) {
             throw new Refused(Code.INVALID_ARGUMENT, "etcdserver: too many operations in txn request");
@@ -94,7 +94,7 @@ final class KvRelay {
         return write("Txn", outer, txn, caller, bytes -> keys.inner(TxnResponse.parseFrom(bytes)));
     }
 
-    private Bytes write(String method, Bytes outer, Op op, Caller caller, Inner inner)
+    private Bytes write(String method, Bytes outer, Op op, CallContext caller, Inner inner)
             throws Refused, InterruptedException {
         Set<WrittenSpan> written = WrittenSpan.of(op);
         forget(written);
@@ -107,7 +107,7 @@ final class KvRelay {
         }
     }
 
-    Bytes compact(Bytes request, Caller caller) throws Refused, InterruptedException {
+    Bytes compact(Bytes request, CallContext caller) throws Refused, InterruptedException {
         try {
             return upstream.ask(SERVICE + "Compact", false, request, caller);
         } finally {
@@ -115,7 +115,7 @@ final class KvRelay {
         }
     }
 
-    Bytes timeToLive(Bytes request, Caller caller) throws Refused, InterruptedException {
+    Bytes timeToLive(Bytes request, CallContext caller) throws Refused, InterruptedException {
         return inner(
                 upstream.ask(TIME_TO_LIVE, true, request, caller),
                 bytes -> keys.inner(LeaseTimeToLiveResponse.parseFrom(bytes)));

@@ -71,7 +71,7 @@ final class LeasingCalls {
         return new Compare(result, CREATE_REVISION, mark, CREATE_REVISION_OPERAND, revision, Bytes.EMPTY, markEnd);
     }
 
-    TxnResponse ask(Txn txn, Caller caller) throws Refused, InterruptedException {
+    TxnResponse ask(Txn txn, CallContext caller) throws Refused, InterruptedException {
         Bytes reply = upstream.ask(TXN, false, keys.outer(txn).encoded(), caller);
         try {
             TxnResponse response = TxnResponse.parseFrom(reply.asByteBuffer());
@@ -81,18 +81,18 @@ final class LeasingCalls {
         }
     }
 
-    private void change(Bytes mark, long created, Op change, Caller caller) throws Refused, InterruptedException {
+    private void change(Bytes mark, long created, Op change, CallContext caller) throws Refused, InterruptedException {
         var unused =
                 ask(new Txn(List.of(created(mark, Bytes.EMPTY, EQUAL, created)), List.of(change), List.of()), caller);
     }
 
     /** Deletes a mark if it was created at this revision. */
-    void remove(Bytes mark, long created, Caller caller) throws Refused, InterruptedException {
+    void remove(Bytes mark, long created, CallContext caller) throws Refused, InterruptedException {
         change(mark, created, new DeleteRange(mark, Bytes.EMPTY, false), caller);
     }
 
     /** Asks the holder to delete the mark created at this revision. */
-    void revoke(Bytes mark, long created, Caller caller) throws Refused, InterruptedException {
+    void revoke(Bytes mark, long created, CallContext caller) throws Refused, InterruptedException {
         change(mark, created, new Put(mark, Bytes.of(REVOKE.toByteArray()), 0, false, false, true), caller);
     }
 
@@ -102,7 +102,7 @@ final class LeasingCalls {
      *
      * @throws Refused on failure, including cancellation by the caller
      */
-    void awaitRemoval(Bytes mark, long revision, Caller caller) throws Refused, InterruptedException {
+    void awaitRemoval(Bytes mark, long revision, CallContext caller) throws Refused, InterruptedException {
         Onward call = watch(
                 WatchCreateRequest.newBuilder()
                         .setKey(string(mark))
@@ -122,7 +122,7 @@ final class LeasingCalls {
     }
 
     /** Watches all marks, starting at a revision. */
-    Onward watchMarks(long revision, Caller caller) throws Refused, InterruptedException {
+    Onward watchMarks(long revision, CallContext caller) throws Refused, InterruptedException {
         return watch(
                 WatchCreateRequest.newBuilder()
                         .setKey(string(prefix))
@@ -131,7 +131,7 @@ final class LeasingCalls {
                 caller);
     }
 
-    private Onward watch(WatchCreateRequest.Builder request, Caller caller) throws Refused, InterruptedException {
+    private Onward watch(WatchCreateRequest.Builder request, CallContext caller) throws Refused, InterruptedException {
         Onward call = upstream.open(WATCH, caller);
         call.send(
                 Bytes.of(WatchRequest.newBuilder()

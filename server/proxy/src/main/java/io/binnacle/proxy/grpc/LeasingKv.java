@@ -83,7 +83,7 @@ final class LeasingKv implements Runnable {
     }
 
     /** Serves a read from the held keys if possible; otherwise {@code plain} queries the cluster. */
-    Bytes read(Range read, Caller caller, NewestRevision.Read plain) throws Refused, InterruptedException {
+    Bytes read(Range read, CallContext caller, NewestRevision.Read plain) throws Refused, InterruptedException {
         LeasingSession now = session;
         if (now == null || !now.isValid() || !caller.anonymous() || !isOfOneValue(read)) return plain.reply();
         Bytes kept = now.held().reply(read.key());
@@ -124,7 +124,7 @@ final class LeasingKv implements Runnable {
     }
 
     /** Reads a key and acquires it, unless it is held elsewhere or attached to a lease. */
-    private Bytes acquire(LeasingSession now, Range read, HeldKeys.Entry asked, Caller caller)
+    private Bytes acquire(LeasingSession now, Range read, HeldKeys.Entry asked, CallContext caller)
             throws Refused, InterruptedException {
         Bytes key = read.key();
         Bytes mark = calls.mark(key);
@@ -161,7 +161,7 @@ final class LeasingKv implements Runnable {
     }
 
     /** Releases keys in excess of the limits. */
-    private void trim(LeasingSession now, Caller caller) throws Refused, InterruptedException {
+    private void trim(LeasingSession now, CallContext caller) throws Refused, InterruptedException {
         for (var eldest = now.held().surplus();
                 eldest != null;
                 eldest = now.held().surplus()) {
@@ -172,7 +172,7 @@ final class LeasingKv implements Runnable {
     }
 
     /** Executes a request once no other proxy holds the keys it writes. {@code plain} sends it without that check. */
-    Bytes write(Op request, Set<WrittenSpan> written, Caller caller, NewestRevision.Read plain)
+    Bytes write(Op request, Set<WrittenSpan> written, CallContext caller, NewestRevision.Read plain)
             throws Refused, InterruptedException {
         if (!wanted || written.isEmpty()) return plain.reply();
         while (true) {
@@ -205,7 +205,7 @@ final class LeasingKv implements Runnable {
      * Attempts a request on condition that no other proxy holds its keys. If the condition fails, the response lists
      * the marks.
      */
-    private TxnResponse attempt(Op request, Set<WrittenSpan> written, HeldKeys held, Caller caller)
+    private TxnResponse attempt(Op request, Set<WrittenSpan> written, HeldKeys held, CallContext caller)
             throws Refused, InterruptedException {
         Map<Bytes, Long> begun = new HashMap<>();
         List<Compare> conditions = new ArrayList<>();

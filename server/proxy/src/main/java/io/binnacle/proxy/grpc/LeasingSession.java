@@ -26,7 +26,7 @@ final class LeasingSession implements Runnable {
     private final LeasingCalls calls;
     private final ClusterLease lease;
     private final HeldKeys held = new HeldKeys(System::nanoTime);
-    private final Caller watching = new Caller(Map.of(), Caller.FOREVER);
+    private final CallContext watching = new CallContext(Map.of(), CallContext.FOREVER);
     private volatile long until; // on the System.nanoTime clock
 
     /**
@@ -147,7 +147,7 @@ final class LeasingSession implements Runnable {
     private void giveBack(KeyValue mark) throws InterruptedException {
         while (isValid()) {
             try {
-                release(calls.marked(mark), mark.getCreateRevision(), Caller.self(ASK_SECONDS_MAX));
+                release(calls.marked(mark), mark.getCreateRevision(), CallContext.self(ASK_SECONDS_MAX));
                 return;
             } catch (Refused refused) {
                 LOG.atDebug().addKeyValue("error", refused.getMessage()).log("failed to release a contended key");
@@ -157,7 +157,7 @@ final class LeasingSession implements Runnable {
     }
 
     /** Releases a key and deletes the mark created at this revision. */
-    void release(Bytes key, long created, Caller caller) throws Refused, InterruptedException {
+    void release(Bytes key, long created, CallContext caller) throws Refused, InterruptedException {
         held.rest(key, created + 1);
         calls.remove(calls.mark(key), created, caller);
     }

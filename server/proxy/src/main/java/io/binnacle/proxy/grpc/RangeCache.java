@@ -136,7 +136,6 @@ final class RangeCache {
         return key.compareTo(from) >= 0 && (end.equals(Range.OPEN_END) || key.compareTo(end) < 0);
     }
 
-    /** Invalidates all entries. */
     synchronized void clear() {
         writes++;
         entries.clear();

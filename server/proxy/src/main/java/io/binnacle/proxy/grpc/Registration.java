@@ -57,7 +57,7 @@ final class Registration implements Runnable {
 
     private Bytes ask(String method, Op request) throws Refused, InterruptedException {
         return upstream.ask(
-                "/etcdserverpb.KV/" + method, false, keys.outer(request).encoded(), Caller.self(ASK_SECONDS_MAX));
+                "/etcdserverpb.KV/" + method, false, keys.outer(request).encoded(), CallContext.self(ASK_SECONDS_MAX));
     }
 
     /** Registers and keeps the lease alive until closed, registering again if the lease is lost. */

@@ -19,7 +19,7 @@ final class Relay implements CallHandler {
     @FunctionalInterface
     interface Answering {
         /** May block. Aborts with {@link Refused} if the caller stops waiting. */
-        Bytes answer(Bytes request, Caller caller) throws Refused, InterruptedException;
+        Bytes answer(Bytes request, CallContext caller) throws Refused, InterruptedException;
     }
 
     /** Smaller responses do not count against the budget while the client reads them. */
@@ -36,7 +36,7 @@ final class Relay implements CallHandler {
 
     @Override
     public CallReceiver start(Call call) {
-        Caller caller = Caller.of(call);
+        CallContext caller = CallContext.of(call);
         return new CallReceiver() {
             @Override
             public void message(Bytes request) {
@@ -54,7 +54,7 @@ final class Relay implements CallHandler {
         };
     }
 
-    private void answer(Call call, Caller caller, Bytes request) {
+    private void answer(Call call, CallContext caller, Bytes request) {
         Runnable outcome = () -> call.finish(Refused.FAILED); // fallback for an unexpected exception
         try {
             Bytes reply = answering.answer(request, caller);

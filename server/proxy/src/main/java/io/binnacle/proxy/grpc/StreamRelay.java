@@ -23,7 +23,7 @@ final class StreamRelay implements CallReceiver {
     private final Upstream upstream;
     private final Semaphore slots;
     private final Call call;
-    private final Caller caller;
+    private final CallContext caller;
     private final Outbox outbox;
     private final boolean clientStreams;
     /** Holds at most the one requested message, plus empty end-of-stream markers. */
@@ -33,7 +33,7 @@ final class StreamRelay implements CallReceiver {
         this.upstream = upstream;
         this.slots = slots;
         this.call = call;
-        this.caller = Caller.of(call);
+        this.caller = CallContext.of(call);
         this.outbox = new Outbox(call);
         this.clientStreams = clientStreams;
     }

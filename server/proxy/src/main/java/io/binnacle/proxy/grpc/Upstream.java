@@ -48,9 +48,9 @@ public final class Upstream implements AutoCloseable {
      *
      * @throws Refused if connecting times out or the caller stops waiting
      */
-    Onward open(String path, Caller caller) throws Refused, InterruptedException {
+    Onward open(String path, CallContext caller) throws Refused, InterruptedException {
         long patience = System.nanoTime() + CONNECT_NANOS_MAX;
-        boolean bounded = caller.deadline() != Caller.FOREVER && caller.deadline() - patience < 0;
+        boolean bounded = caller.deadline() != CallContext.FOREVER && caller.deadline() - patience < 0;
         long until = bounded ? caller.deadline() : patience;
         while (!caller.gone()) {
             long look = System.nanoTime() + LOOK_NANOS;
@@ -75,7 +75,7 @@ public final class Upstream implements AutoCloseable {
      *
      * @param readOnly whether the request is safe to execute twice
      */
-    Bytes ask(String path, boolean readOnly, Bytes request, Caller caller) throws Refused, InterruptedException {
+    Bytes ask(String path, boolean readOnly, Bytes request, CallContext caller) throws Refused, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             Onward call = open(path, caller);
             call.send(request, true);

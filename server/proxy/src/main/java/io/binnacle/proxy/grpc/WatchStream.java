@@ -37,7 +37,7 @@ final class WatchStream implements CallReceiver, Watcher.Owner {
     WatchStream(Watches watches, Call call) {
         this.watches = watches;
         this.call = call;
-        this.metadata = Caller.metadataOf(call);
+        this.metadata = CallContext.metadataOf(call);
         this.outbox = new Outbox(call);
         call.request(1);
     }

@@ -10,7 +10,6 @@ import io.binnacle.client.dns.SrvRecord;
  */
 record Endpoint(String host, int port, int priority, int weight) {
 
-    /** Creates an endpoint from an SRV record. */
     static Endpoint of(SrvRecord record) {
         return new Endpoint(record.host(), record.port(), record.priority(), record.weight());
     }

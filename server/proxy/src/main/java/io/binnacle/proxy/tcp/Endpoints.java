@@ -70,7 +70,6 @@ final class Endpoints {
         inactive.remove(endpoint);
     }
 
-    /** The unreachable endpoints. */
     synchronized List<Endpoint> inactive() {
         return List.copyOf(inactive);
     }

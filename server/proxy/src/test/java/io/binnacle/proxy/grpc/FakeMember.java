@@ -72,7 +72,6 @@ final class FakeMember implements AutoCloseable {
         return streams.size();
     }
 
-    /** The number of reads received. */
     int reads() {
         return reads.get();
     }

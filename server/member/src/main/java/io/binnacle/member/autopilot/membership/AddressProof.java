@@ -16,7 +16,6 @@ public record AddressProof(String nonce) implements HttpHandler {
 
     static final String PATH = "/binnacle/successor";
 
-    /** Draws a nonce. */
     public AddressProof(RandomGenerator random) {
         this(Long.toHexString(random.nextLong()));
     }

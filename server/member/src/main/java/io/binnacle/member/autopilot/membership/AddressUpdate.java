@@ -1,8 +1,8 @@
 package io.binnacle.member.autopilot.membership;
 
 import io.binnacle.member.apply.Member;
-import io.binnacle.member.autopilot.membership.Ruling.Kind;
-import io.binnacle.member.autopilot.membership.Ruling.Response;
+import io.binnacle.member.autopilot.membership.MembershipDecision.Kind;
+import io.binnacle.member.autopilot.membership.MembershipDecision.Response;
 import io.binnacle.member.cluster.Duty;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.cluster.PeerGuard;
@@ -15,8 +15,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the cluster list a member that has returned at a new address. It does not wait until the member is ready, since a
- * snapshot would go to the old address. If the listed address changes later, an operator is about to move the member.
+ * Updates the peer URLs of a member that has restarted at a new address. This begins before the member is ready, since
+ * a snapshot that it needs would go to the old address.
+ *
+ * <ol>
+ *   <li>The member asks another voter for a dry run, once per election timeout.
+ *   <li>That voter checks that the old address is silent and that the member answers at the new one.
+ *   <li>After five dry runs in a row have passed, the member asks for the update itself.
+ * </ol>
+ *
+ * <p>If the listed address changes once the member is ready, an operator is about to move it, and nothing is done.
  */
 public final class AddressUpdate extends Duty {
 
@@ -30,18 +38,17 @@ public final class AddressUpdate extends Duty {
     private final List<String> advertised;
     private final long electionNanos;
 
-    private final Set<String> said = new HashSet<>();
+    private final Set<String> loggedReasons = new HashSet<>();
 
     /** Where the member is listed, until it is ready; then where it was listed at that time. */
     private List<String> from = List.of();
 
     private boolean wasReady;
     /** How often in a row the old address was found silent. */
-    private int silences;
+    private int dryRunsPassed;
 
     private int attempts;
 
-    /** Sends its requests through {@code calls}. */
     public AddressUpdate(LocalMember member, PeerCalls calls) {
         super("address-update", member, member.setup().timing().electionNanos());
         this.calls = calls;
@@ -80,8 +87,8 @@ public final class AddressUpdate extends Duty {
     }
 
     private void ask(Member voter) {
-        MembershipRequest request =
-                new MembershipRequest.Move(member.id(), from, advertised, silences < MembershipRules.SILENT_ELECTIONS);
+        MembershipRequest request = new MembershipRequest.Move(
+                member.id(), from, advertised, dryRunsPassed < MembershipRules.SILENT_ELECTIONS);
         calls.call(
                 voter.peerUrls(),
                 "POST",
@@ -93,20 +100,20 @@ public final class AddressUpdate extends Duty {
     }
 
     /** Returns the number of election timeouts to wait. */
-    private int onResponse(PeerAnswer heard) {
-        Response ruling = MembershipResponse.in(heard).ruling();
-        if (ruling.kind() == Kind.READY || ruling.kind() == Kind.GRANTED) {
-            silences++;
+    private int onResponse(PeerAnswer answer) {
+        Response decision = MembershipResponse.in(answer).decision();
+        if (decision.kind() == Kind.READY || decision.kind() == Kind.GRANTED) {
+            dryRunsPassed++;
             return 1;
         }
-        if (said.size() < REASONS_MAX && said.add(ruling.reason())) {
+        if (loggedReasons.size() < REASONS_MAX && loggedReasons.add(decision.reason())) {
             LOG.atWarn()
                     .addKeyValue("listed-peer-urls", from)
                     .addKeyValue("advertise-peer-urls", advertised)
-                    .addKeyValue("reason", ruling.reason())
+                    .addKeyValue("reason", decision.reason())
                     .log("the cluster lists this member at another address, and a peer does not update it");
         }
-        silences = 0;
+        dryRunsPassed = 0;
         attempts++;
         return RETRY_ELECTIONS;
     }

@@ -4,9 +4,9 @@ import io.binnacle.base.Bytes;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
-import io.binnacle.member.autopilot.membership.Ruling.Change;
-import io.binnacle.member.autopilot.membership.Ruling.Kind;
-import io.binnacle.member.autopilot.membership.Ruling.Response;
+import io.binnacle.member.autopilot.membership.MembershipDecision.Change;
+import io.binnacle.member.autopilot.membership.MembershipDecision.Kind;
+import io.binnacle.member.autopilot.membership.MembershipDecision.Response;
 import io.binnacle.member.cluster.Duty;
 import io.binnacle.member.consensus.Leadership;
 import io.binnacle.member.consensus.LocalMember;
@@ -21,49 +21,48 @@ import org.jspecify.annotations.Nullable;
 /** Watches the members while this one leads, and makes the changes that the rules ask for, one by one. */
 public final class MembershipDuty extends Duty {
 
-    private static final int LOOKS_PER_ELECTION = 4;
+    private static final int SAMPLES_PER_ELECTION = 4;
     private static final int REQUESTS_MAX = 16;
 
     private final long electionNanos;
     private final long periodNanos;
     private final Semaphore requests = new Semaphore(REQUESTS_MAX);
 
-    private Map<Long, Presence> presences = Map.of();
-    /** The term and the commit index at the last look. */
+    private Map<Long, MemberActivity> activities = Map.of();
+    /** The term and the commit index at the last sample. */
     private long observedTerm;
 
     private long committed;
 
     private boolean changing;
 
-    /** Looks after the cluster of this member. */
     public MembershipDuty(LocalMember member) {
-        super("membership", member, member.setup().timing().electionNanos() / LOOKS_PER_ELECTION);
+        super("membership", member, member.setup().timing().electionNanos() / SAMPLES_PER_ELECTION);
         this.electionNanos = member.setup().timing().electionNanos();
-        this.periodNanos = electionNanos / LOOKS_PER_ELECTION;
+        this.periodNanos = electionNanos / SAMPLES_PER_ELECTION;
     }
 
     @Override
     protected void round() {
-        if (leads()) member.raft().status(this.<@Nullable Status>await(this::look));
+        if (leads()) member.raft().status(this.<@Nullable Status>await(this::sample));
     }
 
-    /** Each look counts as one period, so that a pause of this process is not taken for the others' silence. */
-    private void look(@Nullable Status status) {
+    /** Each sample counts as one period, so that a pause of this process is not taken for the others' silence. */
+    private void sample(@Nullable Status status) {
 
         if (status == null) return;
         boolean continues = status.hardState().term() == observedTerm;
-        Map<Long, Presence> now = new HashMap<>();
+        Map<Long, MemberActivity> now = new HashMap<>();
         for (Status.Member each : status.members()) {
-            Presence before = presences.get(each.id());
+            MemberActivity before = activities.get(each.id());
             boolean answered = each.recentActive() || each.id() == member.id();
             now.put(
                     each.id(),
                     before == null || !continues
-                            ? Presence.NEW
+                            ? MemberActivity.NEW
                             : before.after(periodNanos, electionNanos, answered, each.match() >= committed));
         }
-        presences = now;
+        activities = now;
         observedTerm = status.hardState().term();
         committed = status.hardState().commit();
         Change promotion = rules().promotion();
@@ -74,7 +73,7 @@ public final class MembershipDuty extends Duty {
         Leadership now = member.raft().leadership();
         return new MembershipRules(
                 member.membership(),
-                now.local() && now.term() == observedTerm ? presences : Map.of(),
+                now.local() && now.term() == observedTerm ? activities : Map.of(),
                 electionNanos,
                 member.setup().cluster().learnersMax(),
                 member.setup().autopilot().patienceNanos());
@@ -85,10 +84,10 @@ public final class MembershipDuty extends Duty {
         enqueue(() -> replace(asker, then), then);
     }
 
-    /** As above, given what answered at the two addresses. */
+    /** Answers a request to move, given whether the asker's old and new addresses responded to a probe. */
     void onRequest(
             MembershipRequest.Move asker, boolean oldAnswers, boolean newAnswers, Consumer<MembershipResponse> then) {
-        Consumer<Response> answer = ruling -> then.accept(answer(ruling, false));
+        Consumer<Response> answer = decision -> then.accept(answer(decision, false));
         Consumer<Outcome> changed = outcome -> answer.accept(
                 outcome instanceof Outcome.Refused(Refusal why)
                         ? Response.waits(why.text())
@@ -109,7 +108,7 @@ public final class MembershipDuty extends Duty {
 
     /** Goes on from the removal to the addition without another request, so that the place is not left empty. */
     private void replace(MembershipRequest.Replace asker, Consumer<MembershipResponse> then) {
-        carryOut(rules().on(asker), ruling -> then.accept(answer(ruling, asker.resumes())), outcome -> {
+        carryOut(rules().on(asker), decision -> then.accept(answer(decision, asker.resumes())), outcome -> {
             if (outcome instanceof Outcome.Refused(Refusal why)) {
                 boolean byAnother = why == Refusal.MEMBER_NOT_FOUND;
                 then.accept(answer(Response.waits(why.text()), asker.resumes() || !byAnother));
@@ -119,12 +118,12 @@ public final class MembershipDuty extends Duty {
         });
     }
 
-    private MembershipResponse answer(Response ruling, boolean acted) {
-        return new MembershipResponse(ruling, acted, member.membership().members());
+    private MembershipResponse answer(Response decision, boolean acted) {
+        return new MembershipResponse(decision, acted, member.membership().members());
     }
 
-    private void carryOut(Ruling ruling, Consumer<Response> answer, Consumer<Outcome> changed) {
-        switch (ruling) {
+    private void carryOut(MembershipDecision decision, Consumer<Response> answer, Consumer<Outcome> changed) {
+        switch (decision) {
             case Response response -> answer.accept(response);
             case Change change -> {
                 if (!member.autopilot().allows(change.action())) {
@@ -137,7 +136,10 @@ public final class MembershipDuty extends Duty {
         }
     }
 
-    /** Proposes a change unless it is too early for one. What rests on a leader's observations ends with its term. */
+    /**
+     * Proposes a change, unless one is in flight or the action is cooling down. Additions, removals and promotions rest
+     * on what this leader has observed, so they are dropped if its term ends first.
+     */
     private boolean begin(Change change, Consumer<Outcome> then) {
         if (changing || member.health().state().isDamaged()) return false;
         if (!member.autopilot().take(change.action(), change.reason())) return false;

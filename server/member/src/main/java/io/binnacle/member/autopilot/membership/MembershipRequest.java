@@ -12,7 +12,6 @@ import java.util.List;
 /** What a member asks of another about its own place in the cluster. */
 sealed interface MembershipRequest {
 
-    /** The request's body. */
     Bytes toBytes();
 
     /**

@@ -4,11 +4,10 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.json.Json;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.member.apply.Member;
-import io.binnacle.member.autopilot.membership.Ruling.Kind;
-import io.binnacle.member.autopilot.membership.Ruling.Response;
+import io.binnacle.member.autopilot.membership.MembershipDecision.Kind;
+import io.binnacle.member.autopilot.membership.MembershipDecision.Response;
 import io.binnacle.member.peer.PeerAnswer;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -17,20 +16,20 @@ import java.util.List;
  * @param acted whether a removal may have been proposed for the asker
  * @param members the cluster, as the answering member sees it
  */
-record MembershipResponse(Response ruling, boolean acted, List<Member> members) {
+record MembershipResponse(Response decision, boolean acted, List<Member> members) {
 
     Bytes toBytes() {
         return new JsonObject()
-                .put("ruling", ruling.kind().name())
-                .put("member", Member.hex(ruling.id()))
-                .put("reason", ruling.reason())
+                .put("ruling", decision.kind().name())
+                .put("member", Member.hex(decision.id()))
+                .put("reason", decision.reason())
                 .put("acted", acted)
                 .list("members", members.stream().map(Member::json).toList())
                 .toBytes();
     }
 
     /** Whether the peer will take no request until an operator has changed something. */
-    static boolean isUnable(PeerAnswer response) {
+    static boolean isUnsupported(PeerAnswer response) {
         return response instanceof PeerAnswer.Answered answered
                 && (answered.status() == 403 || answered.status() == 404);
     }
@@ -58,13 +57,12 @@ record MembershipResponse(Response ruling, boolean acted, List<Member> members) 
     private static MembershipResponse parse(Bytes body) {
         try {
             Json json = Json.parse(body);
-            List<Member> members = new ArrayList<>();
-            for (Json each : json.get("members").elements()) members.add(Member.of(each));
-            Response ruling = new Response(
+            List<Member> members = Member.listOf(json.get("members"));
+            Response decision = new Response(
                     Kind.valueOf(json.get("ruling").text()),
                     Member.ofHex(json.get("member").text()),
                     json.get("reason").text());
-            return new MembershipResponse(ruling, json.get("acted").isTrue(), members);
+            return new MembershipResponse(decision, json.get("acted").isTrue(), members);
         } catch (IOException | IllegalArgumentException malformed) {
             return none("malformed answer: " + malformed.getMessage());
         }

@@ -1,8 +1,8 @@
 package io.binnacle.member.autopilot.membership;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.member.autopilot.membership.Ruling.Kind;
-import io.binnacle.member.autopilot.membership.Ruling.Response;
+import io.binnacle.member.autopilot.membership.MembershipDecision.Kind;
+import io.binnacle.member.autopilot.membership.MembershipDecision.Response;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.cluster.PeerHttp;
 import io.binnacle.member.consensus.LocalMember;
@@ -78,12 +78,15 @@ public final class MembershipRoute implements HttpHandler {
                 new Response(Kind.ELSEWHERE, 0, why), false, member.membership().members());
     }
 
-    /** The member then also knows every change that an operator has been told of. */
+    /** Runs the step after a linearizable read, so that it sees every membership change that was acknowledged. */
     private void withQuorum(Runnable step, Consumer<MembershipResponse> then) {
         member.raft().readBarrier(step, why -> then.accept(elsewhere("it finds no quorum: " + why.text())));
     }
 
-    /** A cloned disk looks like a move, so whatever answers at the old address counts, unless it is another member. */
+    /**
+     * Probes the old and the new address. A clone of a running member looks like one that has moved, so any response at
+     * the old address blocks the update, unless it names a different member.
+     */
     private void tryAddresses(MembershipRequest.Move asker, Consumer<MembershipResponse> then) {
         probe(
                 asker.from(),

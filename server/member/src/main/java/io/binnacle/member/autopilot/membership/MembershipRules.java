@@ -5,11 +5,11 @@ import io.binnacle.base.text.GoDuration;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.autopilot.membership.MembershipDecision.Change;
+import io.binnacle.member.autopilot.membership.MembershipDecision.Kind;
+import io.binnacle.member.autopilot.membership.MembershipDecision.Response;
 import io.binnacle.member.autopilot.membership.MembershipRequest.Move;
 import io.binnacle.member.autopilot.membership.MembershipRequest.Replace;
-import io.binnacle.member.autopilot.membership.Ruling.Change;
-import io.binnacle.member.autopilot.membership.Ruling.Kind;
-import io.binnacle.member.autopilot.membership.Ruling.Response;
 import io.binnacle.member.start.Loss;
 import io.binnacle.raft.confchange.ConfChangeType;
 import java.util.Collections;
@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
  * What one member observes, and the pure decisions that follow from it. No rule removes a member that nobody asks to
  * succeed, and none adds a voter.
  *
- * @param presences by id; empty unless the observer leads
+ * @param activities by id; empty unless the observer leads
  */
 record MembershipRules(
         Membership.State cluster,
-        Map<Long, Presence> presences,
+        Map<Long, MemberActivity> activities,
         long electionNanos,
         int learnersMax,
         long patienceNanos) {
@@ -37,8 +37,8 @@ record MembershipRules(
     private static final int STEADY_ELECTIONS = 3;
 
     /** The next step that gives the asker the place of the member with its name. */
-    Ruling on(Replace asker) {
-        if (presences.isEmpty()) return new Response(Kind.ELSEWHERE, 0, "it does not lead");
+    MembershipDecision on(Replace asker) {
+        if (activities.isEmpty()) return new Response(Kind.ELSEWHERE, 0, "it does not lead");
         SemVer version = cluster.clusterVersion();
         if (version != null && asker.version().isBelow(version)) {
             return Response.refuses("the cluster's version " + version.majorMinor() + " is above this member's");
@@ -79,10 +79,10 @@ record MembershipRules(
     }
 
     /** Removal comes first: a dead voter beside its successor would only raise the quorum. */
-    private Ruling onListed(Replace asker, Member old, boolean inPlace) {
+    private MembershipDecision onListed(Replace asker, Member old, boolean inPlace) {
         long neededNanos = Math.max(SILENT_ELECTIONS * electionNanos, inPlace ? 0 : patienceNanos);
         String needed = GoDuration.format(neededNanos);
-        if (presence(old).silentNanos() < neededNanos) {
+        if (activity(old).silentNanos() < neededNanos) {
             return Response.waits(text(old) + " has not been silent for " + needed);
         }
         Response busy = waitForLearner(old.id());
@@ -92,8 +92,11 @@ record MembershipRules(
         return new Change(ConfChangeType.REMOVE_NODE, old, text(old) + " " + why);
     }
 
-    /** Only the successor of a removal that it has asked for itself comes in, and only once. */
-    private Ruling onUnlisted(Replace asker) {
+    /**
+     * Decides on an asker that the cluster does not list. It is added only if its own earlier request has removed its
+     * predecessor, and never again once an operator has removed it.
+     */
+    private MembershipDecision onUnlisted(Replace asker) {
         long id = MemberIds.successor(asker.replaces());
         boolean isOwed = asker.resumes()
                 && cluster.removed().contains(asker.replaces())
@@ -109,7 +112,10 @@ record MembershipRules(
                 text(successor) + " succeeds " + Member.hex(asker.replaces()));
     }
 
-    /** One replacement at a time, and none whose successor could not be added: the cluster would shrink. */
+    /**
+     * Why a replacement must wait for a learner; null if it need not. Only one successor may be catching up at a time.
+     * There must also be room for another learner, or the removal would shrink the cluster for good.
+     */
     private @Nullable Response waitForLearner(long except) {
         List<Member> learners = cluster.members().stream()
                 .filter(each -> each.learner() && each.id() != except)
@@ -121,7 +127,7 @@ record MembershipRules(
     }
 
     /** Whether to list a member at its new address, given what answered at each. */
-    Ruling on(Move asker, boolean oldAnswers, boolean newAnswers) {
+    MembershipDecision on(Move asker, boolean oldAnswers, boolean newAnswers) {
         Member listed = cluster.member(asker.id());
         if (listed == null || !isSame(listed.peerUrls(), asker.from())) {
             return Response.refuses("an operator has changed the member meanwhile");
@@ -139,11 +145,11 @@ record MembershipRules(
                 text(listed) + " is silent there, and answers at " + String.join(",", asker.peerUrls()));
     }
 
-    /** The learner to promote, if any. Whoever added a foreign one gets the patience to do it. */
+    /** The learner to promote, if any. One that an operator has added is left to them for {@code patienceNanos}. */
     @Nullable
     Change promotion() {
         for (Member member : cluster.members()) {
-            Presence seen = presence(member);
+            MemberActivity seen = activity(member);
             if (!member.learner() || !member.hasRun()) continue;
             if (seen.steadyNanos() < STEADY_ELECTIONS * electionNanos) continue;
             if (cluster.isSuccessor(member))
@@ -155,8 +161,8 @@ record MembershipRules(
         return null;
     }
 
-    private Presence presence(Member member) {
-        return presences.getOrDefault(member.id(), Presence.NEW);
+    private MemberActivity activity(Member member) {
+        return activities.getOrDefault(member.id(), MemberActivity.NEW);
     }
 
     static boolean isSame(List<String> urls, List<String> others) {

@@ -7,7 +7,7 @@ import io.binnacle.io.Disk;
 import io.binnacle.io.MemberFiles;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.SemVer;
-import io.binnacle.member.autopilot.membership.Ruling.Response;
+import io.binnacle.member.autopilot.membership.MembershipDecision.Response;
 import io.binnacle.member.cluster.HttpRemoteCluster;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.cluster.PeerGuard;
@@ -52,11 +52,11 @@ public final class Rejoin {
 
     private static final Logger LOG = LoggerFactory.getLogger(Rejoin.class);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final long SURVEY_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long LOOKUP_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final long REMINDER_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final int URLS_MAX = 128;
     /** It gives up after this many rounds in which no leader answered, and some voter takes no requests. */
-    private static final int UNABLE_ROUNDS_MAX = 10;
+    private static final int UNSUPPORTED_ROUNDS_MAX = 10;
 
     private final MemberSetup setup;
     private final Loss loss;
@@ -68,15 +68,15 @@ public final class Rejoin {
     private final List<String> urls = new ArrayList<>();
     /** The voters that are left in this round. The first is asked for as long as it leads. */
     private final ArrayDeque<Member> voters = new ArrayDeque<>();
-    /** What those before them said, by name. */
+    /** Why each voter that was asked in this round could not help, by name. */
     private final Map<String, String> errors = new TreeMap<>();
 
     private long clusterId;
     private long replaces;
     private boolean resumes;
-    private int surveys;
-    private boolean unable;
-    private int unableRounds;
+    private int lookups;
+    private boolean unsupported;
+    private int unsupportedRounds;
     private long remindNanos;
     private @Nullable NewIdentity identity;
     private volatile String obstacle = "it has only begun to ask";
@@ -129,7 +129,7 @@ public final class Rejoin {
     public void ask(Consumer<PeerAnswer> then) {
         Member voter = voters.peek();
         if (voter == null) {
-            calls.call(List.of(surveyed()), "GET", "/members", Metadata.EMPTY, Bytes.EMPTY, SURVEY_NANOS, then);
+            calls.call(List.of(lookupUrl()), "GET", "/members", Metadata.EMPTY, Bytes.EMPTY, LOOKUP_NANOS, then);
             return;
         }
         MembershipRequest request = new MembershipRequest.Replace(
@@ -144,8 +144,8 @@ public final class Rejoin {
                 then);
     }
 
-    private String surveyed() {
-        return urls.get(Math.floorMod(surveys, urls.size()));
+    private String lookupUrl() {
+        return urls.get(Math.floorMod(lookups, urls.size()));
     }
 
     private List<String> ownUrls() {
@@ -166,15 +166,15 @@ public final class Rejoin {
             file.delete();
             replaces = 0;
         }
-        Response ruling = answer.ruling();
-        return switch (ruling.kind()) {
-            case ELSEWHERE -> passOver(voter, ruling.reason(), MembershipResponse.isUnable(response));
+        Response decision = answer.decision();
+        return switch (decision.kind()) {
+            case ELSEWHERE -> skipVoter(voter, decision.reason(), MembershipResponse.isUnsupported(response));
             case WAIT -> {
-                unableRounds = 0;
-                yield pause(ruling.reason());
+                unsupportedRounds = 0;
+                yield pause(decision.reason());
             }
             case READY -> {
-                replaces = ruling.id();
+                replaces = decision.id();
                 resumes = false;
                 note();
                 yield 0;
@@ -182,16 +182,16 @@ public final class Rejoin {
             case GRANTED -> {
                 note();
                 putAside();
-                identity = new NewIdentity(ruling.id(), clusterId, List.of(), answer.members());
+                identity = new NewIdentity(decision.id(), clusterId, List.of(), answer.members());
                 yield 0;
             }
-            case REFUSED -> throw refusal(ruling.reason());
+            case REFUSED -> throw refusal(decision.reason());
         };
     }
 
     private long onMembers(PeerAnswer response) {
-        String url = surveyed();
-        surveys++;
+        String url = lookupUrl();
+        lookups++;
         RemoteCluster.Found found =
                 response instanceof PeerAnswer.Answered answered ? HttpRemoteCluster.foundIn(url, answered) : null;
         if (found == null) return pause("no member answers at " + url);
@@ -203,7 +203,7 @@ public final class Rejoin {
             if (mayLead(member)) voters.add(member);
         }
         errors.clear();
-        unable = false;
+        unsupported = false;
         return 0;
     }
 
@@ -217,14 +217,14 @@ public final class Rejoin {
         }
     }
 
-    private long passOver(Member voter, String why, boolean takesNoRequests) throws StartError {
+    private long skipVoter(Member voter, String why, boolean takesNoRequests) throws StartError {
         voters.remove();
         errors.put(voter.name().isEmpty() ? Member.hex(voter.id()) : voter.name(), why);
-        unable |= takesNoRequests;
+        unsupported |= takesNoRequests;
         if (!voters.isEmpty()) return 0;
         String reason = "no leader in mode full takes the request " + errors;
-        unableRounds = unable ? unableRounds + 1 : 0;
-        if (unableRounds == UNABLE_ROUNDS_MAX) throw refusal(reason);
+        unsupportedRounds = unsupported ? unsupportedRounds + 1 : 0;
+        if (unsupportedRounds == UNSUPPORTED_ROUNDS_MAX) throw refusal(reason);
         return pause(reason);
     }
 

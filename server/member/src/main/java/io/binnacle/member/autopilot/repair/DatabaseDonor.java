@@ -23,8 +23,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives this member's database to a peer that repairs itself, one peer at a time: an {@link Offer}, its parts, and the
- * end. As an agent, it releases a transfer that was abandoned. Thread-safe.
+ * Gives this member's database to a peer that repairs itself, one peer at a time: a {@link DatabaseOffer}, its parts,
+ * and the end. As an agent, it releases a transfer that was abandoned. Thread-safe.
  */
 final class DatabaseDonor implements Agent {
 
@@ -142,7 +142,7 @@ final class DatabaseDonor implements Agent {
         }
         if (before != null) offload.run(before::close);
         if (closed) release(next);
-        Offer offer = new Offer(
+        DatabaseOffer offer = new DatabaseOffer(
                 next.id,
                 pinned.database().index(),
                 pinned.revision(),

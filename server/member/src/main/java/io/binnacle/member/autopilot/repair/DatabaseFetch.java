@@ -35,9 +35,15 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * One attempt to get a database from one peer. The others are asked first what its keys must be, since a compaction may
- * soon leave nothing to compare. The file counts only if it is well-formed, loads, and has those keys. Each step is
- * offloaded, and begins the next.
+ * One attempt to get a database from one peer. Each step is offloaded, and begins the next.
+ *
+ * <ol>
+ *   <li>The donor pins its database and describes it in a {@link DatabaseOffer}.
+ *   <li>A majority must confirm the donor's hash at that revision. This comes before the download, since a compaction
+ *       may soon make the revision impossible to hash.
+ *   <li>The file is downloaded in parts, each with a checksum.
+ *   <li>It is kept only if its pages are well-formed, it loads, and its keys have the confirmed hash.
+ * </ol>
  */
 final class DatabaseFetch {
 
@@ -84,7 +90,7 @@ final class DatabaseFetch {
     }
 
     void begin() {
-        ask("POST", DatabaseDonor.OFFER, Metadata.EMPTY, answer -> poll(Offer.parse(answer.body())));
+        ask("POST", DatabaseDonor.OFFER, Metadata.EMPTY, answer -> poll(DatabaseOffer.parse(answer.body())));
     }
 
     /** Why a database of this size must not be fetched; empty if it may. The log needs room for two more segments. */
@@ -96,7 +102,7 @@ final class DatabaseFetch {
                 : "the disk of " + directory + " has less than " + HumanBytes.format(neededBytes) + " free";
     }
 
-    private void poll(Offer offer) throws IOException {
+    private void poll(DatabaseOffer offer) throws IOException {
         headers = headers.and(Metadata.of(DatabaseDonor.TRANSFER, Long.toString(offer.transfer())));
         String lack = lackOfRoom(member, world, offer.lengthBytes());
         if (!lack.isEmpty()) throw new IOException(lack);
@@ -104,7 +110,7 @@ final class DatabaseFetch {
                 .ask(offer.members(), offer.revision(), peers -> offload(peers, answers -> download(offer, answers)));
     }
 
-    private void download(Offer offer, List<PeerHash> peers) throws IOException {
+    private void download(DatabaseOffer offer, List<PeerHash> peers) throws IOException {
         HashVote vote = new HashVote(offer.members(), peers);
         KeysHash wanted = peers.stream()
                 .filter(peer -> peer.peer().id() == donor.id())
@@ -116,7 +122,7 @@ final class DatabaseFetch {
         askPart(offer, wanted, 0);
     }
 
-    private void askPart(Offer offer, KeysHash wanted, long offset) {
+    private void askPart(DatabaseOffer offer, KeysHash wanted, long offset) {
         ask("GET", DatabaseDonor.PART, Metadata.of(DatabaseDonor.OFFSET, Long.toString(offset)), answer -> {
             long end = store(answer, offset, offer.lengthBytes());
             if (end < offer.lengthBytes()) {
@@ -155,7 +161,7 @@ final class DatabaseFetch {
         }
     }
 
-    private void checkContents(Offer offer, KeysHash wanted) throws IOException {
+    private void checkContents(DatabaseOffer offer, KeysHash wanted) throws IOException {
         try (Backend backend = BoltBackend.openReceived(world.disk(), file, world.backend(), world.clock())) {
             if (backend.consistentIndex() != offer.index()) {
                 throw new IOException(

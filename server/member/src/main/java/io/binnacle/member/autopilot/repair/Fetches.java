@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tries one peer after another for a database, and keeps the log fit for it. Core thread only. */
+/** Asks one peer after another for a database, and keeps the log entries that must follow it. Core thread only. */
 final class Fetches {
 
     private static final Logger LOG = LoggerFactory.getLogger(Fetches.class);
@@ -28,22 +28,22 @@ final class Fetches {
     private final LocalMember member;
     private final MemberWorld world;
     private final PeerCalls calls;
-    private final long restNanosMax;
+    private final long backoffNanosMax;
 
     private @Nullable DatabaseFetch running;
     /** The index of the confirmed database; 0 while there is none. */
     private long confirmed;
 
     private int attempts;
-    private long restNanos;
+    private long backoffNanos;
     private long notBeforeNanos;
 
-    Fetches(LocalMember member, MemberWorld world, PeerCalls calls, long restNanosMax) {
+    Fetches(LocalMember member, MemberWorld world, PeerCalls calls, long backoffNanosMax) {
         this.member = member;
         this.world = world;
         this.calls = calls;
-        this.restNanosMax = restNanosMax;
-        this.restNanos = member.setup().timing().electionNanos();
+        this.backoffNanosMax = backoffNanosMax;
+        this.backoffNanos = member.setup().timing().electionNanos();
         this.notBeforeNanos = member.clock().nanoTime();
         if (member.health().standsIn()) {
             member.raft().admission().limitLog(member.published().appliedIndex() + STAND_IN_ENTRIES_MAX);
@@ -54,8 +54,8 @@ final class Fetches {
         // A database that is ahead of the log on disk could not be opened.
         if (confirmed > 0) return member.applying().durableIndex() >= confirmed ? Fetch.READY : Fetch.RUNNING;
         if (running != null) return Fetch.RUNNING;
-        boolean rested = member.clock().nanoTime() - notBeforeNanos >= 0;
-        return rested && RepairingStart.repairs(member.setup()) && !donors().isEmpty() ? Fetch.POSSIBLE : Fetch.BARRED;
+        boolean due = member.clock().nanoTime() - notBeforeNanos >= 0;
+        return due && RepairingStart.repairs(member.setup()) && !donors().isEmpty() ? Fetch.POSSIBLE : Fetch.BARRED;
     }
 
     private List<Member> donors() {
@@ -95,19 +95,19 @@ final class Fetches {
         }
     }
 
-    /** The rest grows once every peer has been tried. */
+    /** Moves on to the next donor. Once all have failed, it backs off for twice as long as before. */
     private void failed(String why) {
         member.applying().holdSnapshots(false);
         notBeforeNanos = member.clock().nanoTime();
-        if (member.health().standsIn() && restNanos == restNanosMax && attempts >= donors().size()) {
+        if (member.health().standsIn() && backoffNanos == backoffNanosMax && attempts >= donors().size()) {
             // A fault of shared storage can condemn the files of a majority, and then nobody can confirm a donor.
             throw new Reopening("no peer gives it a database, so it tries its own file again; " + why);
         }
         var line = LOG.atError().addKeyValue("error", why);
         if (attempts >= donors().size()) {
             attempts = 0;
-            notBeforeNanos += restNanos;
-            restNanos = Math.min(2 * restNanos, restNanosMax);
+            notBeforeNanos += backoffNanos;
+            backoffNanos = Math.min(2 * backoffNanos, backoffNanosMax);
             line = line.addKeyValue("remedy", "It tries again. " + Remedy.replace(member.id(), member.setup()));
         }
         line.log("failed to fetch a database in place of the damaged one");

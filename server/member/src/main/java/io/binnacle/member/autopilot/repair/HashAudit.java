@@ -27,7 +27,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Compares this member's keys with those of its peers. It asks etcd members only to break a tie, and one at a time. */
+/**
+ * Compares this member's keys with those of its peers, in rounds.
+ *
+ * <ol>
+ *   <li>It finds out which peers run etcd, and hashes its own keys.
+ *   <li>It asks the Binnacle peers for their hash at the same revision. Hashing blocks an etcd member's writes, so
+ *       those are asked only to settle a dispute, and one at a time.
+ *   <li>After a linearizable read, {@link HashVote} counts the hashes. {@link RepairPilot} acts on the result.
+ * </ol>
+ */
 final class HashAudit extends Duty {
 
     private static final Logger LOG = LoggerFactory.getLogger(HashAudit.class);
@@ -40,7 +49,9 @@ final class HashAudit extends Duty {
 
     private static final int ROUNDS_PER_PATIENCE = 5;
 
-    /** A member reads its keys once for each member's round, and spends no more than this part of its time on that. */
+    /**
+     * Every member's round makes all members scan their keys. Rounds are spaced so that scans take 1/SHARE of the time.
+     */
     private static final int SHARE = 20;
 
     /** One comparison. Any thread fills it; the core thread reads it once it has ended. */
@@ -74,7 +85,7 @@ final class HashAudit extends Duty {
     private String obstacle = "";
     private volatile long comparedMillis;
     private volatile long keptBytes;
-    private volatile HashVerdict finding = HashVerdict.NONE;
+    private volatile HashVerdict verdict = HashVerdict.NONE;
 
     HashAudit(LocalMember member, PeerCalls calls, MemberWorld world, GuardFile file) {
         super("hash-audit", member, PAUSE_NANOS);
@@ -85,8 +96,8 @@ final class HashAudit extends Duty {
     }
 
     /** What the last round found. Thread-safe. */
-    HashVerdict finding() {
-        return finding;
+    HashVerdict verdict() {
+        return verdict;
     }
 
     /** When a round last came to a result, by the wall clock; 0 if none has. Thread-safe. */
@@ -117,7 +128,7 @@ final class HashAudit extends Duty {
         return obstacle.isEmpty();
     }
 
-    /** Whether a CORRUPT alarm names this member. The finding is younger than the alarm. */
+    /** Whether a CORRUPT alarm names this member. Unless it is fenced, a new alarm discards the last verdict. */
     boolean isBlamed() {
         return blamed;
     }
@@ -135,7 +146,7 @@ final class HashAudit extends Duty {
             blamed = !blamed;
             if (!blamed || isFenced()) return;
             round = null;
-            finding = HashVerdict.NONE;
+            verdict = HashVerdict.NONE;
             repeatIn(PAUSE_NANOS);
         }
     }
@@ -153,7 +164,7 @@ final class HashAudit extends Duty {
 
     @Override
     protected void round() {
-        boolean disputed = !finding.isSound() && !finding.dissenters().isEmpty();
+        boolean disputed = !verdict.isSound() && !verdict.dissenters().isEmpty();
         Round begun = new Round(member.database().store(), member.health().isSuspect() || disputed);
         round = begun;
         Consumer<HashVerdict> ended = await(this::end);
@@ -216,12 +227,12 @@ final class HashAudit extends Duty {
         if (ended == null) return;
         round = null;
         if (member.database().store() != ended.store || member.agents().installsSnapshot()) {
-            finding = HashVerdict.NONE; // it was about another database
+            verdict = HashVerdict.NONE; // it was about another database
             outvoted = 0;
             repeatIn(member.setup().timing().electionNanos());
             return;
         }
-        finding = found;
+        verdict = found;
         if (found.kind() == Kind.CONFIRMED) member.database().origin().confirmed();
         if (found.kind() != Kind.UNCLEAR) {
             outvoted = found.kind() == Kind.OUTVOTED ? outvoted + 1 : 0;

@@ -15,14 +15,17 @@ import java.util.function.Consumer;
 
 /** What a peer can do for a repair. */
 enum PeerRole {
-    /** It runs etcd, or its autopilot is off. etcd ends no write while it hashes. */
+    /** The peer runs etcd, or its autopilot is off. etcd completes no write while it hashes. */
     ETCD,
-    /** It hashes beside its writes, but would not give its database. */
+    /** The peer hashes without blocking writes, but would not give its database. */
     WITNESS,
     /** It would give its database too. */
     DONOR;
 
-    /** Passes on the roles of the peers that answer, on any thread. A part of no transfer is cheap to ask for. */
+    /**
+     * Reports the roles of the peers that answer, on any thread. It asks each for a part of a transfer that does not
+     * exist, which costs nothing: etcd answers 404, and a willing donor 410.
+     */
     static void ask(LocalMember member, PeerCalls calls, Consumer<Map<Long, PeerRole>> then) {
         List<Member> peers = member.membership().members().stream()
                 .filter(each -> each.id() != member.id() && !each.peerUrls().isEmpty())

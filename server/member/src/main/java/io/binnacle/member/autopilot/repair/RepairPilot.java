@@ -6,7 +6,7 @@ import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
 import io.binnacle.member.apply.Alarms;
 import io.binnacle.member.apply.Identity;
-import io.binnacle.member.autopilot.repair.RepairRules.Seen;
+import io.binnacle.member.autopilot.repair.RepairRules.Observation;
 import io.binnacle.member.autopilot.repair.RepairRules.Step;
 import io.binnacle.member.cluster.Duty;
 import io.binnacle.member.consensus.LocalMember;
@@ -39,11 +39,11 @@ final class RepairPilot extends Duty {
         fetches.close();
     }
 
-    private Seen observe() {
-        return new Seen(
+    private Observation observe() {
+        return new Observation(
                 file.damage(),
                 member.health().standsIn(),
-                audit.finding(),
+                audit.verdict(),
                 audit.outvoted(),
                 audit.isRepairable(),
                 audit.isBlamed(),
@@ -53,16 +53,16 @@ final class RepairPilot extends Duty {
 
     private void act(Step step) {
         switch (step.action()) {
-            case FENCE -> verdict(step.reason());
+            case FENCE -> setFence(step.reason());
             case FETCH_DATABASE -> fetches.begin(this);
             case REPLACE_DATABASE -> fetches.reopen();
             case DISARM_CORRUPT -> disarm();
-            case UNFENCE -> verdict("");
+            case UNFENCE -> setFence("");
             default -> throw new IllegalArgumentException(step.action() + " is no part of a repair");
         }
     }
 
-    private void verdict(String reason) {
+    private void setFence(String reason) {
         member.health().fence(!reason.isEmpty());
         file.damage(reason);
     }

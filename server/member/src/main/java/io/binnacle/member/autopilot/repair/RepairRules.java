@@ -2,7 +2,6 @@ package io.binnacle.member.autopilot.repair;
 
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.autopilot.Action;
-import io.binnacle.member.autopilot.Decision;
 import io.binnacle.member.hashes.HashVerdict;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Decides the next step of a repair from what the member knows. */
 final class RepairRules {
 
-    /** One comparison can go wrong for reasons that pass. */
+    /** A transient fault can spoil one comparison, so it takes two to fence a member. */
     private static final int OUTVOTED_MIN = 2;
 
     private RepairRules() {}
@@ -30,48 +29,49 @@ final class RepairRules {
     /**
      * What the member knows.
      *
-     * @param verdict why it refuses its clients; empty if it does not
+     * @param fenceReason why it refuses its clients; empty if it does not
      * @param standsIn whether it has no readable database
      * @param outvoted in how many rounds in a row
      * @param repairable whether it once agreed with its peers, and has room and a donor
      * @param blamed whether a CORRUPT alarm names it
      * @param checksAlarm whether etcd's checks are on, which raise that alarm. If not, a person has raised it
      */
-    record Seen(
-            String verdict,
+    record Observation(
+            String fenceReason,
             boolean standsIn,
-            HashVerdict finding,
+            HashVerdict verdict,
             int outvoted,
             boolean repairable,
             boolean blamed,
             boolean checksAlarm,
             Fetch fetch) {}
 
-    record Step(Action action, String reason) implements Decision {}
+    record Step(Action action, String reason) {}
 
-    static @Nullable Step decide(Seen seen) {
-        boolean fenced = !seen.verdict().isEmpty();
+    static @Nullable Step decide(Observation seen) {
+        boolean fenced = !seen.fenceReason().isEmpty();
         boolean outvoted = seen.outvoted() >= OUTVOTED_MIN;
-        HashVerdict finding = seen.finding();
+        HashVerdict verdict = seen.verdict();
         if (seen.fetch() == Fetch.RUNNING) return null;
-        if (seen.fetch() == Fetch.READY) return new Step(Action.REPLACE_DATABASE, seen.verdict());
+        if (seen.fetch() == Fetch.READY) return new Step(Action.REPLACE_DATABASE, seen.fenceReason());
         if (outvoted && !fenced) {
             if (!seen.repairable()) return null;
-            String others = finding.dissenters().stream().map(Member::hex).collect(Collectors.joining(", "));
+            String others = verdict.dissenters().stream().map(Member::hex).collect(Collectors.joining(", "));
             return new Step(
-                    Action.FENCE, "its keys differ at revision " + finding.revision() + " from those of " + others);
+                    Action.FENCE, "its keys differ at revision " + verdict.revision() + " from those of " + others);
         }
         if (outvoted || seen.standsIn()) {
-            return seen.fetch() == Fetch.POSSIBLE ? new Step(Action.FETCH_DATABASE, seen.verdict()) : null;
+            return seen.fetch() == Fetch.POSSIBLE ? new Step(Action.FETCH_DATABASE, seen.fenceReason()) : null;
         }
-        if (!finding.isSound()) return null;
-        String sound = "a majority has its keys at revision " + finding.revision();
+        if (!verdict.isSound()) return null;
+        String sound = "a majority has its keys at revision " + verdict.revision();
         if (seen.blamed()) {
-            // etcd's leader blames whoever differs from it, and then the alarm is all that shows its own damage.
-            boolean spent =
-                    fenced || (seen.checksAlarm() && finding.dissenters().isEmpty());
-            return spent ? new Step(Action.DISARM_CORRUPT, sound) : null;
+            // An etcd leader blames whoever differs from it, even if its own keys are the wrong ones. So the alarm
+            // stays while any peer differs, as it may be the only sign of that leader's damage.
+            boolean obsolete =
+                    fenced || (seen.checksAlarm() && verdict.dissenters().isEmpty());
+            return obsolete ? new Step(Action.DISARM_CORRUPT, sound) : null;
         }
-        return fenced ? new Step(Action.UNFENCE, sound + "; before, " + seen.verdict()) : null;
+        return fenced ? new Step(Action.UNFENCE, sound + "; before, " + seen.fenceReason()) : null;
     }
 }

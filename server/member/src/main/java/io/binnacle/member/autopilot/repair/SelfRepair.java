@@ -90,7 +90,7 @@ public final class SelfRepair {
 
     /** Whether the last comparison found a member with other keys than this one. */
     public boolean seesMismatch() {
-        return !audit.finding().dissenters().isEmpty();
+        return !audit.verdict().dissenters().isEmpty();
     }
 
     /**

@@ -43,7 +43,7 @@ public final class SpaceGuard {
     private final List<Limit> limits = new ArrayList<>();
     private final AtomicLong wantedBytes = new AtomicLong();
     private volatile List<Bytes> refused = List.of();
-    private volatile Keys keys = Keys.DEFAULT;
+    private volatile KeyLayout keys = KeyLayout.DEFAULT;
     private volatile long judgedBytes = Long.MAX_VALUE;
 
     /** Refuses only what the operator has limited, until a pilot takes charge of it. */
@@ -58,8 +58,8 @@ public final class SpaceGuard {
     }
 
     /**
-     * Whether a write must wait, because it would take the store to a level that the pilot has yet to judge. Without
-     * this, a fast writer would fill the reserve between two looks. It lasts as long as one census.
+     * Whether a write must wait because it would cross a watermark that the pilot has not evaluated yet. Otherwise a
+     * fast writer could fill the reserve between two of the pilot's rounds. The wait lasts for one survey.
      */
     public boolean holds(Op write, long costBytes) {
         long judged = judgedBytes;
@@ -73,7 +73,7 @@ public final class SpaceGuard {
     }
 
     /** Whether any write can be refused at present. */
-    public boolean isAlert() {
+    public boolean mayRefuse() {
         return !limits.isEmpty() || !refused.isEmpty();
     }
 
@@ -81,10 +81,13 @@ public final class SpaceGuard {
     public @Nullable String refusal(Op write) {
         Bytes prefix = runaway(write);
         if (prefix == null && !limits.isEmpty()) prefix = exceeded(puts(write));
-        return prefix == null ? null : Keys.name(prefix);
+        return prefix == null ? null : KeyLayout.name(prefix);
     }
 
-    /** Updates pass, since Kubernetes deletes by them, unless it is their history that fills the store. */
+    /**
+     * The refused prefix that a write would enlarge, or null. Updates of the same size pass, because Kubernetes updates
+     * an object in order to delete it. They are refused only when history has filled the store to the critical mark.
+     */
     private @Nullable Bytes runaway(Op write) {
         List<Bytes> prefixes = refused;
         if (prefixes.isEmpty()) return null;
@@ -117,7 +120,8 @@ public final class SpaceGuard {
     private Bytes reach(Limit limit) {
         if (!limit.reached) {
             limit.reached = true;
-            String reason = Keys.name(limit.prefix) + " has reached its limit of " + HumanBytes.format(limit.bytesMax);
+            String reason =
+                    KeyLayout.name(limit.prefix) + " has reached its limit of " + HumanBytes.format(limit.bytesMax);
             member.autopilot().take(Action.LIMIT_PREFIX, reason);
         }
         return limit.prefix;
@@ -132,6 +136,7 @@ public final class SpaceGuard {
     }
 
     /** The puts of all branches, since nobody knows yet which will run. */
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read it, and a copy would cost each write
     private static List<Put> puts(Op write) {
         if (write instanceof Put put) return List.of(put);
         List<Put> puts = new ArrayList<>();
@@ -146,12 +151,12 @@ public final class SpaceGuard {
         return puts;
     }
 
-    /** What the last census has learned about the keys. */
-    public Keys keys() {
+    /** What the last survey has learned about the keys. */
+    public KeyLayout keys() {
         return keys;
     }
 
-    void keys(Keys learned) {
+    void keys(KeyLayout learned) {
         keys = learned;
     }
 

@@ -13,7 +13,7 @@ import io.binnacle.io.Offload;
 import io.binnacle.member.apply.Alarms;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.autopilot.Action;
-import io.binnacle.member.autopilot.space.SpaceRules.Seen;
+import io.binnacle.member.autopilot.space.SpaceRules.Observation;
 import io.binnacle.member.autopilot.space.SpaceRules.Step;
 import io.binnacle.member.autopilot.space.Surveys.Survey;
 import io.binnacle.member.cluster.Duty;
@@ -38,13 +38,16 @@ public final class SpacePilot extends Duty {
     private final SpaceGuard guard;
     private final Watermarks marks;
     private final Surveys surveys;
-    private final Trend trend = new Trend();
+    private final UsageTrend trend = new UsageTrend();
     private final HeldFor wasteful = new HeldFor();
     private final HeldFor eased = new HeldFor();
     private final HeldFor raised = new HeldFor();
     private final HeldFor roomy = new HeldFor();
 
-    /** Growth is measured from here: the first survey, the last calm one, or that of the last change of refusals. */
+    /**
+     * The survey that growth is measured from: the first, the last one below the low watermark, or the one at which the
+     * refused prefixes last changed.
+     */
     private Survey base = Survey.NONE;
     /** Whether this round has a new survey. */
     private boolean fresh;
@@ -98,26 +101,26 @@ public final class SpacePilot extends Duty {
         repeatIn(0);
     }
 
-    private Seen observe() {
+    private Observation observe() {
         long now = member.clock().nanoTime();
         Survey survey = surveys.last();
-        boolean calm = guard.refused().isEmpty() && survey.wantedBytes() < marks.low();
-        if (fresh && (calm || base.revision() < 0)) base = survey;
+        boolean belowLow = guard.refused().isEmpty() && survey.wantedBytes() < marks.low();
+        if (fresh && (belowLow || base.revision() < 0)) base = survey;
         boolean compacting =
                 member.database().store().scanDue() || member.database().store().maintenanceDue();
         MvccView view = member.published().kv();
         boolean counted = !compacting && survey.history().isSince(view.compactRevision());
         var contents = new SpaceRules.Contents(
-                survey.census(),
-                base.census(),
+                survey.sizes(),
+                base.sizes(),
                 survey.usedBytes() - base.usedBytes(),
-                counted ? survey.history() : History.NONE,
-                Keys.hasCompactor(view.index()));
+                counted ? survey.history() : HistorySizes.NONE,
+                KeyLayout.hasCompactor(view.index()));
         Set<Action> possible = EnumSet.allOf(Action.class);
         boolean able = member.health().isReady() && !member.health().state().isDamaged();
         possible.removeIf(action -> !able || !member.autopilot().mayTake(action));
         long patience = member.autopilot().settings().patienceNanos();
-        return new Seen(marks, possible, file(now, compacting), contents, alarm(now), guard.refused(), patience);
+        return new Observation(marks, possible, file(now, compacting), contents, alarm(now), guard.refused(), patience);
     }
 
     private SpaceRules.File file(long now, boolean compacting) {
@@ -187,7 +190,7 @@ public final class SpacePilot extends Duty {
         submit(Kind.ALARM, Alarms.request(AlarmAction.DEACTIVATE, AlarmType.NOSPACE, of));
     }
 
-    /** If it is lost, the same observation leads to it again. */
+    /** Proposes without waiting. If the proposal is lost, a later round makes the same decision again. */
     private void submit(Kind kind, Bytes request) {
         member.proposals().propose(kind, request, Identity.NONE, outcome -> {});
     }
@@ -195,20 +198,20 @@ public final class SpacePilot extends Duty {
     private void report() {
         member.autopilot()
                 .report(new Space(
-                        surveys.last().census().all().bytes(), trend.bytesPerHour(), trend.span(), prefixes()));
+                        surveys.last().sizes().all().bytes(), trend.bytesPerHour(), trend.span(), prefixes()));
     }
 
     /** Whoever can reach a port may read the report, so with authentication it names only what it must. */
     private List<Space.Prefix> prefixes() {
-        Census census = surveys.last().census();
+        PrefixSizes sizes = surveys.last().sizes();
         Map<Bytes, Space.Prefix> all = new LinkedHashMap<>();
         for (SpaceGuard.Limit limit : guard.limits()) {
             boolean refused = limit.reached || guard.refused().contains(limit.prefix);
-            all.put(limit.prefix, shown(census.of(limit.prefix), limit.bytesMax, refused));
+            all.put(limit.prefix, shown(sizes.of(limit.prefix), limit.bytesMax, refused));
         }
-        for (Bytes prefix : guard.refused()) all.putIfAbsent(prefix, shown(census.of(prefix), 0, true));
+        for (Bytes prefix : guard.refused()) all.putIfAbsent(prefix, shown(sizes.of(prefix), 0, true));
         if (!member.published().auth().enabled()) {
-            census.units().stream()
+            sizes.units().stream()
                     .limit(REPORTED_MAX)
                     .forEach(unit -> all.putIfAbsent(unit.name(), shown(unit, 0, false)));
         }
@@ -217,7 +220,7 @@ public final class SpacePilot extends Duty {
                 .toList();
     }
 
-    private static Space.Prefix shown(Census.Prefix prefix, long limitBytes, boolean refused) {
-        return new Space.Prefix(Keys.name(prefix.name()), prefix.keys(), prefix.bytes(), limitBytes, refused);
+    private static Space.Prefix shown(PrefixSizes.Prefix prefix, long limitBytes, boolean refused) {
+        return new Space.Prefix(KeyLayout.name(prefix.name()), prefix.keys(), prefix.bytes(), limitBytes, refused);
     }
 }

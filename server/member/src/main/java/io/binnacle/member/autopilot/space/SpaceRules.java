@@ -5,7 +5,6 @@ import static io.binnacle.base.text.HumanBytes.format;
 import io.binnacle.base.Bytes;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.autopilot.Action;
-import io.binnacle.member.autopilot.Decision;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -23,12 +22,12 @@ final class SpaceRules {
     private static final int REFUSED_MAX = 4;
 
     /**
-     * One look at a member.
+     * The state of a member in one round.
      *
-     * @param possible the actions that the mode and their rests allow
+     * @param possible the actions that the mode and their cooldowns allow
      * @param refused the prefixes that are refused; the empty one stands for all keys
      */
-    record Seen(
+    record Observation(
             Watermarks marks,
             Set<Action> possible,
             File file,
@@ -56,14 +55,15 @@ final class SpaceRules {
             long easedNanos) {}
 
     /**
-     * What is in it.
+     * What the store holds.
      *
-     * @param base the census with which growth is compared
+     * @param base the earlier sizes, from which growth is measured
      * @param grownBytes by how much the bytes in use have grown since
      * @param history none while a compaction runs
      * @param compactedByKubernetes whether its compactor has been here
      */
-    record Contents(Census now, Census base, long grownBytes, History history, boolean compactedByKubernetes) {}
+    record Contents(
+            PrefixSizes now, PrefixSizes base, long grownBytes, HistorySizes history, boolean compactedByKubernetes) {}
 
     /**
      * The NOSPACE alarms.
@@ -75,53 +75,35 @@ final class SpaceRules {
      */
     record Alarm(boolean leads, long raisedNanos, long clearable, long roomyNanos) {}
 
-    /** What can be decided. */
-    sealed interface Step extends Decision {}
+    /** An action to take. Its reason says what was observed, in a few words for the operator. */
+    sealed interface Step {
+        String reason();
 
-    /** Refuses the writes that make a prefix grow. */
-    record Refuse(Bytes prefix, String reason) implements Step {
-        @Override
-        public Action action() {
-            return Action.REFUSE_PREFIX;
+        default Action action() {
+            return switch (this) {
+                case Refuse unused -> Action.REFUSE_PREFIX;
+                case Admit unused -> Action.ADMIT_PREFIX;
+                case Compact unused -> Action.COMPACT;
+                case Disarm unused -> Action.DISARM;
+                case Defragment unused -> Action.DEFRAGMENT;
+            };
         }
     }
 
-    /** Lifts all such refusals. */
-    record Admit(String reason) implements Step {
-        @Override
-        public Action action() {
-            return Action.ADMIT_PREFIX;
-        }
-    }
+    record Refuse(Bytes prefix, String reason) implements Step {}
 
-    /** Proposes a compaction. */
-    record Compact(long revision, String reason) implements Step {
-        @Override
-        public Action action() {
-            return Action.COMPACT;
-        }
-    }
+    record Admit(String reason) implements Step {}
 
-    /** Proposes the end of a member's NOSPACE alarm. */
-    record Disarm(long member, String reason) implements Step {
-        @Override
-        public Action action() {
-            return Action.DISARM;
-        }
-    }
+    record Compact(long revision, String reason) implements Step {}
 
-    /** Shrinks the file. */
-    record Defragment(String reason) implements Step {
-        @Override
-        public Action action() {
-            return Action.DEFRAGMENT;
-        }
-    }
+    record Disarm(long member, String reason) implements Step {}
+
+    record Defragment(String reason) implements Step {}
 
     private SpaceRules() {}
 
     /** The most urgent step that is possible, or null. */
-    static @Nullable Step decide(Seen seen) {
+    static @Nullable Step decide(Observation seen) {
         for (Step step :
                 new @Nullable Step[] {refuse(seen), compact(seen), disarm(seen), admit(seen), defragment(seen)}) {
             if (step != null && seen.possible().contains(step.action())) return step;
@@ -129,8 +111,8 @@ final class SpaceRules {
         return null;
     }
 
-    /** The first prefix is refused where the reserve begins. The others may take half of that before the next is. */
-    private static @Nullable Step refuse(Seen seen) {
+    /** Chooses a prefix to refuse: the first at the reserve watermark, and further ones only at the critical one. */
+    private static @Nullable Step refuse(Observation seen) {
         Watermarks marks = seen.marks();
         Contents contents = seen.contents();
         long wanted = seen.file().wantedBytes();
@@ -139,7 +121,7 @@ final class SpaceRules {
         Bytes prefix = runaway(contents, seen.refused());
         if (prefix != null && growth(contents, prefix) >= Math.max(marks.step(), contents.grownBytes() / 4)) {
             long bytes = contents.now().of(prefix).bytes();
-            return new Refuse(prefix, Keys.name(prefix) + " has grown to " + format(bytes) + ", and " + use(seen));
+            return new Refuse(prefix, KeyLayout.name(prefix) + " has grown to " + format(bytes) + ", and " + use(seen));
         }
         // An alarm would refuse the compactor's key too, and so keep Kubernetes from curing this.
         boolean curable = contents.compactedByKubernetes() && contents.history().bytes() >= marks.quarter();
@@ -150,13 +132,13 @@ final class SpaceRules {
     /** The unit that has grown most, narrowed to a part of it as long as that has three quarters of the growth. */
     private static @Nullable Bytes runaway(Contents contents, List<Bytes> refused) {
         Bytes found = contents.now().units().stream()
-                .map(Census.Prefix::name)
+                .map(PrefixSizes.Prefix::name)
                 .filter(name -> !refused.contains(name))
                 .max(Comparator.comparingLong(name -> growth(contents, name)))
                 .orElse(null);
         if (found == null) return null;
         long most = growth(contents, found) / 4 * 3;
-        for (Census.Prefix each : contents.now().prefixes()) {
+        for (PrefixSizes.Prefix each : contents.now().prefixes()) {
             boolean within =
                     each.name().length() > found.length() && each.name().startsWith(found);
             if (within && growth(contents, each.name()) >= most && !refused.contains(each.name())) found = each.name();
@@ -169,9 +151,9 @@ final class SpaceRules {
     }
 
     /** Keeps the newer half of the history if that leaves enough room, so that most watchers notice nothing. */
-    private static @Nullable Step compact(Seen seen) {
+    private static @Nullable Step compact(Observation seen) {
         Watermarks marks = seen.marks();
-        History history = seen.contents().history();
+        HistorySizes history = seen.contents().history();
         long wanted = seen.file().wantedBytes();
         boolean full = (marks.hasReserve() && wanted >= marks.reserve())
                 || (seen.alarm().raisedNanos() >= SETTLED_NANOS && wanted >= marks.low());
@@ -186,22 +168,21 @@ final class SpaceRules {
         return refused.isEmpty() ? marks.tenth() : marks.step();
     }
 
-    private static @Nullable Step disarm(Seen seen) {
+    private static @Nullable Step disarm(Observation seen) {
         if (seen.alarm().roomyNanos() < SETTLED_NANOS) return null;
         long member = seen.alarm().clearable();
         return new Disarm(member, "NOSPACE of " + Member.hex(member) + " is over: " + use(seen));
     }
 
-    /** The use below which refusals are lifted. That of all keys ends as soon as it can. */
+    /** The use below which refusals are lifted. A refusal of all keys hurts most, so it ends at a higher level. */
     static long easedBelow(Watermarks marks, List<Bytes> refused) {
         return refused.contains(Bytes.EMPTY) ? marks.reserve() : marks.resume();
     }
 
-    private static @Nullable Step admit(Seen seen) {
+    private static @Nullable Step admit(Observation seen) {
         return seen.refused().isEmpty() || seen.file().easedNanos() < SETTLED_NANOS ? null : new Admit(use(seen));
     }
 
-    /** Whether a defragmentation would give enough back. */
     static boolean isWasteful(Watermarks marks, long fileBytes, long usedBytes) {
         long waste = fileBytes - usedBytes;
         return isTooLong(marks, fileBytes, usedBytes) || (waste >= usedBytes && waste >= wasteMin(marks));
@@ -216,8 +197,10 @@ final class SpaceRules {
         return fileBytes > marks.whole() && fileBytes - usedBytes >= marks.quarter();
     }
 
-    /** What a compaction has freed is usually filled again, so it must stay free for the patience. */
-    private static @Nullable Step defragment(Seen seen) {
+    /**
+     * New writes usually refill the pages that a compaction frees, so they must stay free for {@code patienceNanos}.
+     */
+    private static @Nullable Step defragment(Observation seen) {
         File file = seen.file();
         boolean urgent = isTooLong(seen.marks(), file.bytes(), file.usedBytes());
         long waitNanos = urgent ? Math.min(SETTLED_NANOS, seen.patienceNanos()) : seen.patienceNanos();
@@ -229,7 +212,7 @@ final class SpaceRules {
         return new Defragment(format(file.usedBytes()) + " of a file of " + format(file.bytes()) + " are in use");
     }
 
-    private static String use(Seen seen) {
+    private static String use(Observation seen) {
         String used = format(seen.file().usedBytes());
         long quota = seen.marks().quotaBytes();
         return used + (quota < 0 ? "" : " of " + format(quota)) + " are in use";

@@ -16,10 +16,10 @@ import java.util.stream.Stream;
 final class Surveys {
 
     private static final long REST_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
-    /** About twenty times what it takes to count one. */
+    /** The pause between surveys, per record: about twenty times what it takes to count one. */
     private static final long REST_NANOS_PER_RECORD = 1_000;
     /** The rest is this many times as long while nothing depends on the result. */
-    private static final int CALM_FACTOR = 10;
+    private static final int LOW_USE_FACTOR = 10;
 
     /**
      * One result.
@@ -27,8 +27,8 @@ final class Surveys {
      * @param history counted only if the store is nearly full
      * @param wantedBytes what was in use, or would have been with the writes that waited
      */
-    record Survey(Census census, History history, long revision, long usedBytes, long wantedBytes) {
-        static final Survey NONE = new Survey(Census.NONE, History.NONE, -1, 0, 0);
+    record Survey(PrefixSizes sizes, HistorySizes history, long revision, long usedBytes, long wantedBytes) {
+        static final Survey NONE = new Survey(PrefixSizes.NONE, HistorySizes.NONE, -1, 0, 0);
     }
 
     private final LocalMember member;
@@ -56,7 +56,7 @@ final class Surveys {
 
     void ended(Survey result) {
         last = result;
-        guard.keys(result.census().keys());
+        guard.keys(result.sizes().keys());
         running = false;
         endedNanos = member.clock().nanoTime();
     }
@@ -67,11 +67,11 @@ final class Surveys {
         long used = member.database().backend().usedBytes();
         boolean limited = !guard.limits().isEmpty();
         if (!limited && used == last.usedBytes() && member.published().kv().revision() == last.revision()) return false;
-        long records = last.census().all().keys() + last.history().records();
+        long records = last.sizes().all().keys() + last.history().records();
         long rest = Math.max(REST_NANOS_MIN, records * REST_NANOS_PER_RECORD);
-        boolean calm =
+        boolean belowLow =
                 !limited && Math.max(used, last.wantedBytes()) < guard.marks().low();
-        return member.clock().nanoTime() - endedNanos >= (calm ? CALM_FACTOR * rest : rest);
+        return member.clock().nanoTime() - endedNanos >= (belowLow ? LOW_USE_FACTOR * rest : rest);
     }
 
     /** The result must come back to {@link #ended}. */
@@ -87,14 +87,14 @@ final class Surveys {
         long used = member.database().backend().usedBytes();
         long wanted = Math.max(used, guard.wantedBytes());
         offload.run(() -> {
-            Census census = Census.take(view.index(), asked);
+            PrefixSizes sizes = PrefixSizes.take(view.index(), asked);
             for (int at = 0; at < before.length; at++) {
                 SpaceGuard.Limit limit = limits.get(at);
-                long bytes = limit.bytes.addAndGet(census.of(limit.prefix).bytes() - before[at]);
+                long bytes = limit.bytes.addAndGet(sizes.of(limit.prefix).bytes() - before[at]);
                 if (bytes < limit.bytesMax - limit.bytesMax / 10) limit.reached = false;
             }
-            History history = wanted >= guard.marks().low() ? History.of(view) : History.NONE;
-            then.accept(new Survey(census, history, view.revision(), used, wanted));
+            HistorySizes history = wanted >= guard.marks().low() ? HistorySizes.of(view) : HistorySizes.NONE;
+            then.accept(new Survey(sizes, history, view.revision(), used, wanted));
         });
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.autopilot.repair.RepairRules.Fetch;
-import io.binnacle.member.autopilot.repair.RepairRules.Seen;
+import io.binnacle.member.autopilot.repair.RepairRules.Observation;
 import io.binnacle.member.autopilot.repair.RepairRules.Step;
 import io.binnacle.member.hashes.HashVerdict;
 import io.binnacle.member.hashes.HashVerdict.Kind;
@@ -18,9 +18,9 @@ class RepairRulesTest {
     void aMemberIsFencedOnlyWhenItIsOutvotedTwice() {
         HashVerdict outvoted = new HashVerdict(Kind.OUTVOTED, 9, List.of(1L, 2L), List.of());
 
-        assertThat(action(new Seen("", false, outvoted, 1, true, false, false, Fetch.POSSIBLE)))
+        assertThat(action(new Observation("", false, outvoted, 1, true, false, false, Fetch.POSSIBLE)))
                 .isEmpty();
-        assertThat(action(new Seen("", false, outvoted, 2, true, false, false, Fetch.POSSIBLE)))
+        assertThat(action(new Observation("", false, outvoted, 2, true, false, false, Fetch.POSSIBLE)))
                 .contains(Action.FENCE);
     }
 
@@ -29,15 +29,15 @@ class RepairRulesTest {
         HashVerdict all = new HashVerdict(Kind.CONFIRMED, 9, List.of(), List.of());
         HashVerdict most = new HashVerdict(Kind.IN_MAJORITY, 9, List.of(1L), List.of());
 
-        assertThat(action(new Seen("", false, all, 0, true, true, true, Fetch.POSSIBLE)))
+        assertThat(action(new Observation("", false, all, 0, true, true, true, Fetch.POSSIBLE)))
                 .contains(Action.DISARM_CORRUPT);
-        assertThat(action(new Seen("", false, all, 0, true, true, false, Fetch.POSSIBLE)))
+        assertThat(action(new Observation("", false, all, 0, true, true, false, Fetch.POSSIBLE)))
                 .isEmpty();
-        assertThat(action(new Seen("", false, most, 0, true, true, true, Fetch.POSSIBLE)))
+        assertThat(action(new Observation("", false, most, 0, true, true, true, Fetch.POSSIBLE)))
                 .isEmpty();
     }
 
-    private static Optional<Action> action(Seen seen) {
+    private static Optional<Action> action(Observation seen) {
         return Optional.ofNullable(RepairRules.decide(seen)).map(Step::action);
     }
 }

@@ -17,12 +17,12 @@ import java.util.PriorityQueue;
  * @param all the whole store, as the empty prefix
  * @param prefixes the largest that end with a slash, and those that were asked for; largest first
  */
-record Census(Prefix all, List<Prefix> prefixes, Keys keys) {
+record PrefixSizes(Prefix all, List<Prefix> prefixes, KeyLayout keys) {
 
     /** Of an empty store. */
-    static final Census NONE = new Census(new Prefix(Bytes.EMPTY, 0, 0), List.of(), Keys.DEFAULT);
+    static final PrefixSizes NONE = new PrefixSizes(new Prefix(Bytes.EMPTY, 0, 0), List.of(), KeyLayout.DEFAULT);
 
-    /** Keys between two pauses. */
+    /** How many keys are visited between two pauses. */
     static final int TURN_KEYS = 16_384;
 
     /** Down to {@code /registry/GROUP/RESOURCE/NAMESPACE/}. */
@@ -37,7 +37,7 @@ record Census(Prefix all, List<Prefix> prefixes, Keys keys) {
     record Prefix(Bytes name, long keys, long bytes) {}
 
     /** Visits every key, so it must not run on an agent or an event loop. */
-    static Census take(IndexView index, Collection<Bytes> asked) {
+    static PrefixSizes take(IndexView index, Collection<Bytes> asked) {
         Walk walk = new Walk();
         Prefix all = walk.through(index, Bytes.EMPTY);
         List<Prefix> prefixes = new ArrayList<>(walk.largest);
@@ -47,11 +47,13 @@ record Census(Prefix all, List<Prefix> prefixes, Keys keys) {
             }
         }
         prefixes.sort(LARGEST_FIRST);
-        return new Census(
-                all, List.copyOf(prefixes), Keys.learn(index, prefixes.stream().map(Prefix::name)));
+        return new PrefixSizes(
+                all,
+                List.copyOf(prefixes),
+                KeyLayout.learn(index, prefixes.stream().map(Prefix::name)));
     }
 
-    /** One that is not listed counts as empty. */
+    /** A prefix that is not listed counts as empty. */
     Prefix of(Bytes name) {
         if (name.isEmpty()) return all;
         for (Prefix each : prefixes) {
@@ -64,11 +66,13 @@ record Census(Prefix all, List<Prefix> prefixes, Keys keys) {
     List<Prefix> units() {
         return prefixes.stream()
                 .filter(each -> each.name().at(each.name().length() - 1) == '/')
-                .filter(each -> !keys.gathers(each.name()) && keys.gathers(Keys.parent(each.name())))
+                .filter(each -> !keys.isUmbrella(each.name()) && keys.isUmbrella(KeyLayout.parent(each.name())))
                 .toList();
     }
 
-    /** Keys come in order, so only the prefixes of the last one are open. */
+    /**
+     * Sums sizes by prefix in one pass. The keys come in order, so only the last key's prefixes need running totals.
+     */
     private static final class Walk {
         final PriorityQueue<Prefix> largest = new PriorityQueue<>(LARGEST_FIRST.reversed());
         private final int[] lengths = new int[DEPTH_MAX];
@@ -80,7 +84,7 @@ record Census(Prefix all, List<Prefix> prefixes, Keys keys) {
         private long bytes;
 
         Prefix through(IndexView index, Bytes prefix) {
-            IndexCursor cursor = index.cursor(Keys.under(prefix), Long.MAX_VALUE);
+            IndexCursor cursor = index.cursor(KeyLayout.under(prefix), Long.MAX_VALUE);
             while (cursor.next()) {
                 Bytes key = cursor.key();
                 int common = Arrays.mismatch(

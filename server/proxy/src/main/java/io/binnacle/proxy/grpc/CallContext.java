@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The context of an upstream call: the metadata to forward, the deadline and the cancellation state. Thread-safe. */
-final class Caller {
+final class CallContext {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Caller.class);
+    private static final Logger LOG = LoggerFactory.getLogger(CallContext.class);
 
     /** No deadline. */
     static final long FOREVER = Long.MAX_VALUE;
@@ -27,19 +27,19 @@ final class Caller {
     private boolean gone; // guarded by this
 
     /** The deadline is on the {@link System#nanoTime} clock. */
-    Caller(Map<String, String> metadata, long deadline) {
+    CallContext(Map<String, String> metadata, long deadline) {
         this.metadata = metadata;
         this.deadline = deadline;
     }
 
     /** An unauthenticated context for one of the proxy's own requests. */
-    static Caller self(long secondsMax) {
-        return new Caller(Map.of(), System.nanoTime() + TimeUnit.SECONDS.toNanos(secondsMax));
+    static CallContext self(long secondsMax) {
+        return new CallContext(Map.of(), System.nanoTime() + TimeUnit.SECONDS.toNanos(secondsMax));
     }
 
     /** The context of a client's call. */
-    static Caller of(Call call) {
-        return new Caller(metadataOf(call), call.deadlineNanos());
+    static CallContext of(Call call) {
+        return new CallContext(metadataOf(call), call.deadlineNanos());
     }
 
     /** Selects the call metadata to forward to members. */

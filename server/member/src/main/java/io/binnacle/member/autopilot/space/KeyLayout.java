@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** What the autopilot knows about the names of keys, Kubernetes' above all. Immutable. */
-public final class Keys {
+public final class KeyLayout {
 
     /** Kubernetes writes this key before each of its compactions. */
     private static final Bytes COMPACTOR = Bytes.utf8("compact_rev_key");
@@ -22,12 +22,12 @@ public final class Keys {
     private static final int REGISTRIES_MAX = 8;
 
     /** Knows only the API server's default prefix. */
-    static final Keys DEFAULT = new Keys(List.of(Bytes.utf8("/registry/")));
+    static final KeyLayout DEFAULT = new KeyLayout(List.of(Bytes.utf8("/registry/")));
 
     private final List<Bytes> registries;
     private final List<Bytes> leases;
 
-    private Keys(List<Bytes> registries) {
+    private KeyLayout(List<Bytes> registries) {
         this.registries = registries;
         this.leases = registries.stream()
                 .flatMap(each -> Stream.of(below(each, "leases/"), below(each, "masterleases/")))
@@ -35,10 +35,10 @@ public final class Keys {
     }
 
     /** Finds out under which of these prefixes, beside the default one, an API server keeps its objects. */
-    static Keys learn(IndexView index, Stream<Bytes> prefixes) {
+    static KeyLayout learn(IndexView index, Stream<Bytes> prefixes) {
         Stream<Bytes> found =
                 prefixes.filter(prefix -> LANDMARKS.stream().anyMatch(each -> hasKeys(index, below(prefix, each))));
-        return new Keys(Stream.concat(DEFAULT.registries.stream(), found)
+        return new KeyLayout(Stream.concat(DEFAULT.registries.stream(), found)
                 .distinct()
                 .limit(REGISTRIES_MAX)
                 .toList());
@@ -82,7 +82,7 @@ public final class Keys {
     }
 
     /** Whether a prefix only gathers unrelated ones: it contains a whole registry, or is an API group in one. */
-    boolean gathers(Bytes prefix) {
+    boolean isUmbrella(Bytes prefix) {
         if (registries.stream().anyMatch(registry -> registry.startsWith(prefix))) return true;
         Bytes parent = parent(prefix);
         return registries.contains(parent)

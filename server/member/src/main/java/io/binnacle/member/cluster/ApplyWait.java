@@ -5,7 +5,7 @@ import io.binnacle.rpc.Loop;
 import java.util.concurrent.TimeUnit;
 
 /** Waits until this member has applied every entry it knows to be committed. Times out on a lagging member. */
-public final class CatchUp {
+public final class ApplyWait {
 
     private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -13,7 +13,7 @@ public final class CatchUp {
     private final Runnable late;
     private boolean over;
 
-    private CatchUp(Runnable then, Runnable late) {
+    private ApplyWait(Runnable then, Runnable late) {
         this.then = then;
         this.late = late;
     }
@@ -23,7 +23,7 @@ public final class CatchUp {
      * run there.
      */
     public static void await(ApplyAccess applying, Loop loop, Runnable then, Runnable late) {
-        CatchUp wait = new CatchUp(then, late);
+        ApplyWait wait = new ApplyWait(then, late);
         if (applying.isCaughtUp()) {
             then.run();
             return;

@@ -2,17 +2,15 @@ package io.binnacle.member.autopilot.membership;
 
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.autopilot.Action;
-import io.binnacle.member.autopilot.Decision;
 import io.binnacle.raft.confchange.ConfChangeType;
 
-/** What the rules make of a request. */
-sealed interface Ruling {
+/** The outcome of {@link MembershipRules}: a change to propose, or a response to send. */
+sealed interface MembershipDecision {
 
     /** One change of membership. {@code member} is its subject, as the log entry describes it. */
-    record Change(ConfChangeType type, Member member, String reason) implements Ruling, Decision {
+    record Change(ConfChangeType type, Member member, String reason) implements MembershipDecision {
 
-        @Override
-        public Action action() {
+        Action action() {
             return switch (type) {
                 case REMOVE_NODE -> Action.REMOVE_MEMBER;
                 case ADD_LEARNER_NODE -> Action.ADD_LEARNER;
@@ -22,7 +20,7 @@ sealed interface Ruling {
         }
     }
 
-    /** Whether, or why not. */
+    /** How a request was answered. */
     enum Kind {
         /** The change would be made if it were asked for. */
         READY,
@@ -41,7 +39,7 @@ sealed interface Ruling {
      *
      * @param id the member to be replaced if {@code READY}, the asker's id if {@code GRANTED}; otherwise 0
      */
-    record Response(Kind kind, long id, String reason) implements Ruling {
+    record Response(Kind kind, long id, String reason) implements MembershipDecision {
 
         static Response waits(String reason) {
             return new Response(Kind.WAIT, 0, reason);

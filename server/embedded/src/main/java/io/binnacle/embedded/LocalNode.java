@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A member in this JVM. {@link EtcdMember} says what its operations mean. Thread-safe. */
-final class Node {
+final class LocalNode {
 
     /** Time for open calls to finish. Watches never do, so etcd's seven seconds would be spent on most stops. */
     private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -32,7 +32,7 @@ final class Node {
     private volatile @Nullable Run latest;
     private volatile boolean running;
 
-    Node(MemberPlan plan, Members members) {
+    LocalNode(MemberPlan plan, Members members) {
         this.plan = plan;
         this.members = members;
         if (plan.inMemory()) wipe();
@@ -46,8 +46,8 @@ final class Node {
         return local().id();
     }
 
-    Control.Address address() {
-        return new Control.Address(
+    ClusterControl.Address address() {
+        return new ClusterControl.Address(
                 name(),
                 URI.create(plan.config().network().advertiseClientUrls().get(0)),
                 URI.create(plan.config().network().advertisePeerUrls().get(0)));
@@ -126,7 +126,7 @@ final class Node {
 
     /** Whether a fault or an alarm may keep this member's writes from being applied. */
     private boolean isHindered() {
-        List<Node> connected = members.connected();
+        List<LocalNode> connected = members.connected();
         return !connected.contains(this)
                 || !members.hasMajority()
                 || connected.stream().anyMatch(member -> member.faults.syncDelayNanos() > 0)

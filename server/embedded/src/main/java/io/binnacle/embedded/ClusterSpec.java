@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What a builder was told, with a list of flags for each member. */
-record Blueprint(
+record ClusterSpec(
         String name, boolean debug, boolean ssl, @Nullable Path directory, List<List<String>> flags) {
 
     /** Writes it as words, for a child JVM. */
@@ -20,7 +20,7 @@ record Blueprint(
         }
     }
 
-    static Blueprint of(Deque<String> words) {
+    static ClusterSpec of(Deque<String> words) {
         String name = words.remove();
         boolean debug = Boolean.parseBoolean(words.remove());
         boolean ssl = Boolean.parseBoolean(words.remove());
@@ -31,6 +31,6 @@ record Blueprint(
             for (int left = Integer.parseInt(words.remove()); left > 0; left--) line.add(words.remove());
             flags.add(line);
         }
-        return new Blueprint(name, debug, ssl, directory.isEmpty() ? null : Path.of(directory), flags);
+        return new ClusterSpec(name, debug, ssl, directory.isEmpty() ? null : Path.of(directory), flags);
     }
 }

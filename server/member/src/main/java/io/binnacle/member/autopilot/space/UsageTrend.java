@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * How the bytes in use have changed within the last hour. Compactions make a sawtooth of them, so it compares the
  * lowest point of the older half with that of the newer half. Owned by one thread.
  */
-final class Trend {
+final class UsageTrend {
 
     private static final long STEP_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final int POINTS_MIN = 6;

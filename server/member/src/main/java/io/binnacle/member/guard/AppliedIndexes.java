@@ -16,18 +16,18 @@ import java.util.TreeMap;
  * @param restores each member's {@link GuardFile#restore} when it was first heard of, if it had one. A restore gives
  *     the old ids again, so this tells whether an index is of the log before it
  */
-record Progress(Map<Long, Long> applied, Map<Long, Long> restores) {
+record AppliedIndexes(Map<Long, Long> applied, Map<Long, Long> restores) {
 
-    static final Progress NONE = new Progress(Map.of(), Map.of());
+    static final AppliedIndexes NONE = new AppliedIndexes(Map.of(), Map.of());
 
-    Progress {
+    AppliedIndexes {
         applied = Collections.unmodifiableMap(new TreeMap<>(applied));
         restores = Collections.unmodifiableMap(new TreeMap<>(restores));
     }
 
     /** Parses what {@link #addTo} wrote. */
-    static Progress of(Json json) throws IOException {
-        return new Progress(byId(json.get("applied")), byId(json.get("restores")));
+    static AppliedIndexes of(Json json) throws IOException {
+        return new AppliedIndexes(byId(json.get("applied")), byId(json.get("restores")));
     }
 
     private static Map<Long, Long> byId(Json json) throws IOException {
@@ -50,21 +50,21 @@ record Progress(Map<Long, Long> applied, Map<Long, Long> restores) {
         return restore != 0 && restore != restores.getOrDefault(member, 0L);
     }
 
-    Progress with(long member, long index, long restore) {
-        return merged(new Progress(Map.of(member, index), restore == 0 ? Map.of() : Map.of(member, restore)));
+    AppliedIndexes with(long member, long index, long restore) {
+        return merged(new AppliedIndexes(Map.of(member, index), restore == 0 ? Map.of() : Map.of(member, restore)));
     }
 
-    Progress merged(Progress other) {
+    AppliedIndexes merged(AppliedIndexes other) {
         Map<Long, Long> highest = new TreeMap<>(applied);
         other.applied.forEach((member, index) -> highest.merge(member, index, Math::max));
         Map<Long, Long> first = new TreeMap<>(other.restores);
         first.keySet().removeAll(applied.keySet());
         first.putAll(restores);
-        return new Progress(highest, first);
+        return new AppliedIndexes(highest, first);
     }
 
-    Progress only(Set<Long> members) {
-        return new Progress(only(applied, members), only(restores, members));
+    AppliedIndexes only(Set<Long> members) {
+        return new AppliedIndexes(only(applied, members), only(restores, members));
     }
 
     private static Map<Long, Long> only(Map<Long, Long> numbers, Set<Long> members) {

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * Counts what the busiest connections and the costliest reads have asked of this member in the last minute or two. Each
  * event loop has tables of its own, which only it touches.
  */
-final class Traffic {
+final class TrafficCounters {
 
     private static final long WINDOW_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int CLIENTS_MAX = 256;
@@ -126,7 +126,7 @@ final class Traffic {
     private final Map<Integer, Windows> byLoop = new ConcurrentHashMap<>();
     private final Identities identities;
 
-    Traffic(Identities identities) {
+    TrafficCounters(Identities identities) {
         this.identities = identities;
     }
 

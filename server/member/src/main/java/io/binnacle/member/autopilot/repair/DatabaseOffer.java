@@ -5,7 +5,6 @@ import io.binnacle.base.json.Json;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.member.apply.Member;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -15,7 +14,7 @@ import java.util.List;
  * @param index its last entry
  * @param members who is to confirm it
  */
-record Offer(long transfer, long index, long revision, long lengthBytes, List<Member> members) {
+record DatabaseOffer(long transfer, long index, long revision, long lengthBytes, List<Member> members) {
 
     Bytes toJson() {
         return new JsonObject()
@@ -27,16 +26,15 @@ record Offer(long transfer, long index, long revision, long lengthBytes, List<Me
                 .toBytes();
     }
 
-    static Offer parse(Bytes text) throws IOException {
+    static DatabaseOffer parse(Bytes text) throws IOException {
         Json json = Json.parse(text);
-        List<Member> members = new ArrayList<>();
-        for (Json each : json.get("members").elements()) members.add(Member.of(each));
-        return new Offer(
+        List<Member> members = Member.listOf(json.get("members"));
+        return new DatabaseOffer(
                 positive(json, "transfer"),
                 positive(json, "index"),
                 positive(json, "revision"),
                 positive(json, "length"),
-                List.copyOf(members));
+                members);
     }
 
     private static long positive(Json json, String name) throws IOException {

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-class CensusTest {
+class PrefixSizesTest {
     private final KeyIndex index = new KeyIndex();
     private final Map<String, Integer> model = new HashMap<>();
     private long revision;
@@ -22,12 +22,12 @@ class CensusTest {
         model.put(key, length);
     }
 
-    private Census.Prefix expected(Bytes prefix) {
+    private PrefixSizes.Prefix expected(Bytes prefix) {
         var lengths = model.entrySet().stream()
                 .filter(pair -> pair.getKey().startsWith(prefix.toUtf8()))
                 .mapToLong(Map.Entry::getValue)
                 .summaryStatistics();
-        return new Census.Prefix(prefix, lengths.getCount(), lengths.getSum());
+        return new PrefixSizes.Prefix(prefix, lengths.getCount(), lengths.getSum());
     }
 
     @Test
@@ -44,12 +44,12 @@ class CensusTest {
             }
         }
 
-        Census census = Census.take(index.view(), List.of(Bytes.utf8("ab")));
+        PrefixSizes sizes = PrefixSizes.take(index.view(), List.of(Bytes.utf8("ab")));
 
-        assertThat(census.all()).isEqualTo(expected(Bytes.EMPTY));
-        assertThat(census.prefixes()).hasSize(257).allMatch(prefix -> prefix.equals(expected(prefix.name())));
+        assertThat(sizes.all()).isEqualTo(expected(Bytes.EMPTY));
+        assertThat(sizes.prefixes()).hasSize(257).allMatch(prefix -> prefix.equals(expected(prefix.name())));
         for (String name : List.of("ab", "a/", "//", "/b/")) {
-            assertThat(census.of(Bytes.utf8(name))).isEqualTo(expected(Bytes.utf8(name)));
+            assertThat(sizes.of(Bytes.utf8(name))).isEqualTo(expected(Bytes.utf8(name)));
         }
     }
 
@@ -61,7 +61,7 @@ class CensusTest {
         put("jobs/1", 2);
         put("/lonely", 9);
 
-        assertThat(Census.take(index.view(), List.of(Bytes.utf8("j"))).units())
+        assertThat(PrefixSizes.take(index.view(), List.of(Bytes.utf8("j"))).units())
                 .extracting(unit -> unit.name().toUtf8())
                 .containsExactly("/registry/pods/", "/registry/example.com/widgets/", "/app/", "jobs/");
     }

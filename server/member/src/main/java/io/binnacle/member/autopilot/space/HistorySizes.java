@@ -7,10 +7,10 @@ import io.binnacle.mvcc.index.KeyRange;
 import java.util.Arrays;
 
 /** What compactions at various revisions would free. Counted from the index. Immutable. */
-final class History {
+final class HistorySizes {
 
-    /** Where there is none, or it was not counted. */
-    static final History NONE = new History(0, 0, new long[0], 0);
+    /** For a store that has no history, or whose history was not counted. */
+    static final HistorySizes NONE = new HistorySizes(0, 0, new long[0], 0);
 
     private static final int SPANS = 64;
 
@@ -21,7 +21,7 @@ final class History {
 
     private final long records;
 
-    private History(long compacted, long newest, long[] spans, long records) {
+    private HistorySizes(long compacted, long newest, long[] spans, long records) {
         this.compacted = compacted;
         this.newest = newest;
         this.spans = spans;
@@ -29,7 +29,7 @@ final class History {
     }
 
     /** Visits every revision, so it must not run on an agent or an event loop. The view need not be held. */
-    static History of(MvccView view) {
+    static HistorySizes of(MvccView view) {
         long compacted = view.compactRevision();
         long width = width(compacted, view.revision());
         long[] spans = new long[SPANS];
@@ -42,10 +42,10 @@ final class History {
                     replaced = cursor.revision().main()) {
                 spans[(int) ((replaced - compacted - 1) / width)] +=
                         cursor.revision().length();
-                if (++records % Census.TURN_KEYS == 0) Offload.pause();
+                if (++records % PrefixSizes.TURN_KEYS == 0) Offload.pause();
             }
         }
-        return new History(compacted, view.revision(), spans, records);
+        return new HistorySizes(compacted, view.revision(), spans, records);
     }
 
     private static long width(long compacted, long newest) {

@@ -7,11 +7,11 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class TrendTest {
+class UsageTrendTest {
 
     @Test
     void theSawtoothOfCompactionsDoesNotHideASlowGrowth() {
-        Trend trend = new Trend();
+        UsageTrend trend = new UsageTrend();
         trend.add(0, 0);
         assertThat(trend.span()).isZero();
 
