@@ -29,6 +29,18 @@
       <artifactId>binnacle-api</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- Only for its processes and raw calls, which need none of the programs. -->
+    <dependency>
+      <groupId>io.binnacle</groupId>
+      <artifactId>binnacle-prove</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- The modules whose hot paths JMH measures. -->
     <dependency>
       <groupId>io.binnacle</groupId>

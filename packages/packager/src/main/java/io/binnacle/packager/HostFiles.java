@@ -57,7 +57,7 @@ final class HostFiles {
         Path libc = files.stream()
                 .filter(file -> file.endsWith("libc.so.6"))
                 .findFirst()
-                .orElseThrow(() -> new Refusal("this JDK does not use glibc: run packages/build tar"));
+                .orElseThrow(() -> new PackagingFailure("this JDK does not use glibc: run packages/build tar"));
         for (String name : LOADED_LATER) addBinary(libc.resolveSibling(name));
     }
 

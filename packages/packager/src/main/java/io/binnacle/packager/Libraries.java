@@ -29,7 +29,7 @@ final class Libraries {
         for (String line : Files.readAllLines(root.resolve(TABLE))) {
             if (line.startsWith("#")) continue;
             String[] cells = line.split("\t", -1);
-            if (cells.length != 3) throw new Refusal(TABLE + ": this line must have three columns: " + line);
+            if (cells.length != 3) throw new PackagingFailure(TABLE + ": this line must have three columns: " + line);
             groups.add(new Group(cells[0], cells[1], cells[2]));
         }
     }
@@ -56,7 +56,7 @@ final class Libraries {
                             artifact, version, purl, group.license, group.attribution, texts(group, artifact, jar)));
             return;
         }
-        throw new Refusal("the licence of " + file + " is unknown: add its group to " + TABLE);
+        throw new PackagingFailure("the licence of " + file + " is unknown: add its group to " + TABLE);
     }
 
     /** The standard text of each licence, and whatever the jar itself carries. */

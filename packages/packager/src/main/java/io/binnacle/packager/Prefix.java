@@ -29,12 +29,13 @@ final class Prefix {
         if (Files.exists(list)) ours.addAll(Files.readAllLines(list));
     }
 
-    void requireFree(Tree tree) throws Refusal {
+    void requireFree(Tree tree) throws PackagingFailure {
         for (Map.Entry<String, Tree.Node> named : tree.nodes().entrySet()) {
             Path path = directory.resolve(named.getKey());
             boolean shared = named.getValue() instanceof Tree.Directory && Files.isDirectory(path);
             if (!shared && exists(path) && !ours.contains(named.getKey())) {
-                throw new Refusal(path + " was not installed by this script: move it, or choose another prefix");
+                throw new PackagingFailure(
+                        path + " was not installed by this script: move it, or choose another prefix");
             }
         }
     }
@@ -55,7 +56,7 @@ final class Prefix {
     }
 
     void uninstall() throws IOException {
-        if (!Files.exists(list)) throw new Refusal(product.name() + " is not installed in " + directory);
+        if (!Files.exists(list)) throw new PackagingFailure(product.name() + " is not installed in " + directory);
         removeAllBut(Set.of());
         Files.delete(list);
         removeAllBut(Set.of()); // the directories that held the list

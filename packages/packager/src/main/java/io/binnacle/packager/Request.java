@@ -36,7 +36,7 @@ sealed interface Request {
 
     record Uninstall(Product product, Path prefix) implements Request {}
 
-    static Request parse(Path root, String script, List<String> line) throws Refusal {
+    static Request parse(Path root, String script, List<String> line) throws PackagingFailure {
         if (line.contains("--help") || line.contains("-h")) return new Help();
         Deque<String> words = new ArrayDeque<>();
         for (String word : line) words.addAll(word.startsWith("--") ? List.of(word.split("=", 2)) : List.of(word));
@@ -44,7 +44,7 @@ sealed interface Request {
         return script.equals("build") ? build(root, product, words) : install(product, words);
     }
 
-    private static Request build(Path root, Product product, Deque<String> words) throws Refusal {
+    private static Request build(Path root, Product product, Deque<String> words) throws PackagingFailure {
         Set<Format> formats = EnumSet.noneOf(Format.class);
         boolean trained = false;
         Path out = root.resolve("target/packages");
@@ -57,11 +57,12 @@ sealed interface Request {
                 default -> throw unknown(word);
             }
         }
-        if (trained && !product.isServer()) throw new Refusal("etcdbrctl has no AOT cache: leave out --trained");
+        if (trained && !product.isServer())
+            throw new PackagingFailure("etcdbrctl has no AOT cache: leave out --trained");
         return new Build(product, formats.isEmpty() ? EnumSet.allOf(Format.class) : formats, trained, out);
     }
 
-    private static Request install(Product product, Deque<String> words) throws Refusal {
+    private static Request install(Product product, Deque<String> words) throws PackagingFailure {
         boolean uninstall = false;
         Path prefix = null;
         while (!words.isEmpty()) {
@@ -72,25 +73,27 @@ sealed interface Request {
                 default -> throw unknown(word);
             }
         }
-        if (prefix == null) throw new Refusal("say where with --prefix DIR, such as /usr/local or ~/.local");
-        if (prefix.toString().contains(":")) throw new Refusal("Java cannot run from a path with a colon: " + prefix);
+        if (prefix == null) throw new PackagingFailure("say where with --prefix DIR, such as /usr/local or ~/.local");
+        if (prefix.toString().contains(":"))
+            throw new PackagingFailure("Java cannot run from a path with a colon: " + prefix);
         return uninstall ? new Uninstall(product, prefix) : new Install(product, prefix);
     }
 
-    private static Path directory(String option, Deque<String> words) throws Refusal {
+    private static Path directory(String option, Deque<String> words) throws PackagingFailure {
         String word = words.isEmpty() ? "" : words.pop();
-        if (word.isEmpty() || word.startsWith("-")) throw new Refusal(option + " needs a directory");
-        if (word.startsWith("~")) throw new Refusal("the shell did not expand " + word + ": use $HOME in place of ~");
+        if (word.isEmpty() || word.startsWith("-")) throw new PackagingFailure(option + " needs a directory");
+        if (word.startsWith("~"))
+            throw new PackagingFailure("the shell did not expand " + word + ": use $HOME in place of ~");
         Path directory = Path.of(word).toAbsolutePath();
         Path existing = directory;
         while (!Files.exists(existing) && existing.getParent() != null) existing = existing.getParent();
         if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
-            throw new Refusal(option + ": " + existing + " is not a directory that you can write to");
+            throw new PackagingFailure(option + ": " + existing + " is not a directory that you can write to");
         }
         return directory;
     }
 
-    private static Refusal unknown(String word) {
-        return new Refusal("unknown argument " + word + "; see --help");
+    private static PackagingFailure unknown(String word) {
+        return new PackagingFailure("unknown argument " + word + "; see --help");
     }
 }

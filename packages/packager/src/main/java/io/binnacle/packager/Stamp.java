@@ -22,7 +22,8 @@ record Stamp(String version, String commit, Instant time, String architecture) {
         String architecture = switch (processor) {
             case "amd64" -> "amd64";
             case "aarch64" -> "arm64";
-            default -> throw new Refusal("there are no packages for " + processor + ": use packages/runtime/build");
+            default ->
+                throw new PackagingFailure("there are no packages for " + processor + ": use packages/runtime/build");
         };
         Release release = Release.running();
         return new Stamp(release.version(), release.commit(), time(shop), architecture);

@@ -35,10 +35,10 @@ record Workshop(Path root, Path scratch) {
         return Files.createTempDirectory(scratch, "").resolve("made");
     }
 
-    static void require(String command, String advice) throws Refusal {
+    static void require(String command, String advice) throws PackagingFailure {
         if (Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1))
                 .noneMatch(directory -> Files.isExecutable(Path.of(directory, command)))) {
-            throw new Refusal(command + " is not on PATH: " + advice);
+            throw new PackagingFailure(command + " is not on PATH: " + advice);
         }
     }
 

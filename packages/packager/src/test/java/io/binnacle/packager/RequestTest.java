@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class RequestTest {
-    private static Request parse(String script, String... words) throws Refusal {
+    private static Request parse(String script, String... words) throws PackagingFailure {
         return Request.parse(Path.of("checkout"), script, List.of(words));
     }
 
     @Test
-    void aDirectoryMayFollowASpaceOrAnEqualsSign(@TempDir Path temp) throws Refusal {
+    void aDirectoryMayFollowASpaceOrAnEqualsSign(@TempDir Path temp) throws PackagingFailure {
         Path prefix = temp.resolve("a=b c");
         assertThat(parse("install", "--prefix=" + prefix))
                 .isEqualTo(parse("install", "--prefix", prefix.toString()))

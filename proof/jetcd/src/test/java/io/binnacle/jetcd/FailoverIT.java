@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
@@ -53,26 +54,8 @@ final class FailoverIT {
     @BeforeEach
     void start() throws Exception {
         directory = Files.createTempDirectory("jetcd");
-        List<Integer> ports = new ArrayList<>();
-        List<String> names = new ArrayList<>();
-        for (int number = 0; number < MEMBERS; number++) {
-            ports.add(ServerSetup.freePort());
-            names.add("m" + number + "=" + peerUrl(ports.getLast()));
-        }
-        for (int number = 0; number < MEMBERS; number++) {
-            int clientPort = ServerSetup.freePort();
-            setups.add(new ServerSetup(
-                    directory.resolve("m" + number),
-                    ServerSetup.LOOPBACK,
-                    clientPort,
-                    ports.get(number),
-                    List.of(
-                            "--name=m" + number,
-                            "--initial-cluster=" + String.join(",", names),
-                            "--initial-advertise-peer-urls=" + peerUrl(ports.get(number)),
-                            "--advertise-client-urls=http://" + ServerSetup.LOOPBACK + ":" + clientPort),
-                    List.of()));
-        }
+        List<String> hosts = Collections.nCopies(MEMBERS, ServerSetup.LOOPBACK);
+        setups.addAll(ServerSetup.cluster(member -> directory.resolve("m" + member), hosts, List.of()));
         for (ServerSetup setup : setups) members.add(ServerProcess.launch(command, setup));
         for (ServerProcess member : members) member.requireReady(Duration.ofMinutes(1));
         client = Client.builder()
@@ -85,10 +68,6 @@ final class FailoverIT {
         client.close();
         members.forEach(ServerProcess::close);
         Directories.delete(directory);
-    }
-
-    private static String peerUrl(int port) {
-        return "http://" + ServerSetup.LOOPBACK + ":" + port;
     }
 
     private static String url(ServerSetup setup) {

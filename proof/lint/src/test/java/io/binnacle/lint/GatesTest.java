@@ -31,7 +31,7 @@ class GatesTest {
 
     @BeforeAll
     static void read() throws IOException {
-        files = Checkout.files(ROOT).stream().map(ROOT::relativize).toList();
+        files = RepositoryFiles.files(ROOT).stream().map(ROOT::relativize).toList();
         for (Path file : files) {
             if (file.toString().matches("(?!samples/).*/src/test/java/.*\\.java")) SOURCES.put(file, text(file));
         }

@@ -24,7 +24,7 @@ class LinksTest {
 
     @Test
     void everyLinkInTheRepositoryLeadsToAFileAndAHeading() throws IOException {
-        List<Path> pages = Checkout.files(Path.of("../..")).stream()
+        List<Path> pages = RepositoryFiles.files(Path.of("../..")).stream()
                 .filter(file -> file.toString().endsWith(".md"))
                 .toList();
 

@@ -2,11 +2,10 @@ package io.binnacle.prove;
 
 import io.binnacle.prove.backup.BackupProof;
 import io.binnacle.prove.cases.ToolCases;
-import io.binnacle.prove.cluster.LeaderKillProof;
 import io.binnacle.prove.cluster.MixedProof;
 import io.binnacle.prove.cluster.Namespaces;
 import io.binnacle.prove.cluster.PartitionProof;
-import io.binnacle.prove.cluster.RollingProof;
+import io.binnacle.prove.cluster.RestartProofs;
 import io.binnacle.prove.ctl.CtlScenario;
 import io.binnacle.prove.extremes.ExtremesProof;
 import io.binnacle.prove.frames.FramesProof;
@@ -141,7 +140,7 @@ enum Proof {
                             Long.toString(seed * SEEDS_PER_SOAK_MINUTE));
                 case MUTATIONS -> command("proof/sim/mutations/run");
                 case PACKAGES -> PackagesProof.run(directory, seed);
-                case LEADER -> new LeaderKillProof(server, directory).run(count);
+                case LEADER -> RestartProofs.leaderKills(server, directory, count);
                 case MIXED -> mixed(server, seed, directory);
                 case PEERS -> peers(server, seed, directory);
                 case ROLLING -> rolling(server, seed, directory);
@@ -188,31 +187,30 @@ enum Proof {
     }
 
     /** Mixes one or two Binnacle members with real etcd 3.6 or 3.7, chosen by the seed. */
-    private static Optional<String> peers(ServerCommand server, long seed, Path directory) throws StartFailure {
+    private static Optional<String> peers(ServerCommand server, long seed, Path directory)
+            throws StartFailure, IOException {
         ServerCommand other =
                 (seed % 2 == 0 ? RealEtcd.v37() : RealEtcd.v36()).orElseThrow().server();
         List<ServerCommand> members = List.of(server, seed / 2 % 2 == 0 ? server : other, other);
-        return new MixedProof(members, directory, seed, true, List.of()).run();
+        return MixedProof.run(members, directory, seed, true, List.of());
     }
 
-    private static Optional<String> rolling(ServerCommand server, long seed, Path directory) throws StartFailure {
+    private static Optional<String> rolling(ServerCommand server, long seed, Path directory)
+            throws StartFailure, IOException {
         RealEtcd first = (seed % 2 == 0 ? RealEtcd.v37() : RealEtcd.v36()).orElseThrow();
-        return new RollingProof(first.server(), server, directory, RollingProof.GAP_MAX).run();
+        return RestartProofs.rolling(first.server(), server, directory, RestartProofs.GAP_MAX);
     }
 
     private static Optional<String> partitions(RealEtcd newer, ServerCommand server, Path directory)
-            throws StartFailure {
+            throws StartFailure, IOException {
         try (Namespaces network = Namespaces.create(PARTITIONED)
                 .orElseThrow(() -> new IllegalStateException("network namespaces are not available"))) {
-            PartitionProof proof = new PartitionProof(server, newer, network, directory);
-            Optional<String> wrong = proof.run();
-            System.out.println(proof.steps());
-            return wrong;
+            return PartitionProof.run(server, newer, network, directory);
         }
     }
 
     private static Optional<String> transcripts(ServerCommand server, Path directory) throws IOException, StartFailure {
-        boolean real = server.name().startsWith("etcd");
+        boolean real = server.isEtcd();
         Selection promised =
                 Selection.read(Repository.root().resolve("proof/prove/src/test/resources/transcripts.txt"));
         StringBuilder wrong = new StringBuilder();
@@ -257,7 +255,7 @@ enum Proof {
      */
     private static Optional<String> tools(RealEtcd newer, ServerCommand server) {
         Path shared = Repository.shared().orElseThrow(() -> new IllegalStateException("no recorded data"));
-        List<ToolCases> all = server.name().startsWith("etcd")
+        List<ToolCases> all = server.isEtcd()
                 ? List.of(ToolCases.real(newer, server, shared), ToolCases.ours(server, shared))
                 : List.of(ToolCases.oursInside(server, shared));
         StringBuilder wrong = new StringBuilder();
@@ -292,7 +290,7 @@ enum Proof {
         for (DamageCase one : DamageCase.readAll(recordings().resolve("etcd/damage/server.json"))) {
             Path target = directory.resolve(one.name());
             DamageCase.Outcome outcome = one.play(recordings().resolve("etcd/data"), server, target, undamaged);
-            if (!one.accepts(outcome, server.name().startsWith("etcd"))) {
+            if (!one.accepts(outcome, server.isEtcd())) {
                 wrong.append(one.name())
                         .append(": etcd ")
                         .append(one.expected())

@@ -25,8 +25,8 @@ import java.util.concurrent.Executors;
 
 /**
  * The command behind {@code bin/prove}. Runs a proof at its full count, resuming where an earlier run of the same
- * commit stopped, and records the date, commit, seeds and verdict in the table in {@code docs/proof.md}. Progress is
- * saved in a file under {@code proof/prove/target}, so many short runs can add up to a full count.
+ * commit stopped, and records the date, commit, seeds and verdict in the table in {@code docs/proof.md}. Progress
+ * is saved in a file under {@code proof/prove/target}, so many short runs can add up to a full count.
  */
 public final class Prove {
     private static final String USAGE = """
@@ -159,7 +159,7 @@ public final class Prove {
         Path folder = Files.createDirectories(Repository.root().resolve("proof/prove/target/prove"));
         Path file = folder.resolve(
                 options.resumes() ? name : name + "-" + ProcessHandle.current().pid());
-        Progress progress = new Progress(file);
+        ProofProgress progress = new ProofProgress(file);
         int before = progress.done();
         long started = System.nanoTime();
         boolean held = runParts(proof, server, options, progress, count, commit);
@@ -186,14 +186,14 @@ public final class Prove {
         return held;
     }
 
-    private record Verdict(Progress.Part part, Optional<String> wrong) {}
+    private record Verdict(ProofProgress.Part part, Optional<String> wrong) {}
 
     /** Runs the missing parts, starting the next as soon as one ends. Returns whether all of them held. */
     private static boolean runParts(
-            Proof proof, ServerCommand server, Options options, Progress progress, int count, String commit)
+            Proof proof, ServerCommand server, Options options, ProofProgress progress, int count, String commit)
             throws IOException {
         int wanted = Math.min(count - progress.done(), options.part);
-        Deque<Progress.Part> parts =
+        Deque<ProofProgress.Part> parts =
                 progress.missing(wanted, Math.min(proof.chunk(), Math.ceilDiv(wanted, options.parallel)));
         Path temp = Files.createTempDirectory("prove");
         boolean held = true;
@@ -201,7 +201,7 @@ public final class Prove {
             CompletionService<Verdict> verdicts = new ExecutorCompletionService<>(threads);
             for (int running = 0; running > 0 || !parts.isEmpty(); running--) {
                 for (; running < options.parallel && !parts.isEmpty(); running++) {
-                    Progress.Part part = parts.pop();
+                    ProofProgress.Part part = parts.pop();
                     var _ = verdicts.submit(
                             () -> new Verdict(part, proof.run(server, temp, options.seed + part.from(), part.count())));
                 }
@@ -234,9 +234,7 @@ public final class Prove {
     }
 
     private static String commit(String name) {
-        return ToolRun.of(List.of("git", "rev-parse", "--short=12", name))
-                .output()
-                .strip();
+        return ToolRun.of("git", "rev-parse", "--short=12", name).output().strip();
     }
 
     private static String value(Deque<String> words) {

@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
-import io.binnacle.prove.cluster.LeaderKillProof;
 import io.binnacle.prove.cluster.Namespaces;
 import io.binnacle.prove.cluster.PartitionProof;
-import io.binnacle.prove.cluster.RollingProof;
+import io.binnacle.prove.cluster.RestartProofs;
 import io.binnacle.prove.process.ServerCommand;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,17 +20,15 @@ final class AvailabilityIT {
     @Test
     void aClusterMovesFromEtcdToOursAndBackWhileItIsWrittenTo(@TempDir Path temp) throws Exception {
         Duration gapMax = Duration.ofSeconds(5); // three servers and all clients share one machine's cores
-        RollingProof proof = new RollingProof(Needs.etcd37().server(), Needs.ourServer(), temp, gapMax);
-        assertThat(proof.run()).as("steps: %s", proof.gaps()).isEmpty();
-        System.out.println("rolling: " + proof.gaps());
+        assertThat(RestartProofs.rolling(Needs.etcd37().server(), Needs.ourServer(), temp, gapMax))
+                .isEmpty();
     }
 
     @LongTest
     @Test
     void writesResumeSoonAfterTheLeaderDies(@TempDir Path temp) throws Exception {
-        LeaderKillProof proof = new LeaderKillProof(Needs.ourServer(), temp);
-        assertThat(proof.run(Seed.count(3))).isEmpty();
-        System.out.println("writes resumed after " + proof.gaps());
+        assertThat(RestartProofs.leaderKills(Needs.ourServer(), temp, Seed.count(3)))
+                .isEmpty();
     }
 
     @Test
@@ -48,9 +45,8 @@ final class AvailabilityIT {
 
     private static void partitions(Path temp, ServerCommand server) throws Exception {
         try (Namespaces network = Needs.namespaces(3)) {
-            PartitionProof proof = new PartitionProof(server, Needs.etcd37(), network, temp);
-            assertThat(proof.run()).isEmpty();
-            System.out.println(server.name() + ": " + proof.steps());
+            assertThat(PartitionProof.run(server, Needs.etcd37(), network, temp))
+                    .isEmpty();
         }
     }
 }

@@ -14,13 +14,12 @@ import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
-import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Facts;
+import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.fuzz.FuzzProof;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
@@ -63,12 +62,12 @@ final class BadRequestIT {
                 EtcdClient client = new EtcdClient(setup.clientAddress(), "");
                 RawCalls calls = new RawCalls(setup.clientAddress())) {
             client.awaitReads();
-            client.put(put("a", "1").build()).orThrow();
+            client.put(Kv.put("a", "1").build()).orThrow();
             requests().forEach((name, request) -> {
                 String path = name.substring(0, name.indexOf(' '));
                 answers.put(name, brief(FuzzProof.shown(calls.unary(path, request, Map.of(), CALL_MAX))));
             });
-            client.put(put("z", "last").build()).orThrow();
+            client.put(Kv.put("z", "last").build()).orThrow();
             Facts facts = Facts.of(client); // users are not compared: the auth service may be absent
             answers.put("state", facts.revision() + " " + facts.hashes() + " " + facts.live() + " " + facts.leases());
         }
@@ -79,14 +78,6 @@ final class BadRequestIT {
         return answer.length() < BRIEF
                 ? answer
                 : answer.substring(0, BRIEF) + "… " + answer.length() + " " + answer.hashCode();
-    }
-
-    private static PutRequest.Builder put(String key, String value) {
-        return PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).setValue(ByteString.copyFromUtf8(value));
-    }
-
-    private static RangeRequest.Builder range(String key) {
-        return RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key));
     }
 
     /** The request bytes, keyed by the path, a space, and a description of the defect. */
@@ -104,44 +95,39 @@ final class BadRequestIT {
     }
 
     private static void keyRequests(Map<String, byte[]> all) {
-        add(all, KV + "Put without a key", put("", "v"));
-        add(all, KV + "Put over the request limit", put("a", "x".repeat(1_600_000)));
-        add(all, KV + "Put just under it", put("a", "x".repeat(1_500_000)));
-        add(all, KV + "Put over the message limit", put("a", "x".repeat(3_000_000)));
-        add(all, KV + "Put that ignores the value it has", put("a", "v").setIgnoreValue(true));
+        add(all, KV + "Put without a key", Kv.put("", "v"));
+        add(all, KV + "Put over the request limit", Kv.put("a", "x".repeat(1_600_000)));
+        add(all, KV + "Put just under it", Kv.put("a", "x".repeat(1_500_000)));
+        add(all, KV + "Put over the message limit", Kv.put("a", "x".repeat(3_000_000)));
+        add(all, KV + "Put that ignores the value it has", Kv.put("a", "v").setIgnoreValue(true));
         add(
                 all,
                 KV + "Put that ignores the lease it has",
-                put("a", "v").setIgnoreLease(true).setLease(7));
-        add(all, KV + "Put that ignores the value of no key", put("none", "").setIgnoreValue(true));
-        add(all, KV + "Put with a lease that is not there", put("a", "v").setLease(4711));
-        add(all, KV + "Put with a negative lease", put("a", "v").setLease(-1));
-        add(all, KV + "Range without a key", range(""));
-        add(all, KV + "Range with an unknown sort order", range("a").setSortOrderValue(9));
-        add(all, KV + "Range with an unknown sort target", range("a").setSortTargetValue(9));
-        add(all, KV + "Range in the future", range("a").setRevision(1_000_000));
-        add(all, KV + "Range before the past", range("a").setRevision(-3));
-        add(all, KV + "Range with a negative limit", range("a").setLimit(-5));
+                Kv.put("a", "v").setIgnoreLease(true).setLease(7));
+        add(all, KV + "Put that ignores the value of no key", Kv.put("none", "").setIgnoreValue(true));
+        add(all, KV + "Put with a lease that is not there", Kv.put("a", "v").setLease(4711));
+        add(all, KV + "Put with a negative lease", Kv.put("a", "v").setLease(-1));
+        add(all, KV + "Range without a key", Kv.get(""));
+        add(all, KV + "Range with an unknown sort order", Kv.get("a").setSortOrderValue(9));
+        add(all, KV + "Range with an unknown sort target", Kv.get("a").setSortTargetValue(9));
+        add(all, KV + "Range in the future", Kv.get("a").setRevision(1_000_000));
+        add(all, KV + "Range before the past", Kv.get("a").setRevision(-3));
+        add(all, KV + "Range with a negative limit", Kv.get("a").setLimit(-5));
         add(
                 all,
                 KV + "Range with negative bounds",
-                range("a").setMinModRevision(-1).setMaxCreateRevision(-9));
+                Kv.get("a").setMinModRevision(-1).setMaxCreateRevision(-9));
         add(all, KV + "DeleteRange without a key", DeleteRangeRequest.newBuilder());
-        add(
-                all,
-                KV + "DeleteRange with the end first",
-                DeleteRangeRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8("b"))
-                        .setRangeEnd(ByteString.copyFromUtf8("a")));
+        add(all, KV + "DeleteRange with the end first", Kv.delete("b").setRangeEnd(ByteString.copyFromUtf8("a")));
         add(all, KV + "Compact in the future", CompactionRequest.newBuilder().setRevision(1_000_000));
         add(all, KV + "Compact below zero", CompactionRequest.newBuilder().setRevision(-1));
     }
 
     private static void transactions(Map<String, byte[]> all) {
         TxnRequest.Builder many = TxnRequest.newBuilder();
-        for (int i = 0; i < 129; i++) many.addSuccess(RequestOp.newBuilder().setRequestPut(put("k" + i, "v")));
+        for (int i = 0; i < 129; i++) many.addSuccess(RequestOp.newBuilder().setRequestPut(Kv.put("k" + i, "v")));
         add(all, KV + "Txn with too many operations", many);
-        RequestOp twice = RequestOp.newBuilder().setRequestPut(put("k", "v")).build();
+        RequestOp twice = RequestOp.newBuilder().setRequestPut(Kv.put("k", "v")).build();
         add(
                 all,
                 KV + "Txn that puts a key twice",
@@ -157,13 +143,13 @@ final class BadRequestIT {
         add(
                 all,
                 KV + "Txn with a put without key",
-                TxnRequest.newBuilder().addFailure(RequestOp.newBuilder().setRequestPut(put("", "v"))));
+                TxnRequest.newBuilder().addFailure(RequestOp.newBuilder().setRequestPut(Kv.put("", "v"))));
         add(
                 all,
                 KV + "Txn that reads the future",
                 TxnRequest.newBuilder()
                         .addSuccess(RequestOp.newBuilder()
-                                .setRequestRange(range("a").setRevision(1_000_000))));
+                                .setRequestRange(Kv.get("a").setRevision(1_000_000))));
     }
 
     private static void others(Map<String, byte[]> all) {

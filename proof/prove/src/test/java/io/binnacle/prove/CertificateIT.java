@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.base.LongTest;
+import io.binnacle.prove.process.CertificateFolder;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -64,7 +65,7 @@ final class CertificateIT {
     void everyBadCertificateIsRefusedAsByRealEtcd(@TempDir Path temp) throws Exception {
         ServerCommand etcd = Needs.etcd37().server();
         ServerCommand ours = Needs.ourServer();
-        TestCertificates certificates = TestCertificates.in(temp);
+        CertificateFolder certificates = TestCertificates.in(temp);
 
         Map<String, String> expected = run(etcd, certificates, Files.createDirectory(temp.resolve("etcd")));
         Map<String, String> actual = run(ours, certificates, Files.createDirectory(temp.resolve("ours")));
@@ -75,7 +76,7 @@ final class CertificateIT {
                 .anyMatch(line -> line.contains("unknown authority"));
     }
 
-    private Map<String, String> run(ServerCommand command, TestCertificates certificates, Path directory)
+    private Map<String, String> run(ServerCommand command, CertificateFolder certificates, Path directory)
             throws Exception {
         outcomes.clear();
         int number = 0;
@@ -153,13 +154,13 @@ final class CertificateIT {
         return new Case(name, port -> TlsProbe.raw(HOST, port, bytes));
     }
 
-    private static List<Case> shown(TestCertificates certificates, String... names) {
+    private static List<Case> shown(CertificateFolder certificates, String... names) {
         List<Case> cases = new ArrayList<>();
         for (String name : names) cases.add(probe(name, TlsProbe.with(certificates.get(name))));
         return cases;
     }
 
-    private static List<Bed> beds(TestCertificates certificates) {
+    private static List<Bed> beds(CertificateFolder certificates) {
         List<Bed> beds = new ArrayList<>();
         beds.add(new Bed("no client certificates", flags(certificates), anonymous(), anonymous()));
 
@@ -204,7 +205,7 @@ final class CertificateIT {
         return beds;
     }
 
-    private static List<Bed> revocationBeds(TestCertificates certificates) {
+    private static List<Bed> revocationBeds(CertificateFolder certificates) {
         List<Bed> beds = new ArrayList<>();
         String list = certificates.file("revoked.crl").toString();
         beds.add(new Bed(
@@ -231,7 +232,7 @@ final class CertificateIT {
         return beds;
     }
 
-    private static List<Bed> nameBeds(TestCertificates certificates) {
+    private static List<Bed> nameBeds(CertificateFolder certificates) {
         List<Bed> beds = new ArrayList<>();
         beds.add(new Bed(
                 "names",
@@ -258,7 +259,7 @@ final class CertificateIT {
         return beds;
     }
 
-    private static List<Bed> protocolBeds(TestCertificates certificates) {
+    private static List<Bed> protocolBeds(CertificateFolder certificates) {
         List<Bed> beds = new ArrayList<>();
         List<Case> limited = List.of(
                 probe("TLS 1.3", TlsProbe.with(null).versions("TLSv1.3")),
@@ -286,7 +287,7 @@ final class CertificateIT {
         return beds;
     }
 
-    private static List<String> flags(TestCertificates certificates, String... more) {
+    private static List<String> flags(CertificateFolder certificates, String... more) {
         List<String> flags = new ArrayList<>(certificates.flags("", "server"));
         flags.addAll(certificates.flags("peer-", "server"));
         flags.addAll(List.of(more));

@@ -115,12 +115,10 @@ final class ClusterIT {
 
     private static Map<String, String> refusals(ServerCommand server, Path directory) throws Exception {
         Files.createDirectory(directory);
-        return new RefusalProof(server, Needs.etcd37(), directory).run();
+        return RefusalProof.run(server, Needs.etcd37(), directory);
     }
 
     private static void prove(ServerCommand server, Path temp) throws Exception {
-        MembershipProof proof = new MembershipProof(server, Needs.etcd37(), temp);
-        assertThat(proof.run()).as("steps: %s", proof.steps()).isEmpty();
-        System.out.println(server.name() + ": " + proof.steps());
+        assertThat(MembershipProof.run(server, Needs.etcd37(), temp)).isEmpty();
     }
 }

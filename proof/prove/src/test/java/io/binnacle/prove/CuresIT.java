@@ -1,22 +1,20 @@
 package io.binnacle.prove;
 
+import static io.binnacle.prove.Needs.server;
+import static io.binnacle.prove.cases.InProcessTool.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.cli.Binnacle;
-import io.binnacle.command.Console;
-import io.binnacle.command.Output;
 import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.io.DataLayout;
 import io.binnacle.prove.cases.EmbeddedServer;
-import io.binnacle.prove.client.Answer;
-import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.ServerCommand;
@@ -24,18 +22,13 @@ import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.process.Waiting;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.function.ToIntBiFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,22 +37,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code binnacle doctor}, {@code member replace} and {@code recover} on members of Binnacle and of etcd. */
 final class CuresIT {
     private static final Duration SETTLE_MAX = Duration.ofSeconds(90);
-    /** Where nothing hangs, nothing waits for this. */
+    /** Generous timeouts for a busy machine, for commands that no member keeps waiting. */
     private static final String PATIENT = " --dial-timeout=1m --command-timeout=1m";
-    /** The servers then leave all caution to the command, and take changes at once. */
+    /** Turns off the servers' checks of membership changes, so only the command's own apply and nothing waits. */
     private static final String TRUSTING = "--strict-reconfig-check=false";
 
     @TempDir
     private Path temp;
-
-    private static ToolRun run(ToIntBiFunction<List<String>, Console> program, String line) {
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
-        Output output = new Output(said);
-        List<String> words = List.of(line.split(" ", -1));
-        int exit = program.applyAsInt(
-                words, new Console(Map.of(), Path.of(""), InputStream.nullInputStream(), output, output, false));
-        return new ToolRun(words, exit, said.toString(StandardCharsets.UTF_8), "");
-    }
 
     private static String binnacle(int exit, String line) {
         ToolRun run = run(Binnacle::run, line);
@@ -78,20 +62,6 @@ final class CuresIT {
         }
     }
 
-    private static ServerCommand server(String kind) {
-        return switch (kind) {
-            case "3.5" -> Needs.etcd35().server();
-            case "3.6" -> Needs.etcd36().server();
-            case "3.7" -> Needs.etcd37().server();
-            default -> Needs.ourServer();
-        };
-    }
-
-    private static PutResponse put(Cluster cluster, int member, String key, String value) {
-        return EtcdClient.await(
-                "a put", () -> cluster.client(member).put(Kv.put(key, value).build()));
-    }
-
     @LongTest
     @ParameterizedTest
     @ValueSource(strings = {"ours", "3.7"})
@@ -101,12 +71,12 @@ final class CuresIT {
         try (Cluster cluster = Cluster.foundOne(temp, server(kind), 1, flags)) {
             String at = " --endpoints=" + cluster.address(0) + PATIENT;
             for (String key : List.of("/registry/pods/a/1", "/registry/pods/b/1", "/registry/flat", "top"))
-                put(cluster, 0, key, "v");
+                cluster.client(0).awaitPut(key, "v");
             var large = Kv.put("/registry/hot/1", "x".repeat(100_000)).build();
             Waiting.until(
                     "a full database",
                     SETTLE_MAX,
-                    () -> cluster.client(0).put(large) instanceof Answer.Failed<?> failed
+                    () -> cluster.client(0).put(large) instanceof CallResult.Failed<?> failed
                             && failed.message().contains("space exceeded"));
 
             ToolRun full = await("\"history\"", "doctor -w json --observe=0" + at);
@@ -121,7 +91,7 @@ final class CuresIT {
                 run(Etcdctl::run, command.asText().substring("etcdctl ".length()) + at)
                         .output();
             }
-            put(cluster, 0, "top", "w");
+            cluster.client(0).awaitPut("top", "w");
             assertThat(await("no growth", "doctor --observe=200ms" + at).stdout())
                     .doesNotContain("critical");
         }
@@ -178,7 +148,8 @@ final class CuresIT {
         String recover = "recover --data-dir=" + cluster.setup(0).dataDir();
         assertThat(binnacle(1, recover)).contains("a member is running");
         cluster.lead(0);
-        long revision = put(cluster, 0, "acknowledged", "v").getHeader().getRevision();
+        long revision =
+                cluster.client(0).awaitPut("acknowledged", "v").getHeader().getRevision();
         cluster.kill(1);
         cluster.kill(2);
         assertThat(await("no quorum", "doctor --command-timeout=2s" + at).exit())
@@ -189,10 +160,9 @@ final class CuresIT {
         assertThat(binnacle(0, recover + " --lost=m1,m2")).contains("Recovered", "binnacle member replace m1");
         cluster.launch(1, server); // it was not lost after all, and must not disturb the new cluster
         cluster.start(0, server);
-        // etcd never answers a token from a later entry than its last
-        if (at.contains("--user") && server.name().startsWith("etcd")) cluster.logIn("root", "a");
-        RangeResponse read = EtcdClient.await(
-                "a read", () -> cluster.client(0).range(Kv.get("acknowledged").build()));
+        // etcd blocks on a token whose index is beyond its log, as the old token's is after the recovery
+        if (at.contains("--user") && server.isEtcd()) cluster.logIn("root", "a");
+        RangeResponse read = cluster.client(0).awaitGet("acknowledged");
         assertThat(read.getKvs(0).getModRevision()).isEqualTo(revision);
         assertThat(read.getHeader().getRevision()).isEqualTo(revision + 1_000_000_000);
         assertThat(cluster.client(0)
@@ -200,7 +170,7 @@ final class CuresIT {
                         .toString())
                 .contains("compacted");
         Waiting.until("m1 to end", SETTLE_MAX, () -> cluster.process(1).exit() != null);
-        put(cluster, 0, "afterwards", "v");
+        cluster.client(0).awaitPut("afterwards", "v");
     }
 
     @LongTest
@@ -208,18 +178,19 @@ final class CuresIT {
     void aLearnerCanBeTheSurvivor() throws Exception {
         ServerCommand etcd = server("3.7");
         try (Cluster cluster = Cluster.foundOne(temp, etcd, 2, List.of(TRUSTING))) {
-            put(cluster, 0, "key", "v");
+            cluster.client(0).awaitPut("key", "v");
             String add = "member replace m1 --learner --peer-urls=" + cluster.peerUrl(1) + " --endpoints="
                     + cluster.address(0) + PATIENT;
             binnacle(1, add + " --wait=0");
-            cluster.join(1, etcd, "m0=" + cluster.peerUrl(0) + ",m1=" + cluster.peerUrl(1));
+            cluster.join(1, etcd, cluster.initialCluster());
             assertThat(binnacle(0, add + " --wait=90s")).contains("m1 is a healthy learner");
             cluster.kill(0);
             cluster.stop(1);
 
             binnacle(0, "recover --lost=m0 --data-dir=" + cluster.setup(1).dataDir());
             cluster.embed(1, List.of());
-            assertThat(put(cluster, 1, "key", "w").getHeader().getRevision()).isEqualTo(1_000_000_003);
+            assertThat(cluster.client(1).awaitPut("key", "w").getHeader().getRevision())
+                    .isEqualTo(1_000_000_003);
         }
     }
 

@@ -7,7 +7,6 @@ import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
-import io.binnacle.prove.process.ToolRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,18 +31,18 @@ final class DiscoveryIT {
         try (ServerProcess service =
                 ServerProcess.start(etcd.server(), ServerSetup.recorded(temp.resolve("service"), List.of()))) {
             String endpoint = "http://" + service.setup().clientAddress();
-            ctl(etcd, endpoint, "put", "/_etcd/registry/" + TOKEN + "/_config/size", "2");
+            etcd.etcdctl(endpoint, "put", "/_etcd/registry/" + TOKEN + "/_config/size", "2");
             ServerSetup first = member(temp, "ours", endpoint);
             ServerSetup second = member(temp, "real", endpoint);
             try (ServerProcess one = ServerProcess.launch(ours, first);
                     ServerProcess two = ServerProcess.launch(etcd.server(), second)) {
                 one.requireReady(READY_MAX);
                 two.requireReady(READY_MAX);
-                assertThat(ctl(etcd, "http://" + first.clientAddress(), "put", "k", "v"))
+                assertThat(etcd.etcdctl("http://" + first.clientAddress(), "put", "k", "v"))
                         .isEqualTo("OK\n");
-                assertThat(ctl(etcd, "http://" + second.clientAddress(), "get", "k", "--print-value-only"))
+                assertThat(etcd.etcdctl("http://" + second.clientAddress(), "get", "k", "--print-value-only"))
                         .isEqualTo("v\n");
-                assertThat(ctl(etcd, "http://" + first.clientAddress(), "member", "list"))
+                assertThat(etcd.etcdctl("http://" + first.clientAddress(), "member", "list"))
                         .hasLineCount(2)
                         .contains("started, ours,", "started, real,");
 
@@ -83,11 +82,5 @@ final class DiscoveryIT {
             }
             return messages;
         }
-    }
-
-    private static String ctl(RealEtcd etcd, String endpoint, String... words) {
-        List<String> line = new ArrayList<>(List.of(etcd.ctl(), "--endpoints=" + endpoint));
-        line.addAll(List.of(words));
-        return ToolRun.of(line).output();
     }
 }

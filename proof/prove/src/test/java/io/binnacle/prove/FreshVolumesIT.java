@@ -3,7 +3,6 @@ package io.binnacle.prove;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.prove.client.EtcdClient;
-import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -45,7 +44,7 @@ final class FreshVolumesIT {
     void aMemberIsFoundedBackedUpAndRestoredOnThem() throws Exception {
         serve("first", member -> {
             try (EtcdClient client = new EtcdClient(member.setup().clientAddress(), "")) {
-                EtcdClient.await("a put", () -> client.put(Kv.put("kept", "").build()));
+                client.awaitPut("kept", "");
             }
             assertThat(member.log().lines()).noneMatch(line -> line.contains("lost+found"));
             run("etcdbrctl snapshot --once --store-folder=store --snapstore-temp-directory=temp --endpoints="

@@ -4,20 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
-import io.binnacle.api.etcdserverpb.AlarmResponse;
 import io.binnacle.api.etcdserverpb.AlarmType;
-import io.binnacle.api.etcdserverpb.DefragmentRequest;
-import io.binnacle.api.etcdserverpb.DefragmentResponse;
-import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
-import io.binnacle.api.etcdserverpb.MoveLeaderRequest;
-import io.binnacle.api.etcdserverpb.MoveLeaderResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Skip;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
@@ -47,7 +42,7 @@ final class FullDiskIT {
         return ByteString.copyFromUtf8("k" + number);
     }
 
-    private static Answer<PutResponse> put(EtcdClient client, int number, int bytes) {
+    private static CallResult<PutResponse> put(EtcdClient client, int number, int bytes) {
         return client.put(PutRequest.newBuilder()
                 .setKey(key(number))
                 .setValue(ByteString.copyFrom(new byte[bytes]))
@@ -71,8 +66,8 @@ final class FullDiskIT {
             client.awaitReads();
             while (refusal.isEmpty() && accepted < PUTS_MAX) {
                 switch (put(client, accepted, 64 << 10)) {
-                    case Answer.Done<PutResponse> _ -> accepted++;
-                    case Answer.Failed<PutResponse>(int code, String message) -> refusal = code + " " + message;
+                    case CallResult.Done<PutResponse> _ -> accepted++;
+                    case CallResult.Failed<PutResponse>(int code, String message) -> refusal = code + " " + message;
                 }
             }
             server.stop();
@@ -85,27 +80,21 @@ final class FullDiskIT {
             client.awaitReads();
             // The put that exceeds the quota is applied yet reported as rejected, unless an earlier check stopped it.
             assertThat(client.everything().getKvsCount()).as(command.name()).isBetween(accepted, accepted + 1);
-            assertThat(put(client, 0, 1)).as("the alarm outlives a restart").isInstanceOf(Answer.Failed.class);
+            assertThat(put(client, 0, 1)).as("the alarm outlives a restart").isInstanceOf(CallResult.Failed.class);
 
-            client.delete(DeleteRangeRequest.newBuilder()
-                            .setKey(ByteString.copyFromUtf8("k"))
+            client.delete(Kv.delete("k")
                             .setRangeEnd(ByteString.copyFromUtf8("l"))
                             .build())
                     .orThrow();
             long revision = client.everything().getHeader().getRevision();
             client.compact(revision, true).orThrow();
-            client.call(
-                            "/etcdserverpb.Maintenance/Defragment",
-                            DefragmentRequest.getDefaultInstance(),
-                            DefragmentResponse.parser())
-                    .orThrow();
+            client.defragment().orThrow();
             AlarmRequest disarm = AlarmRequest.newBuilder()
                     .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
                     .setAlarm(AlarmType.NOSPACE)
                     .setMemberID(client.everything().getHeader().getMemberId())
                     .build();
-            client.call("/etcdserverpb.Maintenance/Alarm", disarm, AlarmResponse.parser())
-                    .orThrow();
+            client.alarm(disarm).orThrow();
             put(client, 0, 64 << 10).orThrow();
         }
         return refusal;
@@ -145,7 +134,7 @@ final class FullDiskIT {
             cluster.awaitLeader();
             cluster.awaitEqualHashes();
         } finally {
-            ToolRun.of(List.of("umount", small.toString())).output();
+            ToolRun.of("umount", small.toString()).output();
         }
     }
 
@@ -153,34 +142,28 @@ final class FullDiskIT {
         int leader = cluster.awaitLeader();
         if (leader == member) return;
         long id = cluster.client(member).status().orThrow().getHeader().getMemberId();
-        cluster.client(leader)
-                .call(
-                        "/etcdserverpb.Maintenance/MoveLeader",
-                        MoveLeaderRequest.newBuilder().setTargetID(id).build(),
-                        MoveLeaderResponse.parser())
-                .orThrow();
+        cluster.client(leader).moveLeader(id).orThrow();
     }
 
     /** A put may be lost with the leader it was forwarded to, in which case the client times out and retries. */
     private static void putAtLast(EtcdClient client, int number) {
         Waiting.until("a put of 1 MB, number " + number, PUT_MAX, () -> {
-            Answer<PutResponse> answer = put(client, number, 1_000_000);
-            if (answer instanceof Answer.Failed<PutResponse> failed && failed.unknownOutcome()) return false;
+            CallResult<PutResponse> answer = put(client, number, 1_000_000);
+            if (answer instanceof CallResult.Failed<PutResponse> failed && failed.unknownOutcome()) return false;
             answer.orThrow();
             return true;
         });
     }
 
     private static void mount(Path directory, int megabytes) {
-        ToolRun mounted = ToolRun.of(
-                List.of("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "tmpfs", directory.toString()));
+        ToolRun mounted =
+                ToolRun.of("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "tmpfs", directory.toString());
         if (mounted.exit() == 0) return;
         throw Skip.absent("the right to mount a small disk");
     }
 
     private static void enlarge(Path mounted) {
-        ToolRun.of(List.of("mount", "-o", "remount,size=1g", mounted.toString()))
-                .output();
+        ToolRun.of("mount", "-o", "remount,size=1g", mounted.toString()).output();
     }
 
     /**
@@ -205,7 +188,7 @@ final class FullDiskIT {
         try {
             return filled(command, ServerSetup.recorded(mount.resolve("data"), List.of()), mount);
         } finally {
-            ToolRun.of(List.of("umount", mount.toString())).output();
+            ToolRun.of("umount", mount.toString()).output();
         }
     }
 
@@ -217,7 +200,7 @@ final class FullDiskIT {
             client.awaitReads();
             while (server.exit() == null
                     && accepted < PUTS_MAX
-                    && put(client, accepted, 1_000_000) instanceof Answer.Done) {
+                    && put(client, accepted, 1_000_000) instanceof CallResult.Done) {
                 accepted++;
             }
             exit = server.awaitExit(END_MAX);
@@ -247,10 +230,10 @@ final class FullDiskIT {
         }
         Optional<String> bbolt = Needs.etcd37().bbolt();
         if (bbolt.isPresent()) {
-            ToolRun.of(List.of(
+            ToolRun.of(
                             bbolt.get(),
                             "check",
-                            setup.dataDir().resolve("member/snap/db").toString()))
+                            setup.dataDir().resolve("member/snap/db").toString())
                     .output();
         }
         return exit;

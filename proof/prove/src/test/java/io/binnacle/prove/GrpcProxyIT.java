@@ -9,13 +9,11 @@ import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
-import io.binnacle.prove.process.ToolRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,30 +55,21 @@ final class GrpcProxyIT {
             for (int round = 0; round < 6; round++) {
                 String value = "round " + round;
                 ProxyProcess holder = proxies.get(round % 2);
-                ctl(etcd, proxies.get(1 - round % 2), "put", "key", value); // forces the other proxy to release the key
+                // forces the other proxy to release the key
+                etcd.etcdctl(proxies.get(1 - round % 2).address(), "put", "key", value);
                 for (ProxyProcess proxy : proxies) {
-                    assertThat(ctl(etcd, proxy, "get", "key", "--print-value-only"))
+                    assertThat(etcd.etcdctl(proxy.address(), "get", "key", "--print-value-only"))
                             .isEqualTo(value + "\n");
                 }
                 int reads = 0;
-                while (ctl(etcd, member.setup().clientAddress(), "get", "held/key")
+                while (etcd.etcdctl(member.setup().clientAddress(), "get", "held/key")
                         .isEmpty()) {
-                    assertThat(ctl(etcd, holder, "get", "key", "--print-value-only"))
+                    assertThat(etcd.etcdctl(holder.address(), "get", "key", "--print-value-only"))
                             .isEqualTo(value + "\n");
                     assertThat(reads++).as("until the key is held").isLessThan(1_000);
                 }
             }
         }
-    }
-
-    private static String ctl(RealEtcd etcd, ProxyProcess proxy, String... words) {
-        return ctl(etcd, proxy.address(), words);
-    }
-
-    private static String ctl(RealEtcd etcd, String endpoint, String... words) {
-        return ToolRun.of(Stream.concat(Stream.of(etcd.ctl(), "--endpoints=" + endpoint), Stream.of(words))
-                        .toList())
-                .output();
     }
 
     /** etcd's proxy loses the status codes of some errors, which the tool shows only in its warnings. */

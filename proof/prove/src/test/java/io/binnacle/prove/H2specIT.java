@@ -55,7 +55,7 @@ final class H2specIT {
     private static Set<String> failures(String h2spec, ServerCommand command, Path directory) throws StartFailure {
         ServerSetup setup = ServerSetup.recorded(directory, List.of());
         try (ServerProcess _ = ServerProcess.start(command, setup)) {
-            String output = ToolRun.of(List.of(
+            String output = ToolRun.of(
                             h2spec,
                             "-h",
                             "127.0.0.1",
@@ -64,7 +64,7 @@ final class H2specIT {
                             "-P",
                             "/health",
                             "-o",
-                            TIMEOUT_SECONDS))
+                            TIMEOUT_SECONDS)
                     .stdout()
                     .replaceAll("\u001B\\[[0-9;]*m", "");
             Matcher summary = SUMMARY.matcher(output);

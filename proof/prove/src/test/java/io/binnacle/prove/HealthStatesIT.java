@@ -9,7 +9,7 @@ import io.binnacle.api.etcdserverpb.MemberAddResponse;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Release;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
@@ -72,7 +72,7 @@ final class HealthStatesIT {
             Waiting.until(
                     "no leader",
                     STATE_MAX,
-                    () -> cluster.client(leader).status() instanceof Answer.Done<StatusResponse>(StatusResponse now)
+                    () -> cluster.client(leader).status() instanceof CallResult.Done<StatusResponse>(StatusResponse now)
                             && now.getLeader() == 0);
             ask(rows.subList(5, 10), port);
         }
@@ -90,7 +90,7 @@ final class HealthStatesIT {
                     "a learner is taken",
                     STATE_MAX,
                     () -> cluster.client(0).call("/etcdserverpb.Cluster/MemberAdd", learner, MemberAddResponse.parser())
-                            instanceof Answer.Done<MemberAddResponse>);
+                            instanceof CallResult.Done<MemberAddResponse>);
             cluster.join(1, ours, "m0=" + cluster.peerUrl(0) + ",m1=" + cluster.peerUrl(1));
             ask(rows().subList(10, 16), cluster.process(1).setup().clientPort());
         }

@@ -2,14 +2,13 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
-import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.RawRequests.Read;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -30,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class HostLimitsIT {
     private static final int CLIENTS_PER_CALL = 100;
     private static final int INODES = 64;
-    /** Those that read the whole database, leave the event loop, or stay open. Each takes an empty request. */
+    /** The calls that read the whole database, leave the event loop, or stay open. Each takes an empty request. */
     private static final List<String> CALLS = List.of(
             "Maintenance/Snapshot",
             "Maintenance/Hash",
@@ -51,11 +50,8 @@ final class HostLimitsIT {
         }
     }
 
-    private static Answer<PutResponse> put(EtcdClient client, int number, int valueBytes) {
-        return client.put(PutRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8("k" + number))
-                .setValue(ByteString.copyFrom(new byte[valueBytes]))
-                .build());
+    private static CallResult<PutResponse> put(EtcdClient client, int number, int valueBytes) {
+        return client.put(Kv.putZeros("k" + number, valueBytes).build());
     }
 
     @Test
@@ -107,7 +103,7 @@ final class HostLimitsIT {
                     EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
                 client.awaitReads();
                 fillers = fill(Path.of("/proc/" + holder.pid() + "/root" + temp));
-                while (acknowledged < 1000 && put(client, acknowledged, 1) instanceof Answer.Done) acknowledged++;
+                while (acknowledged < 1000 && put(client, acknowledged, 1) instanceof CallResult.Done) acknowledged++;
 
                 assertThat(member.awaitExit(Duration.ofMinutes(1))).isEqualTo(1);
                 assertThat(member.log().lines()).anyMatch(line -> line.contains("No space left on device"));

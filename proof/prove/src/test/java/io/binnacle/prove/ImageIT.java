@@ -121,7 +121,7 @@ final class ImageIT {
 
     private String run(List<String> command, int port, Map<String, String> given) {
         Needs.ourServer();
-        if (ToolRun.of(List.of("unshare", "-rnm", "mount", "-t", "tmpfs", "tmpfs", "/var/lib"))
+        if (ToolRun.of("unshare", "-rnm", "mount", "-t", "tmpfs", "tmpfs", "/var/lib")
                         .exit()
                 != 0) {
             throw Skip.absent("a network and mounts of a process's own");

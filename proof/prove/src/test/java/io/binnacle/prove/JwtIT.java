@@ -2,20 +2,12 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
-import io.binnacle.api.etcdserverpb.AuthEnableRequest;
-import io.binnacle.api.etcdserverpb.AuthEnableResponse;
-import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
-import io.binnacle.api.etcdserverpb.AuthUserAddResponse;
-import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
-import io.binnacle.api.etcdserverpb.AuthUserGrantRoleResponse;
-import io.binnacle.api.etcdserverpb.AuthenticateRequest;
-import io.binnacle.api.etcdserverpb.AuthenticateResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.ServerCommand;
 import java.io.IOException;
@@ -109,51 +101,22 @@ final class JwtIT {
     }
 
     private static void enable(EtcdClient client) {
-        client.call(
-                        "/etcdserverpb.Auth/UserAdd",
-                        AuthUserAddRequest.newBuilder()
-                                .setName("root")
-                                .setPassword("p")
-                                .build(),
-                        AuthUserAddResponse.parser())
-                .orThrow();
-        client.call(
-                        "/etcdserverpb.Auth/UserGrantRole",
-                        AuthUserGrantRoleRequest.newBuilder()
-                                .setUser("root")
-                                .setRole("root")
-                                .build(),
-                        AuthUserGrantRoleResponse.parser())
-                .orThrow();
-        client.call(
-                        "/etcdserverpb.Auth/AuthEnable",
-                        AuthEnableRequest.getDefaultInstance(),
-                        AuthEnableResponse.parser())
-                .orThrow();
+        client.addUser("root", "p").orThrow();
+        client.grantRole("root", "root").orThrow();
+        client.enableAuth().orThrow();
     }
 
     private static String login(Cluster cluster, int member) {
-        return cluster.client(member)
-                .call(
-                        "/etcdserverpb.Auth/Authenticate",
-                        AuthenticateRequest.newBuilder()
-                                .setName("root")
-                                .setPassword("p")
-                                .build(),
-                        AuthenticateResponse.parser())
-                .orThrow()
-                .getToken();
+        return cluster.client(member).authenticate("root", "p").orThrow().getToken();
     }
 
     private static String put(Cluster cluster, int member, String token) {
         try (EtcdClient client = new EtcdClient(cluster.address(member), token)) {
-            PutRequest put = PutRequest.newBuilder()
-                    .setKey(ByteString.copyFromUtf8("k"))
-                    .setValue(ByteString.copyFromUtf8("v"))
-                    .build();
+            PutRequest put = Kv.put("k", "v").build();
             return switch (client.put(put)) {
-                case Answer.Done<?> _ -> "OK";
-                case Answer.Failed<?>(int code, String message) -> String.format(Locale.ROOT, "%d %s", code, message);
+                case CallResult.Done<?> _ -> "OK";
+                case CallResult.Failed<?>(int code, String message) ->
+                    String.format(Locale.ROOT, "%d %s", code, message);
             };
         }
     }

@@ -3,21 +3,21 @@ package io.binnacle.prove;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.LongTest;
+import io.binnacle.prove.certificates.OpenSsl;
+import io.binnacle.prove.certificates.OpenSsl.Issued;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.process.Waiting;
+import io.binnacle.prove.wire.Http1;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,7 +38,8 @@ final class KubeadmIT {
     void theCommandLineOfAStaticPodServesAndItsProbesSucceed(@TempDir Path temp) throws Exception {
         ServerCommand ours = Needs.ourServer();
         String etcdctl = Needs.etcd37().ctl();
-        KubeadmPki pki = KubeadmPki.make(temp.resolve("pki"), NODE, ServerSetup.LOOPBACK);
+        Path pki = Files.createDirectories(temp.resolve("pki/etcd"));
+        issueAll(new OpenSsl(temp), pki);
         List<String> flags = manifest(temp);
         System.out.println("kubeadm: " + flags.size() + " flags");
         ServerSetup setup = new ServerSetup(temp.resolve("data"), ServerSetup.LOOPBACK, client, peer, List.of(), flags);
@@ -95,27 +96,37 @@ final class KubeadmIT {
     }
 
     private int status(String path) {
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + metrics + path))
-                    .timeout(Duration.ofSeconds(15))
-                    .build();
-            return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+        try {
+            return Http1.get(metrics, path).status();
         } catch (IOException notYet) {
-            return 0;
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
             return 0;
         }
     }
 
-    private String ctl(String etcdctl, KubeadmPki pki, String... words) {
-        List<String> line = new ArrayList<>(List.of(
+    private String ctl(String etcdctl, Path pki, String... words) {
+        List<String> line = List.of(
                 etcdctl,
                 "--endpoints=https://127.0.0.1:" + client,
-                "--cacert=" + pki.certificate("ca"),
-                "--cert=" + pki.certificate("healthcheck-client"),
-                "--key=" + pki.key("healthcheck-client")));
-        line.addAll(List.of(words));
-        return ToolRun.of(line).output();
+                "--cacert=" + pki.resolve("ca.crt"),
+                "--cert=" + pki.resolve("healthcheck-client.crt"),
+                "--key=" + pki.resolve("healthcheck-client.key"));
+        return ToolRun.of(line, words).output();
+    }
+
+    /** The certificates as kubeadm creates them: PKCS#1 RSA keys, and one CA for members and clients. */
+    private static void issueAll(OpenSsl openssl, Path pki) throws IOException {
+        Supplier<String> key = () -> openssl.run("genrsa -traditional 2048", "");
+        String client = "extendedKeyUsage=clientAuth";
+        String member = client + ",serverAuth|subjectAltName=DNS:" + NODE + ",DNS:localhost,IP:127.0.0.1,IP:::1";
+        Issued ca = openssl.issue("/CN=etcd-ca", key.get(), null, "basicConstraints=CA:true", "");
+        write(pki, "ca", ca);
+        write(pki, "server", openssl.issue("/CN=" + NODE, key.get(), ca, member, ""));
+        write(pki, "peer", openssl.issue("/CN=" + NODE, key.get(), ca, member, ""));
+        write(pki, "healthcheck-client", openssl.issue("/CN=kube-etcd-healthcheck-client", key.get(), ca, client, ""));
+    }
+
+    private static void write(Path pki, String name, Issued issued) throws IOException {
+        Files.writeString(pki.resolve(name + ".crt"), issued.certificate());
+        Files.writeString(pki.resolve(name + ".key"), issued.key());
     }
 }

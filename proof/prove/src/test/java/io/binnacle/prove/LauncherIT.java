@@ -192,7 +192,7 @@ final class LauncherIT {
 
     private static void readOnly(Path copy, Said version, Said wrong, Path data) throws StartFailure {
         String path = copy.toString();
-        ToolRun bound = ToolRun.of(List.of("mount", "--bind", "-o", "ro", path, path));
+        ToolRun bound = ToolRun.of("mount", "--bind", "-o", "ro", path, path);
         if (bound.exit() != 0) {
             System.out.println("skipped: this user may not mount a directory read-only: "
                     + bound.stderr().strip());
@@ -202,7 +202,7 @@ final class LauncherIT {
             same("read-only", copy, version, wrong);
             serves("read-only", copy, data);
         } finally {
-            ToolRun.of(List.of("umount", path)).output();
+            ToolRun.of("umount", path).output();
         }
     }
 

@@ -6,16 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
-import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.base.FullTest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.cluster.MixedProof;
 import io.binnacle.prove.move.MoveProof;
+import io.binnacle.prove.process.CertificateFolder;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
@@ -76,13 +77,13 @@ final class MixedClusterIT {
 
     /** Requires mutual TLS between all members, covering streams, POSTs and snapshots. */
     private static void mixedByTls(Path temp, ServerCommand... commands) throws Exception {
-        TestCertificates certificates = TestCertificates.in(temp);
+        CertificateFolder certificates = TestCertificates.in(temp);
         List<String> flags = new ArrayList<>(certificates.flags("peer-", "server"));
         flags.addAll(List.of(
                 "--peer-trusted-ca-file=" + certificates.file("ca.crt"),
                 "--peer-client-cert-auth",
                 "--peer-cert-allowed-cn=server"));
-        assertThat(new MixedProof(List.of(commands), temp.resolve("members"), SEED, false, flags).run())
+        assertThat(MixedProof.run(List.of(commands), temp.resolve("members"), SEED, false, flags))
                 .as("-Dtest.seed=%d", SEED)
                 .isEmpty();
     }
@@ -139,9 +140,7 @@ final class MixedClusterIT {
                     .hasMessageContainingAll("refusing to start next to member", etcd.name(), "remove --enable-v2");
 
             cluster.start(0, etcd);
-            assertThat(Http1.exchange(first.clientPort(), "GET", "/v2/keys/k4", Map.of(), new byte[0])
-                            .status())
-                    .isEqualTo(200);
+            assertThat(Http1.get(first.clientPort(), "/v2/keys/k4").status()).isEqualTo(200);
         }
     }
 
@@ -151,8 +150,7 @@ final class MixedClusterIT {
         UnknownFieldSet.Field empty = UnknownFieldSet.Field.newBuilder()
                 .addLengthDelimited(ByteString.EMPTY)
                 .build();
-        DeleteRangeRequest delete = DeleteRangeRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8("a"))
+        DeleteRangeRequest delete = Kv.delete("a")
                 .setUnknownFields(UnknownFieldSet.newBuilder()
                         .addField(DeleteRangeRequest.RANGE_END_FIELD_NUMBER, empty)
                         .build())
@@ -164,10 +162,7 @@ final class MixedClusterIT {
                 Cluster.found(temp, List.of(Needs.ourServer(), Needs.etcd36().server()), List.of())) {
             cluster.awaitLeader();
             EtcdClient ours = cluster.client(0);
-            ours.put(PutRequest.newBuilder()
-                            .setKey(ByteString.copyFromUtf8("b"))
-                            .build())
-                    .orThrow();
+            ours.put("b", "").orThrow();
             ours.delete(delete).orThrow();
             ours.txn(nested).orThrow();
             assertThat(ours.everything().getCount()).isEqualTo(1);
@@ -176,7 +171,7 @@ final class MixedClusterIT {
     }
 
     private static void mixed(Path temp, ServerCommand... commands) throws Exception {
-        assertThat(new MixedProof(List.of(commands), temp, SEED, false, List.of()).run())
+        assertThat(MixedProof.run(List.of(commands), temp, SEED, false, List.of()))
                 .as("-Dtest.seed=%d", SEED)
                 .isEmpty();
     }

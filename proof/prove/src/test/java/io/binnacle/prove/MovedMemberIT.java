@@ -28,7 +28,7 @@ final class MovedMemberIT {
 
     @Test
     void etcdctlFollowsAMember() throws Exception {
-        String etcdctl = Repository.root().resolve("bin/etcdctl").toString();
+        String etcdctl = Repository.launcher("etcdctl");
         follows(url -> List.of(etcdctl, "--endpoints=" + url, "--command-timeout=5m", "get", "k"));
     }
 
@@ -37,7 +37,7 @@ final class MovedMemberIT {
         String own = "http://127.0.0.1:" + ServerSetup.freePort();
         String clients = "http://127.0.0.1:" + ServerSetup.freePort();
         follows(url -> List.of(
-                Repository.root().resolve("bin/etcd").toString(),
+                Repository.launcher("etcd"),
                 "--name=a",
                 "--data-dir=" + temp.resolve("data"),
                 "--listen-peer-urls=" + own,

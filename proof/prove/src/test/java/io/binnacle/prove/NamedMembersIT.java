@@ -54,8 +54,7 @@ final class NamedMembersIT {
     }
 
     private static List<String> tools() {
-        return List.of(
-                Needs.etcd37().ctl(), Repository.root().resolve("bin/etcdctl").toString());
+        return List.of(Needs.etcd37().ctl(), Repository.launcher("etcdctl"));
     }
 
     @Test

@@ -10,7 +10,6 @@ import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ToolRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -36,7 +35,6 @@ public final class Needs {
         return present(RealEtcd.v35(), "etcd 3.5 (run proof/interop/build, or set BINNACLE_ETCD35)");
     }
 
-    /** The path of h2spec. */
     public static String h2spec() {
         String named = System.getenv().getOrDefault("BINNACLE_H2SPEC", "");
         Path tool = named.isEmpty() ? Repository.root().resolve("proof/interop/target/h2spec/h2spec") : Path.of(named);
@@ -64,19 +62,28 @@ public final class Needs {
                 "Kubernetes (run proof/interop/kubernetes/build)");
     }
 
-    /** This repository's server. */
     public static ServerCommand ourServer() {
         return present(OurServer.find(), "the launcher that BINNACLE_SERVER names");
     }
 
-    /** Creates network namespaces. */
+    /** The server that a test's parameter names: a minor release of etcd, or {@code ours}. */
+    public static ServerCommand server(String kind) {
+        return switch (kind) {
+            case "3.5" -> etcd35().server();
+            case "3.6" -> etcd36().server();
+            case "3.7" -> etcd37().server();
+            case "ours" -> ourServer();
+            default -> throw new IllegalArgumentException("no server " + kind);
+        };
+    }
+
     public static Namespaces namespaces(int size) {
         return present(Namespaces.create(size), "network namespaces (root and ip are needed)");
     }
 
     /** Requires a private network and mounts for a process. */
     public static void ownNetwork() {
-        if (ToolRun.of(List.of("sh", "-c", "unshare -rnm ip link set lo up")).exit() != 0) {
+        if (ToolRun.of("sh", "-c", "unshare -rnm ip link set lo up").exit() != 0) {
             throw Skip.absent("a network of a process's own (unshare and ip are needed)");
         }
     }

@@ -3,10 +3,9 @@ package io.binnacle.prove;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.LongTest;
-import io.binnacle.command.Console;
-import io.binnacle.command.Output;
 import io.binnacle.etcd.flags.OwnFlags;
 import io.binnacle.etcdctl.Etcdctl;
+import io.binnacle.prove.cases.InProcessTool;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.Repository;
@@ -14,14 +13,10 @@ import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;
-import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,8 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class OwnSettingsIT {
 
     private static ToolRun run(ServerCommand server, String flag) {
-        return ToolRun.of(
-                Stream.concat(server.command().stream(), Stream.of(flag)).toList());
+        return ToolRun.of(server.command(), flag);
     }
 
     @Test
@@ -80,11 +74,8 @@ final class OwnSettingsIT {
                 "x".repeat(1_000));
         String noSpace = "Error: etcdserver: mvcc: database space exceeded";
         try (ServerProcess _ = ServerProcess.start(Needs.ourServer(), setup)) {
-            ByteArrayOutputStream said = new ByteArrayOutputStream();
-            Output output = new Output(said);
-            Etcdctl.run(put, new Console(Map.of(), temp, InputStream.nullInputStream(), output, output, false));
-
-            assertThat(said.toString(StandardCharsets.UTF_8)).endsWith(noSpace + ": the prefix /logs+%/ is full\n");
+            assertThat(InProcessTool.run(Etcdctl::run, temp, put).stdout())
+                    .endsWith(noSpace + ": the prefix /logs+%/ is full\n");
             ToolRun theirs = ToolRun.of(
                     Stream.concat(Stream.of(Needs.etcd37().ctl()), put.stream()).toList());
             assertThat(theirs.stderr()).endsWith(noSpace + "\n");

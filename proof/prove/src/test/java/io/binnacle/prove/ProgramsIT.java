@@ -36,8 +36,7 @@ final class ProgramsIT {
     /** Longer than the lock's TTL, and than the 10 s that etcdctl allows other commands after a signal. */
     private static final Duration SLOW_SHUTDOWN = Duration.ofSeconds(11);
 
-    private static final String ETCDCTL =
-            Repository.root().resolve("bin/etcdctl").toString();
+    private static final String ETCDCTL = Repository.launcher("etcdctl");
 
     private final Path temp;
     private final ServerSetup setup;
@@ -110,7 +109,7 @@ final class ProgramsIT {
             started.add(lock.toHandle());
             assertThat(lock.inputReader().readLine()).startsWith("job/");
 
-            ToolRun.of(List.of("kill", "-INT", Long.toString(lock.pid())));
+            ToolRun.of("kill", "-INT", Long.toString(lock.pid()));
 
             assertThat(lock.waitFor(WAIT_MAX)).as("ended").isTrue();
             assertThat(lock.exitValue()).isZero();
@@ -173,15 +172,15 @@ final class ProgramsIT {
         String commit = Files.exists(Repository.root().resolve(".git")) ? "[0-9a-f]{7}" : "\\w{7}";
         String build = Pattern.quote(Release.running().version()) + " \\(commit " + commit + "\\)\n";
 
-        assertThat(ToolRun.of(List.of(ETCDCTL, "version")).output()).containsPattern("\nBinnacle: " + build);
-        assertThat(ToolRun.of(List.of("env", "BINNACLE_AOT=off", Repository.root() + "/bin/etcd", "--version"))
+        assertThat(ToolRun.of(ETCDCTL, "version").output()).containsPattern("\nBinnacle: " + build);
+        assertThat(ToolRun.of("env", "BINNACLE_AOT=off", Repository.root() + "/bin/etcd", "--version")
                         .output())
                 .containsPattern("\nGit SHA: Binnacle " + build);
     }
 
     @Test
     void asProcessOneAMemberExitsWithZeroOnSigterm() throws Exception {
-        if (ToolRun.of(List.of("sh", "-c", "unshare -rpf --mount-proc true")).exit() != 0) {
+        if (ToolRun.of("sh", "-c", "unshare -rpf --mount-proc true").exit() != 0) {
             throw Skip.absent("PID namespaces");
         }
         ServerCommand contained = Needs.ourServer().under("env", "BINNACLE_AOT=off", "unshare", "-rpf", "--mount-proc");

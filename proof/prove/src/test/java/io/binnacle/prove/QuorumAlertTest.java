@@ -42,6 +42,6 @@ final class QuorumAlertTest {
                 if (size - lost - 1 < quorum) expected.add(size + " " + lost);
             }
         }
-        assertThat(ToolRun.of(List.of("awk", program)).output().lines()).containsExactlyElementsOf(expected);
+        assertThat(ToolRun.of("awk", program).output().lines()).containsExactlyElementsOf(expected);
     }
 }

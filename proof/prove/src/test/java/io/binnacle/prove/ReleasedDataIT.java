@@ -5,18 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
-import io.binnacle.api.etcdserverpb.AuthRoleListRequest;
-import io.binnacle.api.etcdserverpb.AuthRoleListResponse;
-import io.binnacle.api.etcdserverpb.AuthUserListRequest;
-import io.binnacle.api.etcdserverpb.AuthUserListResponse;
-import io.binnacle.api.etcdserverpb.AuthenticateRequest;
-import io.binnacle.api.etcdserverpb.AuthenticateResponse;
-import io.binnacle.api.etcdserverpb.LeaseLeasesRequest;
-import io.binnacle.api.etcdserverpb.LeaseLeasesResponse;
 import io.binnacle.api.etcdserverpb.LeaseStatus;
 import io.binnacle.api.etcdserverpb.Member;
-import io.binnacle.api.etcdserverpb.MemberListRequest;
-import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.etcdbrctl.Etcdbrctl;
@@ -197,8 +187,7 @@ final class ReleasedDataIT {
     }
 
     private static void unpack(Path archive, Path to) {
-        ToolRun.of(List.of("tar", "-xzSf", archive.toString(), "-C", to.toString()))
-                .output();
+        ToolRun.of("tar", "-xzSf", archive.toString(), "-C", to.toString()).output();
     }
 
     private static JsonNode facts(Path recorded) throws IOException {
@@ -235,35 +224,15 @@ final class ReleasedDataIT {
                         Integer.toUnsignedLong(client.hashKv(revision).orThrow().getHash()));
             });
             assertThat(hashes).isEqualTo(expected).isNotEmpty();
-            assertThat(client.call(
-                                    "/etcdserverpb.Lease/LeaseLeases",
-                                    LeaseLeasesRequest.getDefaultInstance(),
-                                    LeaseLeasesResponse.parser())
-                            .orThrow()
-                            .getLeasesList())
+            assertThat(client.leases().orThrow().getLeasesList())
                     .extracting(LeaseStatus::getID)
                     .containsExactlyInAnyOrderElementsOf(
                             elements(facts, "leases").map(JsonNode::asLong).toList());
-            assertThat(client.call(
-                                    "/etcdserverpb.Auth/UserList",
-                                    AuthUserListRequest.getDefaultInstance(),
-                                    AuthUserListResponse.parser())
-                            .orThrow()
-                            .getUsersList())
+            assertThat(client.users().orThrow().getUsersList())
                     .containsExactlyInAnyOrderElementsOf(texts(facts, "users"));
-            assertThat(client.call(
-                                    "/etcdserverpb.Auth/RoleList",
-                                    AuthRoleListRequest.getDefaultInstance(),
-                                    AuthRoleListResponse.parser())
-                            .orThrow()
-                            .getRolesList())
+            assertThat(client.roles().orThrow().getRolesList())
                     .containsExactlyInAnyOrderElementsOf(texts(facts, "roles"));
-            assertThat(client.call(
-                                    "/etcdserverpb.Cluster/MemberList",
-                                    MemberListRequest.getDefaultInstance(),
-                                    MemberListResponse.parser())
-                            .orThrow()
-                            .getMembersList())
+            assertThat(client.members().orThrow().getMembersList())
                     .extracting(Member::getName)
                     .containsExactlyInAnyOrderElementsOf(texts(facts, "members"));
         }
@@ -273,14 +242,9 @@ final class ReleasedDataIT {
     private static String token(JsonNode facts, String address) {
         if (facts.path("users").isEmpty()) return "";
         // recorded test data
-        AuthenticateRequest root = AuthenticateRequest.newBuilder()
-                .setName("root")
-                .setPassword("rootpw")
-                .build();
+
         try (EtcdClient client = new EtcdClient(address, "")) {
-            return client.call("/etcdserverpb.Auth/Authenticate", root, AuthenticateResponse.parser())
-                    .orThrow()
-                    .getToken();
+            return client.authenticate("root", "rootpw").orThrow().getToken();
         }
     }
 

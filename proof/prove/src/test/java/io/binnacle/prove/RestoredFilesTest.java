@@ -2,18 +2,15 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.command.Console;
-import io.binnacle.command.Output;
 import io.binnacle.etcdutl.Etcdutl;
-import java.io.ByteArrayOutputStream;
+import io.binnacle.prove.cases.InProcessTool;
+import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -108,20 +105,12 @@ final class RestoredFilesTest {
     }
 
     private int restore(Path snapshot, Path target, String... flags) {
-        ByteArrayOutputStream nowhere = new ByteArrayOutputStream();
+
         List<String> line = new java.util.ArrayList<>(
                 List.of("snapshot", "restore", snapshot.toString(), "--data-dir", target.toString()));
         line.addAll(List.of(flags));
-        int exit = Etcdutl.run(
-                line,
-                new Console(
-                        Map.of(),
-                        temp,
-                        InputStream.nullInputStream(),
-                        new Output(nowhere),
-                        new Output(nowhere),
-                        false));
-        System.out.print(exit <= 1 ? "" : nowhere.toString(StandardCharsets.UTF_8));
-        return exit;
+        ToolRun run = InProcessTool.run(Etcdutl::run, temp, line);
+        System.out.print(run.exit() <= 1 ? "" : run.stdout());
+        return run.exit();
     }
 }

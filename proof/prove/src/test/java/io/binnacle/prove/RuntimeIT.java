@@ -127,9 +127,7 @@ final class RuntimeIT {
     }
 
     private static String run(Path made, String program, String... arguments) {
-        return ToolRun.of(Stream.concat(bare(made, program).stream(), Stream.of(arguments))
-                        .toList())
-                .output();
+        return ToolRun.of(bare(made, program), arguments).output();
     }
 
     /** A command whose environment has nothing that points to another Java installation. */

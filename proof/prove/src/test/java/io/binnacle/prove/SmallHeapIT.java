@@ -20,6 +20,7 @@ import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.RawRequests.Read;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -61,8 +62,7 @@ final class SmallHeapIT {
     private static final int VALUE_BYTES = 1_400_000;
     private static final int REQUESTS = 100;
 
-    private static final RangeRequest ONE =
-            RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("k0")).build();
+    private static final RangeRequest ONE = Kv.get("k0").build();
     private static final RangeRequest ALL =
             ONE.toBuilder().setRangeEnd(ByteString.copyFromUtf8("l")).build();
     private static final Read WATCH = Read.grpc("watch", "Watch/Watch", WatchRequest.newBuilder());
@@ -272,11 +272,7 @@ final class SmallHeapIT {
     }
 
     private static void put(EtcdClient client, String key, int valueBytes) {
-        client.put(PutRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8(key))
-                        .setValue(ByteString.copyFrom(new byte[valueBytes]))
-                        .build())
-                .orThrow();
+        client.put(Kv.putZeros(key, valueBytes).build()).orThrow();
     }
 
     /** Reads just enough to know that the member has started to answer. */

@@ -309,8 +309,8 @@ final class SnapshotIT {
         // Too small for the database, then too small for the log, which is preallocated at full size.
         for (int kilobytes : List.of(64, 20_000)) {
             Path mount = Files.createDirectory(temp.resolve("disk" + kilobytes));
-            ToolRun mounted = ToolRun.of(
-                    List.of("mount", "-t", "tmpfs", "-o", "size=" + kilobytes + "k", "tmpfs", mount.toString()));
+            ToolRun mounted =
+                    ToolRun.of("mount", "-t", "tmpfs", "-o", "size=" + kilobytes + "k", "tmpfs", mount.toString());
             if (mounted.exit() != 0) {
                 throw Skip.absent("the right to mount a small disk");
             }
@@ -324,7 +324,7 @@ final class SnapshotIT {
                     assertThat(left).as("%d kB", kilobytes).isEmpty();
                 }
             } finally {
-                ToolRun.of(List.of("umount", mount.toString())).output();
+                ToolRun.of("umount", mount.toString()).output();
             }
         }
     }

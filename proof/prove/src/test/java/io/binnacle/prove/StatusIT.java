@@ -5,24 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
-import io.binnacle.api.etcdserverpb.AlarmResponse;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.base.LongTest;
-import io.binnacle.command.Console;
-import io.binnacle.command.Output;
 import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.prove.cases.EmbeddedServer;
+import io.binnacle.prove.cases.InProcessTool;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.cluster.Cluster;
+import io.binnacle.prove.process.CertificateFolder;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,14 +34,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class StatusIT {
     private static final Duration SETTLE_MAX = Duration.ofSeconds(90);
     private static final long QUOTA_BYTES = 50_000_000;
-    /** Where nothing hangs, nothing waits for this. */
+    /** Generous timeouts for a busy machine, for commands that no member keeps waiting. */
     private static final String PATIENT = "--command-timeout=1m";
 
     @TempDir
     private Path temp;
 
     private static ToolRun binnacle(Map<String, String> variables, String input, String... arguments) {
-        String program = Repository.root().resolve("bin/binnacle").toString();
+        String program = Repository.launcher("binnacle");
         return ToolRun.of(
                 Stream.concat(Stream.of(program), Stream.of(arguments)).toList(), input, variables);
     }
@@ -69,14 +65,8 @@ final class StatusIT {
     }
 
     private static String etcdctl(String endpoint, String line) {
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
-        Output output = new Output(said);
-        int exit = Etcdctl.run(
-                List.of((line + " --dial-timeout=1m " + PATIENT + " --endpoints=" + endpoint).split(" ", -1)),
-                new Console(Map.of(), Path.of(""), InputStream.nullInputStream(), output, output, false));
-        String text = said.toString(StandardCharsets.UTF_8);
-        assertThat(exit).as(text).isZero();
-        return text;
+        return InProcessTool.run(Etcdctl::run, line + " --dial-timeout=1m " + PATIENT + " --endpoints=" + endpoint)
+                .output();
     }
 
     private static void enableAuth(String endpoint) {
@@ -86,14 +76,7 @@ final class StatusIT {
     }
 
     private static List<ServerCommand> servers(String kinds) {
-        return Stream.of(kinds.split(" ", -1))
-                .map(kind -> switch (kind) {
-                    case "3.5" -> Needs.etcd35().server();
-                    case "3.6" -> Needs.etcd36().server();
-                    case "3.7" -> Needs.etcd37().server();
-                    default -> Needs.ourServer();
-                })
-                .toList();
+        return Stream.of(kinds.split(" ", -1)).map(Needs::server).toList();
     }
 
     @LongTest
@@ -117,7 +100,7 @@ final class StatusIT {
                     .contains("authentication failed");
 
             String hung = Long.toString(cluster.process(2).pid());
-            ToolRun.of(List.of("kill", "-STOP", hung)).output();
+            ToolRun.of("kill", "-STOP", hung).output();
             JsonNode degraded = await(2, "healthy healthy unreachable", first, "--user=root:a", "--command-timeout=3s");
             assertThat(degraded.get("tolerance").asInt()).isZero();
             cluster.kill(2);
@@ -142,7 +125,7 @@ final class StatusIT {
 
             etcdctl(first, "member add m1 --learner --peer-urls=" + cluster.peerUrl(1));
             await(2, "unstarted healthy", first); // an id in hexadecimal sorts before m0
-            cluster.join(1, ours, "m0=" + cluster.peerUrl(0) + ",m1=" + cluster.peerUrl(1));
+            cluster.join(1, ours, cluster.initialCluster());
             JsonNode joined = await(0, "healthy healthy", first);
             assertThat(of(joined, "learner")).containsExactly("false", "true");
             assertThat(await(1, "healthy", cluster.address(1)).toString()).contains("Add a voter to --endpoints");
@@ -153,9 +136,7 @@ final class StatusIT {
                     .setMemberID(Long.parseUnsignedLong(learner, 16))
                     .setAlarm(AlarmType.NOSPACE)
                     .build();
-            EtcdClient.await(
-                    "an alarm",
-                    () -> cluster.client(0).call("/etcdserverpb.Maintenance/Alarm", raise, AlarmResponse.parser()));
+            EtcdClient.await("an alarm", () -> cluster.client(0).alarm(raise));
             String alarms = "[{\"type\":\"NOSPACE\",\"member\":\"" + learner + "\"}]";
             assertThat(await(3, "healthy healthy", first).get("alarms")).hasToString(alarms);
 
@@ -177,18 +158,14 @@ final class StatusIT {
         }
     }
 
-    private ServerSetup behindTls(TestCertificates certificates, int port) {
-        List<String> flags = new ArrayList<>(certificates.flags("", "server"));
+    private ServerSetup behindTls(CertificateFolder certificates) {
+        ServerSetup setup = certificates.member(temp.resolve("data"), "server");
+        List<String> flags = new ArrayList<>(setup.flags());
         flags.addAll(certificates.flags("peer-", "expired"));
-        flags.addAll(List.of(
-                "--client-cert-auth",
-                "--trusted-ca-file=" + certificates.file("ca.crt"),
-                "--listen-client-urls=https://127.0.0.1:" + port,
-                "--advertise-client-urls=https://127.0.0.1:" + port));
-        return ServerSetup.recorded(temp.resolve("data"), flags);
+        return setup.withFlags(flags);
     }
 
-    private static String[] asAlice(TestCertificates certificates) {
+    private static String[] asAlice(CertificateFolder certificates) {
         return new String[] {
             "--cacert=" + certificates.file("ca.crt"),
             "--cert=" + certificates.file("good.crt"),
@@ -199,11 +176,11 @@ final class StatusIT {
 
     @Test
     void behindTlsBinnacleShowsItsPeerCertificateToo() throws Exception {
-        TestCertificates certificates = TestCertificates.in(temp);
-        int port = ServerSetup.freePort();
-        try (EmbeddedServer member = EmbeddedServer.launch(behindTls(certificates, port))) {
+        CertificateFolder certificates = TestCertificates.in(temp);
+        ServerSetup setup = behindTls(certificates);
+        try (EmbeddedServer member = EmbeddedServer.launch(setup)) {
             member.awaitReady(SETTLE_MAX);
-            JsonNode shown = await(2, "healthy", "127.0.0.1:" + port, asAlice(certificates))
+            JsonNode shown = await(2, "healthy", setup.clientAddress(), asAlice(certificates))
                     .get("certificates");
 
             assertThat(shown.findValuesAsText("subject"))
@@ -216,10 +193,10 @@ final class StatusIT {
     @LongTest
     @Test
     void behindTlsEtcdShowsTheCertificateOfItsClientPort() throws Exception {
-        TestCertificates certificates = TestCertificates.in(temp);
-        int port = ServerSetup.freePort();
-        try (ServerProcess _ = ServerProcess.start(Needs.etcd37().server(), behindTls(certificates, port))) {
-            String endpoint = "127.0.0.1:" + port;
+        CertificateFolder certificates = TestCertificates.in(temp);
+        ServerSetup setup = behindTls(certificates);
+        try (ServerProcess _ = ServerProcess.start(Needs.etcd37().server(), setup)) {
+            String endpoint = setup.clientAddress();
             JsonNode status = await(0, "healthy", endpoint, asAlice(certificates));
 
             assertThat(of(status, "server")).containsExactly("etcd");

@@ -41,9 +41,8 @@ final class StuckLogIT {
             }
 
             // makes all further file writes fail
-            ToolRun.of(List.of("prlimit", "--pid=" + member.pid(), "--fsize=1")).output();
-            client.put(
-                    PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build());
+            ToolRun.of("prlimit", "--pid=" + member.pid(), "--fsize=1").output();
+            client.put("k", "");
             assertThat(member.waitFor(30, TimeUnit.SECONDS))
                     .as("the member ends")
                     .isTrue();

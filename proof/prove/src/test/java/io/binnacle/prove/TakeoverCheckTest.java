@@ -2,17 +2,13 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.command.Console;
-import io.binnacle.command.Output;
 import io.binnacle.etcdutl.Etcdutl;
-import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
+import io.binnacle.prove.cases.InProcessTool;
+import io.binnacle.prove.process.ToolRun;
 import java.io.RandomAccessFile;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,12 +19,9 @@ final class TakeoverCheckTest {
     record Said(int exit, String text) {}
 
     static Said check(Path directory) {
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
-        Output output = new Output(said);
-        int exit = Etcdutl.run(
-                List.of("check", "takeover", "--data-dir", directory.toString()),
-                new Console(Map.of(), directory, InputStream.nullInputStream(), output, output, false));
-        return new Said(exit, said.toString(StandardCharsets.UTF_8));
+        ToolRun run = InProcessTool.run(
+                Etcdutl::run, directory, List.of("check", "takeover", "--data-dir", directory.toString()));
+        return new Said(run.exit(), run.stdout());
     }
 
     @Test

@@ -88,7 +88,6 @@ final class TestCollector implements AutoCloseable {
         return spans.stream().map(span -> line(span, spans)).toList();
     }
 
-    /** The number of traces. */
     long traces() {
         return received.stream()
                 .flatMap(sent -> sent.getScopeSpansList().stream())

@@ -1,8 +1,10 @@
 package io.binnacle.prove;
 
+import static io.binnacle.prove.process.CertificateFolder.CLIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.LongTest;
+import io.binnacle.prove.process.CertificateFolder;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
@@ -26,7 +28,9 @@ final class TlsIT {
     void etcdctlWithCertificatesGetsTheSameFromOurServerAsFromRealEtcd(@TempDir Path temp) throws Exception {
         RealEtcd etcd = Needs.etcd37();
         ServerCommand ours = Needs.ourServer();
-        TestAuthority authority = TestAuthority.in(temp);
+        CertificateFolder authority = TestCertificates.in(temp);
+        for (String user : List.of("root", "alice", "nobody")) authority.add(user, user, List.of(), CLIENT, "ca");
+        authority.add("stranger", "stranger", List.of(), CLIENT, "other");
 
         List<String> expected = run(etcd, etcd.server(), authority, Files.createDirectory(temp.resolve("etcd")));
         List<String> actual = run(etcd, ours, authority, Files.createDirectory(temp.resolve("ours")));
@@ -38,28 +42,12 @@ final class TlsIT {
                 .anyMatch(line -> line.contains("permission denied"));
     }
 
-    private static List<String> run(RealEtcd etcd, ServerCommand command, TestAuthority authority, Path directory)
+    private static List<String> run(RealEtcd etcd, ServerCommand command, CertificateFolder authority, Path directory)
             throws Exception {
-        int port = ServerSetup.freePort();
-        ServerSetup setup = new ServerSetup(
-                directory.resolve("data"),
-                ServerSetup.LOOPBACK,
-                port,
-                ServerSetup.freePort(),
-                List.of("--name=default"),
-                List.of(
-                        "--listen-client-urls=https://127.0.0.1:" + port,
-                        "--advertise-client-urls=https://127.0.0.1:" + port,
-                        "--initial-advertise-peer-urls=http://localhost:2380",
-                        "--initial-cluster=default=http://localhost:2380",
-                        "--cert-file=" + authority.certificate("server"),
-                        "--key-file=" + authority.key("server"),
-                        "--trusted-ca-file=" + authority.authority(),
-                        "--client-cert-auth",
-                        "--bcrypt-cost=4"));
+        ServerSetup setup = authority.member(directory.resolve("data"), "server");
         List<String> outputs = new ArrayList<>();
         try (ServerProcess server = ServerProcess.start(command, setup)) {
-            Tool tool = new Tool(etcd.ctl(), "https://127.0.0.1:" + port, authority, outputs);
+            Tool tool = new Tool(etcd.ctl(), "https://" + setup.clientAddress(), authority, outputs);
             tool.run("root", "put", "a1", "v");
             tool.run("root", "user", "add", "root", "--no-password");
             tool.run("root", "user", "grant-role", "root", "root");
@@ -84,18 +72,17 @@ final class TlsIT {
         return outputs;
     }
 
-    private record Tool(String ctl, String endpoint, TestAuthority authority, List<String> outputs) {
+    private record Tool(String ctl, String endpoint, CertificateFolder authority, List<String> outputs) {
         void run(String as, String... arguments) {
-            List<String> command = new ArrayList<>(List.of(
+            List<String> command = List.of(
                     ctl,
                     "--endpoints=" + endpoint,
-                    "--cacert=" + authority.authority(),
-                    "--cert=" + authority.certificate(as),
-                    "--key=" + authority.key(as),
+                    "--cacert=" + authority.file("ca.crt"),
+                    "--cert=" + authority.file(as + ".crt"),
+                    "--key=" + authority.file(as + ".key"),
                     "--command-timeout=2s",
-                    "--dial-timeout=2s"));
-            command.addAll(List.of(arguments));
-            ToolRun run = ToolRun.of(command);
+                    "--dial-timeout=2s");
+            ToolRun run = ToolRun.of(command, arguments);
             String error = run.stderr()
                     .lines()
                     .filter(line -> line.startsWith("Error:"))

@@ -3,6 +3,7 @@ package io.binnacle.prove;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.FullTest;
+import io.binnacle.prove.process.CertificateFolder;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
@@ -44,7 +45,7 @@ final class TlsToolIT {
     void etcdctlSaysTheSameOfOurServerAsOfRealEtcd(@TempDir Path temp) throws Exception {
         RealEtcd etcd = Needs.etcd37();
         ServerCommand ours = Needs.ourServer();
-        TestCertificates certificates = TestCertificates.in(temp);
+        CertificateFolder certificates = TestCertificates.in(temp);
 
         Map<String, String> expected = run(etcd, etcd.server(), certificates, Files.createDirectory(temp.resolve("e")));
         Map<String, String> actual = run(etcd, ours, certificates, Files.createDirectory(temp.resolve("o")));
@@ -74,8 +75,8 @@ final class TlsToolIT {
                         .equals(other.substring(0, Math.max(0, other.indexOf("latest"))));
     }
 
-    private Map<String, String> run(RealEtcd etcd, ServerCommand command, TestCertificates certificates, Path directory)
-            throws Exception {
+    private Map<String, String> run(
+            RealEtcd etcd, ServerCommand command, CertificateFolder certificates, Path directory) throws Exception {
         outcomes.clear();
         int number = 0;
         for (Bed bed : beds(certificates)) {
@@ -134,7 +135,7 @@ final class TlsToolIT {
         return text.replace("PORT", Integer.toString(port)).replace("DIR", data.toString());
     }
 
-    private static List<Bed> beds(TestCertificates certificates) {
+    private static List<Bed> beds(CertificateFolder certificates) {
         String authority = "--cacert=" + certificates.file("ca.crt");
         String other = "--cacert=" + certificates.file("other.crt");
         String cert = "--cert=" + certificates.file("good.crt");

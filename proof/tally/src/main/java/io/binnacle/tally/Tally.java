@@ -37,7 +37,7 @@ public final class Tally {
         for (Path notes : recent(root, "*/*/target/skipped/*")) {
             for (String reason : Files.readAllLines(notes)) noted.merge(reason, 1, Integer::sum);
         }
-        // The notes also have the classes and sources of arguments that gave up, which reports leave out.
+        // The reports leave out skipped classes and argument sources; the notes in target/skipped include them.
         noted.forEach((reason, count) -> skipped.merge(reason, count, Math::max));
     }
 

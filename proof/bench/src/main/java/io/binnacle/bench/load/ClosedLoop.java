@@ -1,6 +1,6 @@
 package io.binnacle.bench.load;
 
-import io.binnacle.bench.process.ServerProcess;
+import io.binnacle.bench.process.MeasuredServer;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -45,7 +45,7 @@ public final class ClosedLoop implements Load {
     }
 
     @Override
-    public LoadResult run(ServerProcess server, long requests) throws InterruptedException {
+    public LoadResult run(MeasuredServer server, long requests) throws InterruptedException {
         Run run = new Run(requests);
         long lanes = Math.min(requests, (long) connections.count() * streams);
         for (long lane = 0; lane < lanes; lane++) run.next(connections.of(lane));
@@ -58,7 +58,7 @@ public final class ClosedLoop implements Load {
         private final AtomicLong unsent;
         private final AtomicLong ended = new AtomicLong();
         private final CountDownLatch pending = new CountDownLatch(1);
-        private final Tally tally = new Tally();
+        private final LoadRecorder tally = new LoadRecorder();
         private final long requests;
 
         Run(long requests) {

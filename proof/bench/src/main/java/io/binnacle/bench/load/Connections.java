@@ -33,7 +33,6 @@ public final class Connections implements AutoCloseable {
         return new Connections(Stream.generate(next).limit(count).toList());
     }
 
-    /** The number of connections. */
     public int count() {
         return all.size();
     }

@@ -1,6 +1,6 @@
 package io.binnacle.bench.load;
 
-import io.binnacle.bench.process.ServerProcess;
+import io.binnacle.bench.process.MeasuredServer;
 import io.binnacle.bench.process.Tool;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ public final class EtcdBenchmark implements Load {
     }
 
     @Override
-    public LoadResult run(ServerProcess server, long requests) throws IOException, InterruptedException {
+    public LoadResult run(MeasuredServer server, long requests) throws IOException, InterruptedException {
         List<String> line = new ArrayList<>(List.of(
                 program.toString(), "--endpoints=127.0.0.1:" + server.clientPort(), "--conns=10", "--clients=1000"));
         line.addAll(arguments);

@@ -1,6 +1,6 @@
 package io.binnacle.bench.load;
 
-import io.binnacle.bench.process.ServerProcess;
+import io.binnacle.bench.process.MeasuredServer;
 import io.binnacle.bench.process.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,16 +41,16 @@ public final class H2Load implements Load {
     }
 
     @Override
-    public LoadResult run(ServerProcess server, long requests) throws IOException, InterruptedException {
+    public LoadResult run(MeasuredServer server, long requests) throws IOException, InterruptedException {
         return run(server, "--requests=" + requests, ended -> requests);
     }
 
     /** Sends requests for this long. Those that are open at the end do not count. */
-    public LoadResult runFor(ServerProcess server, long millis) throws IOException, InterruptedException {
+    public LoadResult runFor(MeasuredServer server, long millis) throws IOException, InterruptedException {
         return run(server, "--duration=" + millis + "ms", ended -> ended);
     }
 
-    private LoadResult run(ServerProcess server, String extent, LongUnaryOperator requests)
+    private LoadResult run(MeasuredServer server, String extent, LongUnaryOperator requests)
             throws IOException, InterruptedException {
         Path body = Files.createTempFile("bench-body", ".bin");
         Path log = Files.createTempFile("bench-h2load", ".tsv");

@@ -1,5 +1,6 @@
 package io.binnacle.bench.load;
 
+import io.binnacle.prove.process.Waiting;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,7 +98,7 @@ public final class PacedLoop implements AutoCloseable {
 
     /** The requests that began between two calls of {@link #phase}. */
     private static final class Phase {
-        private final Tally tally = new Tally();
+        private final LoadRecorder tally = new LoadRecorder();
         private long begun;
         private long ended;
 
@@ -127,11 +128,7 @@ public final class PacedLoop implements AutoCloseable {
     public void close() {
         closed = true;
         LockSupport.unpark(thread);
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Waiting.join(thread);
         connections.close();
     }
 }

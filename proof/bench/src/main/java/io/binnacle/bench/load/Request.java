@@ -116,7 +116,6 @@ public final class Request {
         return new Request(Method.WATCH, writer.take());
     }
 
-    /** The method to call. */
     public Method method() {
         return method;
     }

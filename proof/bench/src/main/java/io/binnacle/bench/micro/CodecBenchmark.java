@@ -52,7 +52,6 @@ public class CodecBenchmark {
         return RaftRequest.encode(RaftRequest.Kind.PUT, request, header);
     }
 
-    /** Decodes the entry. */
     @Benchmark
     public RaftRequest decodeEnvelope() {
         return RaftRequest.decode(envelope);

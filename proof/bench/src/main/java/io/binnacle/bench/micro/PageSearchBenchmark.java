@@ -46,7 +46,6 @@ public class PageSearchBenchmark {
     private final SplittableRandom random = new SplittableRandom(1);
     private @Nullable Opened opened;
 
-    /** Writes the file. */
     @Setup(Level.Trial)
     public void fill() throws IOException {
         Path directory = Files.createTempDirectory("bench-bolt");
@@ -83,7 +82,6 @@ public class PageSearchBenchmark {
         return here.bucket();
     }
 
-    /** Deletes the file. */
     @TearDown(Level.Trial)
     public void delete() throws IOException {
         Opened here = opened;

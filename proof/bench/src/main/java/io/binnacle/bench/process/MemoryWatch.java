@@ -1,5 +1,6 @@
 package io.binnacle.bench.process;
 
+import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
 import java.util.concurrent.locks.LockSupport;
 
@@ -36,10 +37,6 @@ public final class MemoryWatch implements AutoCloseable {
     public void close() {
         closed = true;
         LockSupport.unpark(thread);
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Waiting.join(thread);
     }
 }

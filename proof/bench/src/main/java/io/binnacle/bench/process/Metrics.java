@@ -1,5 +1,8 @@
 package io.binnacle.bench.process;
 
+import io.binnacle.prove.wire.Http1;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** One reading of a server's {@code /metrics}, in the Prometheus text format. Immutable. */
@@ -13,6 +16,10 @@ public final class Metrics {
 
     Metrics(String text) {
         lines = text.lines().filter(line -> !line.startsWith("#")).toList();
+    }
+
+    static Metrics scrape(int port) throws IOException {
+        return new Metrics(new String(Http1.get(port, "/metrics").body(), StandardCharsets.UTF_8));
     }
 
     /** The number of log syncs so far. */

@@ -20,7 +20,6 @@ public record ProcReading(long cpuNanos, long anonymousBytes, long residentBytes
     /** Linux reports times to user space in hundredths of a second on every architecture. */
     private static final long NANOS_PER_TICK = 10_000_000;
 
-    /** Reads the current values. */
     public static ProcReading of(long pid) throws IOException {
         Path proc = Path.of("/proc", Long.toString(pid));
         String status = Files.readString(proc.resolve("status"));
@@ -32,9 +31,9 @@ public record ProcReading(long cpuNanos, long anonymousBytes, long residentBytes
     }
 
     /** The combined current usage of these processes. */
-    public static ProcReading sum(List<ServerProcess> servers) throws IOException {
+    public static ProcReading sum(List<MeasuredServer> servers) throws IOException {
         ProcReading sum = new ProcReading(0, 0, 0, 0);
-        for (ServerProcess server : servers) {
+        for (MeasuredServer server : servers) {
             ProcReading one = server.reading();
             sum = new ProcReading(
                     sum.cpuNanos + one.cpuNanos,

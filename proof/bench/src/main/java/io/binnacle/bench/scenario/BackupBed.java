@@ -1,8 +1,9 @@
 package io.binnacle.bench.scenario;
 
-import io.binnacle.bench.process.ServerProcess;
+import io.binnacle.bench.process.MeasuredServer;
 import io.binnacle.bench.process.Tool;
 import io.binnacle.bench.process.WatchedProcess;
+import io.binnacle.prove.process.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ final class BackupBed {
         this.bed = bed;
         this.figures = figures;
         directory = bed.directory().resolve("backup");
-        Bed.delete(directory);
+        Directories.delete(directory);
         Files.createDirectories(directory);
         Tool.run(List.of(launcher, "--version"), BUILD_SECONDS_MAX); // builds it on first use
     }
@@ -48,7 +49,7 @@ final class BackupBed {
     }
 
     /** Starts a backup with the default settings, except that nothing depends on the time of day. */
-    WatchedProcess backUp(ServerProcess server) throws IOException {
+    WatchedProcess backUp(MeasuredServer server) throws IOException {
         return backUp(server, false, NEVER);
     }
 
@@ -57,7 +58,7 @@ final class BackupBed {
      *
      * @param gentle whether it gives way to the server wherever it can
      */
-    WatchedProcess backUp(ServerProcess server, boolean gentle, Duration basePeriod) throws IOException {
+    WatchedProcess backUp(MeasuredServer server, boolean gentle, Duration basePeriod) throws IOException {
         return start(
                 gentle ? IDLE : NICE,
                 "snapshot",
@@ -88,7 +89,7 @@ final class BackupBed {
             noteTimes("restore", usage);
             notePeak("restore", usage);
         }
-        try (ServerProcess server = bed.again()) {
+        try (MeasuredServer server = bed.again()) {
             figures.check(ServerState.hash(server) == hash, "the restored store has another HashKV");
         }
     }

@@ -3,7 +3,7 @@ package io.binnacle.bench.scenario;
 import io.binnacle.bench.load.LoadResult;
 import io.binnacle.bench.load.PacedLoop;
 import io.binnacle.bench.load.Request;
-import io.binnacle.bench.process.ServerProcess;
+import io.binnacle.bench.process.MeasuredServer;
 import io.binnacle.bench.process.WatchedProcess;
 import java.io.IOException;
 import java.time.Duration;
@@ -39,7 +39,7 @@ record BackupBeside(boolean gentle) implements Scenario {
         BackupBed backups = new BackupBed(bed, figures);
         long keys = bed.scale().count(KEYS);
         long millis = bed.scale().millis(PHASE_MILLIS);
-        try (ServerProcess server = bed.seeded("beside", Bed.Seeding.of(Request.put("bench/base/", 5_000), keys));
+        try (MeasuredServer server = bed.seeded("beside", Bed.Seeding.of(Request.put("bench/base/", 5_000), keys));
                 PacedLoop puts = new PacedLoop(
                         server.clientPort(), PUT, keys, bed.scale().rate(PUTS_PER_SECOND))) {
             note(figures, "alone", warmPhase(puts, millis));

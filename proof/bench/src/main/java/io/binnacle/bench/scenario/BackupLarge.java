@@ -1,7 +1,7 @@
 package io.binnacle.bench.scenario;
 
 import io.binnacle.bench.load.Request;
-import io.binnacle.bench.process.ServerProcess;
+import io.binnacle.bench.process.MeasuredServer;
 import io.binnacle.bench.process.WatchedProcess;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -34,12 +34,12 @@ final class BackupLarge implements Scenario {
     @Override
     public Figures run(Bed usual) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(usual.command());
-        command.addAll(List.of(ServerProcess.QUOTA, Long.toString(QUOTA_BYTES)));
+        command.addAll(List.of(MeasuredServer.QUOTA, Long.toString(QUOTA_BYTES)));
         Bed bed = new Bed(command, usual.directory(), usual.scale(), usual.etcdBenchmark());
         Figures figures = new Figures();
         BackupBed backups = new BackupBed(bed, figures);
         long hash;
-        try (ServerProcess server = bed.fresh()) {
+        try (MeasuredServer server = bed.fresh()) {
             Bed.Seeding.of(PUT, bed.scale().count(KEYS)).fill(server);
             figures.less("base MB", ServerState.dbSizeBytes(server) / 1e6);
             try (WatchedProcess backup = backups.backUp(server)) {

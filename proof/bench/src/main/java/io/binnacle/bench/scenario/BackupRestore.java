@@ -5,7 +5,7 @@ import io.binnacle.bench.load.EtcdBenchmark;
 import io.binnacle.bench.load.LoadResult;
 import io.binnacle.bench.load.Method;
 import io.binnacle.bench.load.Request;
-import io.binnacle.bench.process.ServerProcess;
+import io.binnacle.bench.process.MeasuredServer;
 import io.binnacle.bench.process.WatchedProcess;
 import java.io.IOException;
 
@@ -42,7 +42,7 @@ final class BackupRestore implements Scenario {
         Figures figures = new Figures();
         BackupBed backups = new BackupBed(bed, figures);
         long hash;
-        try (ServerProcess server = bed.fresh()) {
+        try (MeasuredServer server = bed.fresh()) {
             LoadResult loaded = base.run(server, bed.scale().count(BASE_KEYS));
             figures.check(loaded.failed() == 0, "loading failed: " + loaded.firstFailure());
             figures.less("loading the base, seconds", loaded.nanos() / 1e9);

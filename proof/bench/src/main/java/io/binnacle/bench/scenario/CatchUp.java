@@ -3,7 +3,7 @@ package io.binnacle.bench.scenario;
 import io.binnacle.bench.load.H2Load;
 import io.binnacle.bench.load.LoadResult;
 import io.binnacle.bench.load.Request;
-import io.binnacle.bench.process.ServerProcess;
+import io.binnacle.bench.process.MeasuredServer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,10 +25,10 @@ final class CatchUp implements Scenario {
 
     @Override
     public Figures run(Bed bed) throws IOException, InterruptedException {
-        List<ServerProcess> cluster = new ArrayList<>(bed.cluster(3));
+        List<MeasuredServer> cluster = new ArrayList<>(bed.cluster(3));
         try {
-            ServerProcess leader = ThreeMembers.member(cluster, true);
-            ServerProcess behind = ThreeMembers.member(cluster, false);
+            MeasuredServer leader = ThreeMembers.member(cluster, true);
+            MeasuredServer behind = ThreeMembers.member(cluster, false);
             behind.close();
             cluster.remove(behind);
             Request put = Request.put(Throughput.EXISTING, Throughput.VALUE_BYTES);
@@ -36,7 +36,7 @@ final class CatchUp implements Scenario {
             long revision = ServerState.revision(leader);
 
             long began = System.nanoTime();
-            ServerProcess back = behind.again();
+            MeasuredServer back = behind.again();
             cluster.add(back);
             long reached = ServerState.revision(back);
             Figures figures = new Figures();
@@ -45,7 +45,7 @@ final class CatchUp implements Scenario {
             figures.check(reached == revision, "a linearizable read says revision " + reached + ", not " + revision);
             return figures;
         } finally {
-            cluster.forEach(ServerProcess::close);
+            cluster.forEach(MeasuredServer::close);
         }
     }
 }

@@ -4,7 +4,7 @@ import io.binnacle.bench.load.ClosedLoop;
 import io.binnacle.bench.load.LoadResult;
 import io.binnacle.bench.load.Request;
 import io.binnacle.bench.load.WatchCrowd;
-import io.binnacle.bench.process.ServerProcess;
+import io.binnacle.bench.process.MeasuredServer;
 import io.binnacle.bench.process.ThreadTimes;
 import java.io.IOException;
 import java.util.List;
@@ -38,9 +38,9 @@ final class Ceiling implements Scenario {
     public Figures run(Bed bed) throws IOException, InterruptedException {
         long keys = bed.scale().count(KEYS);
         long updates = bed.scale().count(UPDATES);
-        List<ServerProcess> cluster = bed.cluster(3);
+        List<MeasuredServer> cluster = bed.cluster(3);
         try {
-            ServerProcess leader = ThreeMembers.member(cluster, true);
+            MeasuredServer leader = ThreeMembers.member(cluster, true);
             Bed.Seeding.of(Request.put(PREFIX, VALUE_BYTES), keys).fill(leader);
             Request update = Request.guardedUpdate(PREFIX, VALUE_BYTES);
             try (WatchCrowd watch =
@@ -57,7 +57,7 @@ final class Ceiling implements Scenario {
                 return figures;
             }
         } finally {
-            cluster.forEach(ServerProcess::close);
+            cluster.forEach(MeasuredServer::close);
         }
     }
 

@@ -1,7 +1,7 @@
 package io.binnacle.bench.scenario;
 
+import io.binnacle.bench.process.MeasuredServer;
 import io.binnacle.bench.process.ProcReading;
-import io.binnacle.bench.process.ServerProcess;
 import java.io.IOException;
 import java.util.List;
 
@@ -27,17 +27,17 @@ final class ClusterStart implements Scenario {
         return figures;
     }
 
-    private static void measure(List<ServerProcess> cluster, String kind, Figures figures) throws IOException {
+    private static void measure(List<MeasuredServer> cluster, String kind, Figures figures) throws IOException {
         try {
             long nanos = cluster.stream()
-                    .mapToLong(ServerProcess::servingNanos)
+                    .mapToLong(MeasuredServer::servingNanos)
                     .max()
                     .orElseThrow();
             figures.less(kind + ": start to all healthy ms", nanos / 1e6);
             figures.less(kind + ": CPU of each ms", ProcReading.sum(cluster).cpuNanos() / 1e6 / MEMBERS);
         } finally {
-            cluster.forEach(ServerProcess::kill);
-            cluster.forEach(ServerProcess::close);
+            cluster.forEach(MeasuredServer::kill);
+            cluster.forEach(MeasuredServer::close);
         }
     }
 }

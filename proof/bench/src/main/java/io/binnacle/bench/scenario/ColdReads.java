@@ -4,7 +4,7 @@ import io.binnacle.bench.load.ClosedLoop;
 import io.binnacle.bench.load.LoadResult;
 import io.binnacle.bench.load.PacedLoop;
 import io.binnacle.bench.load.Request;
-import io.binnacle.bench.process.ServerProcess;
+import io.binnacle.bench.process.MeasuredServer;
 import java.io.IOException;
 
 /**
@@ -34,7 +34,7 @@ final class ColdReads implements Scenario {
     public Figures run(Bed bed) throws IOException, InterruptedException {
         long keys = bed.scale().count(KEYS);
         Figures figures = new Figures();
-        try (ServerProcess server = bed.seeded("cold", Bed.Seeding.of(Request.put(PREFIX, VALUE_BYTES), keys));
+        try (MeasuredServer server = bed.seeded("cold", Bed.Seeding.of(Request.put(PREFIX, VALUE_BYTES), keys));
                 ClosedLoop reads = ClosedLoop.random(server.clientPort(), 10, 10, Request.get(PREFIX, false), keys);
                 PacedLoop puts = new PacedLoop(
                         server.clientPort(),

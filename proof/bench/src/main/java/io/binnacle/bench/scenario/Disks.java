@@ -8,7 +8,7 @@ import io.binnacle.bench.load.LoadResult;
 import io.binnacle.bench.load.PacedLoop;
 import io.binnacle.bench.load.Request;
 import io.binnacle.bench.load.WatchCrowd;
-import io.binnacle.bench.process.ServerProcess;
+import io.binnacle.bench.process.MeasuredServer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +60,7 @@ final class Disks implements Scenario {
     }
 
     private static void saturate(Bed bed, SlowDisks disks, Figures figures) throws IOException, InterruptedException {
-        ServerProcess leader = ThreeMembers.member(disks.members(), true);
+        MeasuredServer leader = ThreeMembers.member(disks.members(), true);
         Load writers = new H2Load(PUT, 10, 20); // a client in Java would take a third of two cores
         long count = bed.scale().count(WRITES);
         writers.run(leader, count);
@@ -81,7 +81,7 @@ final class Disks implements Scenario {
     /** At the paced rate, the JVMs of the members and of the client would need minutes to compile these paths. */
     private static void warmUp(Bed bed, SlowDisks disks) throws InterruptedException {
         for (Request request : List.of(GET, UPDATE)) {
-            for (ServerProcess member : disks.members()) {
+            for (MeasuredServer member : disks.members()) {
                 try (ClosedLoop few = ClosedLoop.random(member.clientPort(), 1, 3, request, 1)) {
                     few.run(member, bed.scale().count(WARM_UP));
                 }

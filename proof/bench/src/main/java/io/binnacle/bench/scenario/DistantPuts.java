@@ -3,7 +3,7 @@ package io.binnacle.bench.scenario;
 import io.binnacle.bench.load.Connection;
 import io.binnacle.bench.load.DelayedLink;
 import io.binnacle.bench.load.Request;
-import io.binnacle.bench.process.ServerProcess;
+import io.binnacle.bench.process.MeasuredServer;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -30,7 +30,7 @@ final class DistantPuts implements Scenario {
         int puts = (int) bed.scale().count(PUTS);
         double[] kept = new double[puts];
         double[] fresh = new double[puts];
-        try (ServerProcess server = bed.fresh()) {
+        try (MeasuredServer server = bed.fresh()) {
             try (DelayedLink link = new DelayedLink(server.clientPort(), ROUND_TRIP);
                     Connection connection = Connection.to(link.port())) {
                 // Warms up the server and lets adaptive windows grow.

@@ -1,7 +1,7 @@
 package io.binnacle.bench.scenario;
 
+import io.binnacle.bench.process.MeasuredServer;
 import io.binnacle.bench.process.ProcReading;
-import io.binnacle.bench.process.ServerProcess;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
@@ -23,7 +23,7 @@ final class EmptyStart implements Scenario {
     @Override
     public Figures run(Bed bed) throws IOException, InterruptedException {
         Figures figures = new Figures();
-        try (ServerProcess server = bed.fresh()) {
+        try (MeasuredServer server = bed.fresh()) {
             figures.less("start to serving ms", server.servingNanos() / 1e6);
             ProcReading begun = server.reading();
             TimeUnit.MILLISECONDS.sleep(bed.scale().millis(IDLE_MILLIS));
@@ -33,7 +33,7 @@ final class EmptyStart implements Scenario {
             double seconds = bed.scale().millis(IDLE_MILLIS) / 1e3;
             figures.less("idle CPU ms/s", (idle.cpuNanos() - begun.cpuNanos()) / 1e6 / seconds);
         }
-        try (ServerProcess server = bed.again()) {
+        try (MeasuredServer server = bed.again()) {
             figures.less("second start to serving ms", server.servingNanos() / 1e6);
         }
         return figures;

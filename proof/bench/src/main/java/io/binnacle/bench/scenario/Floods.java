@@ -6,9 +6,9 @@ import io.binnacle.bench.load.Connection;
 import io.binnacle.bench.load.H2Load;
 import io.binnacle.bench.load.LoadResult;
 import io.binnacle.bench.load.Method;
-import io.binnacle.bench.load.Probe;
+import io.binnacle.bench.load.PeriodicClient;
 import io.binnacle.bench.load.Request;
-import io.binnacle.bench.process.ServerProcess;
+import io.binnacle.bench.process.MeasuredServer;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,20 +53,20 @@ final class Floods implements Scenario {
 
     @Override
     public Figures run(Bed bed) throws IOException, InterruptedException {
-        Map<String, Probe> probes = new LinkedHashMap<>();
-        try (ServerProcess server = bed.seeded("floods", Bed.Seeding.of(Request.put(PODS, 2_000), KEYS))) {
+        Map<String, PeriodicClient> probes = new LinkedHashMap<>();
+        try (MeasuredServer server = bed.seeded("floods", Bed.Seeding.of(Request.put(PODS, 2_000), KEYS))) {
             try {
                 start(server, probes);
                 long millis = bed.scale().millis(PHASE_MILLIS);
                 for (Flood flood : FLOODS) flood.load().runFor(server, millis / 2); // warms up
                 return measureWithLeases(server, probes, millis);
             } finally {
-                probes.values().forEach(Probe::close);
+                probes.values().forEach(PeriodicClient::close);
             }
         }
     }
 
-    private static void start(ServerProcess server, Map<String, Probe> probes)
+    private static void start(MeasuredServer server, Map<String, PeriodicClient> probes)
             throws IOException, InterruptedException {
         int port = server.clientPort();
         try (Connection connection = Connection.to(port)) {
@@ -74,14 +74,18 @@ final class Floods implements Scenario {
             connection.await(Request.ofNumbers(Method.LEASE_GRANT, 3_600, LASTING_LEASE), SECONDS_MAX);
         }
         Request renewal = Request.ofNumbers(Method.KEEP_ALIVE, LASTING_LEASE);
-        probes.put("keep-alive", new Probe(port, PER_SECOND, connection -> connection.await(renewal, SECONDS_MAX)));
+        probes.put(
+                "keep-alive",
+                new PeriodicClient(port, PER_SECOND, connection -> connection.await(renewal, SECONDS_MAX)));
         Request update = Request.guardedUpdate(NODE, 500);
-        probes.put("lease update", new Probe(port, PER_SECOND, connection -> connection.await(update, SECONDS_MAX)));
-        probes.put("health", new Probe(port, PER_SECOND, _ -> {
+        probes.put(
+                "lease update",
+                new PeriodicClient(port, PER_SECOND, connection -> connection.await(update, SECONDS_MAX)));
+        probes.put("health", new PeriodicClient(port, PER_SECOND, _ -> {
             if (!server.isHealthy()) throw new IOException("/health says no");
         }));
         Request mark = Request.ofTexts(Method.PUT, "compact_rev_key", "1");
-        probes.put("compaction", new Probe(port, COMPACTIONS_PER_SECOND, connection -> {
+        probes.put("compaction", new PeriodicClient(port, COMPACTIONS_PER_SECOND, connection -> {
             PutResponse marked = PutResponse.parseFrom(connection.await(mark, SECONDS_MAX));
             connection.await(
                     Request.ofNumbers(Method.COMPACT, marked.getHeader().getRevision()), SECONDS_MAX);
@@ -89,11 +93,11 @@ final class Floods implements Scenario {
     }
 
     /** Short leases are renewed once a second, without waiting for the answers, as etcd's client does. */
-    private static Figures measureWithLeases(ServerProcess server, Map<String, Probe> probes, long millis)
+    private static Figures measureWithLeases(MeasuredServer server, Map<String, PeriodicClient> probes, long millis)
             throws IOException, InterruptedException {
         List<Request> renewals = new CopyOnWriteArrayList<>();
         try (Connection connection = Connection.to(server.clientPort());
-                Probe _ = new Probe(
+                PeriodicClient _ = new PeriodicClient(
                         server.clientPort(),
                         1,
                         holder -> renewals.forEach(renewal -> {
@@ -114,7 +118,7 @@ final class Floods implements Scenario {
         }
     }
 
-    private static Figures measure(ServerProcess server, Map<String, Probe> probes, long millis)
+    private static Figures measure(MeasuredServer server, Map<String, PeriodicClient> probes, long millis)
             throws IOException, InterruptedException {
         Figures figures = new Figures();
         Map<String, Supplier<LoadResult>> phases = new LinkedHashMap<>();
@@ -138,8 +142,8 @@ final class Floods implements Scenario {
     }
 
     /** Lets the server finish what a flood has left, in a phase that does not count. */
-    private static void rest(Map<String, Probe> probes, long phaseMillis) throws InterruptedException {
-        probes.values().forEach(Probe::phase);
+    private static void rest(Map<String, PeriodicClient> probes, long phaseMillis) throws InterruptedException {
+        probes.values().forEach(PeriodicClient::phase);
         TimeUnit.MILLISECONDS.sleep(phaseMillis / 3);
     }
 }

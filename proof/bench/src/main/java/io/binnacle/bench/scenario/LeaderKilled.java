@@ -2,7 +2,7 @@ package io.binnacle.bench.scenario;
 
 import io.binnacle.bench.load.LoadResult;
 import io.binnacle.bench.load.PacedLoop;
-import io.binnacle.bench.process.ServerProcess;
+import io.binnacle.bench.process.MeasuredServer;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +28,7 @@ final class LeaderKilled implements Scenario {
     public Figures run(Bed bed) throws IOException, InterruptedException {
         YoungMember.warmGenerator(bed);
         Figures figures = new Figures();
-        List<ServerProcess> cluster = bed.cluster(3);
+        List<MeasuredServer> cluster = bed.cluster(3);
         try (PacedLoop load = YoungMember.updates(
                 ThreeMembers.member(cluster, false), bed.scale().rate(PER_SECOND))) {
             LoadResult before = load.phases(3, bed.scale().millis(5000)).getLast();
@@ -46,7 +46,7 @@ final class LeaderKilled implements Scenario {
                     slices.stream().mapToLong(LoadResult::failed).sum());
             figures.less("p99 from 8 s after ms", load.phase().millis(99));
         } finally {
-            cluster.forEach(ServerProcess::close);
+            cluster.forEach(MeasuredServer::close);
         }
         return figures;
     }

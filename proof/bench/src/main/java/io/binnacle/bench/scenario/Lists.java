@@ -2,7 +2,7 @@ package io.binnacle.bench.scenario;
 
 import io.binnacle.bench.load.Connection;
 import io.binnacle.bench.load.Request;
-import io.binnacle.bench.process.ServerProcess;
+import io.binnacle.bench.process.MeasuredServer;
 import java.io.IOException;
 
 /** Measures the reads with which Kubernetes fills its caches. */
@@ -34,7 +34,7 @@ final class Lists implements Scenario {
     public Figures run(Bed bed) throws IOException, InterruptedException {
         long keys = bed.scale().count(KEYS);
         Figures figures = new Figures();
-        try (ServerProcess server = bed.seeded("lists", Bed.Seeding.of(Request.put(PREFIX, VALUE_BYTES), keys));
+        try (MeasuredServer server = bed.seeded("lists", Bed.Seeding.of(Request.put(PREFIX, VALUE_BYTES), keys));
                 Connection client = Connection.to(server.clientPort())) {
             Run run = new Run(server, keys, figures);
             run.measure("pages of 500", () -> paged(client, keys, 500));
@@ -51,7 +51,7 @@ final class Lists implements Scenario {
         return bytes;
     }
 
-    private record Run(ServerProcess server, long keys, Figures figures) {
+    private record Run(MeasuredServer server, long keys, Figures figures) {
         void measure(String how, Listing listing) throws IOException, InterruptedException {
             double[] millis = new double[ROUNDS];
             double[] cpuMillis = new double[ROUNDS];

@@ -6,7 +6,7 @@ import io.binnacle.bench.load.LoadResult;
 import io.binnacle.bench.load.Method;
 import io.binnacle.bench.load.PacedLoop;
 import io.binnacle.bench.load.Request;
-import io.binnacle.bench.process.ServerProcess;
+import io.binnacle.bench.process.MeasuredServer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,7 @@ final class Logins implements Scenario {
         List<LoadResult> busy = new ArrayList<>();
         List<LoadResult> answered = new ArrayList<>();
         long turnMillis = bed.scale().millis(TURN_MILLIS);
-        try (ServerProcess server = bed.fresh()) {
+        try (MeasuredServer server = bed.fresh()) {
             String token = enable(server);
             try (PacedLoop puts = new PacedLoop(
                     server.clientPort(),
@@ -86,7 +86,7 @@ final class Logins implements Scenario {
     }
 
     /** Creates the only user, enables authentication, and logs in. */
-    private static String enable(ServerProcess server) throws IOException, InterruptedException {
+    private static String enable(MeasuredServer server) throws IOException, InterruptedException {
         try (Connection connection = Connection.to(server.clientPort())) {
             connection.await(Request.ofTexts(Method.USER_ADD, ROOT, PASSWORD), ANSWER_SECONDS_MAX);
             connection.await(Request.ofTexts(Method.USER_GRANT_ROLE, ROOT, ROOT), ANSWER_SECONDS_MAX);

@@ -4,7 +4,7 @@ import io.binnacle.bench.load.Connection;
 import io.binnacle.bench.load.H2Load;
 import io.binnacle.bench.load.Load;
 import io.binnacle.bench.load.Request;
-import io.binnacle.bench.process.ServerProcess;
+import io.binnacle.bench.process.MeasuredServer;
 import java.io.IOException;
 
 /**
@@ -23,7 +23,7 @@ record LoneStream(String name, String about, Request request, long requests, boo
 
     @Override
     public Figures run(Bed bed) throws IOException, InterruptedException {
-        try (ServerProcess server = bed.fresh();
+        try (MeasuredServer server = bed.fresh();
                 Connection connection = Connection.to(server.clientPort())) {
             connection.await(Request.put(Throughput.EXISTING, Throughput.VALUE_BYTES), 60);
             new H2Load(request, 10, 100).run(server, bed.scale().count(WARM_UP));

@@ -5,7 +5,7 @@ import io.binnacle.bench.load.LoadResult;
 import io.binnacle.bench.load.Method;
 import io.binnacle.bench.load.PacedLoop;
 import io.binnacle.bench.load.Request;
-import io.binnacle.bench.process.ServerProcess;
+import io.binnacle.bench.process.MeasuredServer;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -51,7 +51,7 @@ final class Maintenance implements Scenario {
             once.fill(server);
             once.fill(server);
         };
-        try (ServerProcess server = bed.seeded("maintenance", twice);
+        try (MeasuredServer server = bed.seeded("maintenance", twice);
                 Connection connection = Connection.to(server.clientPort());
                 PacedLoop puts = new PacedLoop(
                         server.clientPort(), put, keys, bed.scale().rate(PUTS_PER_SECOND))) {

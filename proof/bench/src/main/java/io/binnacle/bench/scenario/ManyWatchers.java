@@ -4,8 +4,8 @@ import io.binnacle.bench.load.LoadResult;
 import io.binnacle.bench.load.PacedLoop;
 import io.binnacle.bench.load.Request;
 import io.binnacle.bench.load.WatchCrowd;
+import io.binnacle.bench.process.MeasuredServer;
 import io.binnacle.bench.process.ProcReading;
-import io.binnacle.bench.process.ServerProcess;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
@@ -39,7 +39,7 @@ final class ManyWatchers implements Scenario {
         int perStream = (int) Math.max(1, WATCHERS_PER_STREAM / (bed.scale().isQuick() ? 20 : 1));
         long phaseMillis = bed.scale().millis(PHASE_MILLIS);
         Figures figures = new Figures();
-        try (ServerProcess server = bed.fresh();
+        try (MeasuredServer server = bed.fresh();
                 PacedLoop puts = new PacedLoop(
                         server.clientPort(),
                         Request.put("bench/other/", 256),
@@ -66,7 +66,7 @@ final class ManyWatchers implements Scenario {
     /** The number of watchers, the phase duration, and the CPU time that the puts alone use in that period. */
     private record Crowd(int watchers, long phaseMillis, long quietCpuNanos) {}
 
-    private static void measure(ServerProcess server, PacedLoop puts, WatchCrowd crowd, Crowd size, Figures figures)
+    private static void measure(MeasuredServer server, PacedLoop puts, WatchCrowd crowd, Crowd size, Figures figures)
             throws IOException, InterruptedException {
         ProcReading before = server.reading();
         long written;

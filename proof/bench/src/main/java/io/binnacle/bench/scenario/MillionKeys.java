@@ -3,8 +3,8 @@ package io.binnacle.bench.scenario;
 import io.binnacle.bench.load.ClosedLoop;
 import io.binnacle.bench.load.LoadResult;
 import io.binnacle.bench.load.Request;
+import io.binnacle.bench.process.MeasuredServer;
 import io.binnacle.bench.process.MemoryWatch;
-import io.binnacle.bench.process.ServerProcess;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
@@ -29,7 +29,7 @@ final class MillionKeys implements Scenario {
     public Figures run(Bed bed) throws IOException, InterruptedException {
         long keys = bed.scale().count(KEYS);
         Figures figures = new Figures();
-        try (ServerProcess server = bed.fresh();
+        try (MeasuredServer server = bed.fresh();
                 MemoryWatch memory = server.watchMemory();
                 ClosedLoop load = ClosedLoop.ascending(
                         server.clientPort(), 10, 100, Request.put("bench/million/", VALUE_BYTES))) {
@@ -43,7 +43,7 @@ final class MillionKeys implements Scenario {
             figures.less("peak anonymous MB", memory.peakBytes() / 1e6);
             figures.less("settled anonymous MB", server.reading().anonymousBytes() / 1e6);
         }
-        try (ServerProcess server = bed.again();
+        try (MeasuredServer server = bed.again();
                 MemoryWatch memory = server.watchMemory()) {
             figures.less("start to serving ms", server.servingNanos() / 1e6);
             TimeUnit.MILLISECONDS.sleep(bed.scale().millis(SETTLE_MILLIS));

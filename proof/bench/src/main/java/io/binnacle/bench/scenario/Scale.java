@@ -29,7 +29,6 @@ public record Scale(int part) {
         return isQuick() ? Math.max(1, full / QUICK_RATE_PART) : full;
     }
 
-    /** Scales a duration. */
     long millis(long full) {
         return Math.max(300, full / part);
     }

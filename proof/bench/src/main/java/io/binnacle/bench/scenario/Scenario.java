@@ -16,6 +16,5 @@ public interface Scenario {
         return true;
     }
 
-    /** Runs it once. */
     Figures run(Bed bed) throws IOException, InterruptedException;
 }

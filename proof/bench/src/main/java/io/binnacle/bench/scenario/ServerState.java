@@ -5,7 +5,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.bench.load.Connection;
 import io.binnacle.bench.load.Method;
 import io.binnacle.bench.load.Request;
-import io.binnacle.bench.process.ServerProcess;
+import io.binnacle.bench.process.MeasuredServer;
 import java.io.IOException;
 
 /** Values that a server reports about itself. */
@@ -22,34 +22,34 @@ final class ServerState {
     private ServerState() {}
 
     /** The store's revision, by a linearizable read. */
-    static long revision(ServerProcess server) throws IOException, InterruptedException {
+    static long revision(MeasuredServer server) throws IOException, InterruptedException {
         return ask(server, Request.probe(), true);
     }
 
     /** The size of the {@code db} file in bytes. */
-    static long dbSizeBytes(ServerProcess server) throws IOException, InterruptedException {
+    static long dbSizeBytes(MeasuredServer server) throws IOException, InterruptedException {
         return ask(server, Request.empty(Method.STATUS), false);
     }
 
     /** The HashKV of the whole history. */
-    static long hash(ServerProcess server) throws IOException, InterruptedException {
+    static long hash(MeasuredServer server) throws IOException, InterruptedException {
         return varint(new ProtoReader(Bytes.of(answer(server, Request.empty(Method.HASH_KV)))), HASH);
     }
 
     /** Whether the server is its cluster's leader. */
-    static boolean leads(ServerProcess server) throws IOException, InterruptedException {
+    static boolean leads(MeasuredServer server) throws IOException, InterruptedException {
         byte[] status = answer(server, Request.empty(Method.STATUS));
         return varint(new ProtoReader(Bytes.of(status)), LEADER)
                 == varint(new ProtoReader(header(new ProtoReader(Bytes.of(status)))), MEMBER);
     }
 
-    private static long ask(ServerProcess server, Request request, boolean inHeader)
+    private static long ask(MeasuredServer server, Request request, boolean inHeader)
             throws IOException, InterruptedException {
         ProtoReader reader = new ProtoReader(Bytes.of(answer(server, request)));
         return inHeader ? varint(new ProtoReader(header(reader)), REVISION) : varint(reader, DB_SIZE);
     }
 
-    private static byte[] answer(ServerProcess server, Request request) throws IOException, InterruptedException {
+    private static byte[] answer(MeasuredServer server, Request request) throws IOException, InterruptedException {
         try (Connection connection = Connection.to(server.clientPort())) {
             return connection.await(request, SECONDS_MAX);
         }

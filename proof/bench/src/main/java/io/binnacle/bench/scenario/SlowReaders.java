@@ -6,8 +6,8 @@ import io.binnacle.bench.load.LoadResult;
 import io.binnacle.bench.load.PacedLoop;
 import io.binnacle.bench.load.Request;
 import io.binnacle.bench.load.ThrottledLink;
+import io.binnacle.bench.process.MeasuredServer;
 import io.binnacle.bench.process.MemoryWatch;
-import io.binnacle.bench.process.ServerProcess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,7 @@ final class SlowReaders implements Scenario {
     public Figures run(Bed bed) throws IOException, InterruptedException {
         long keys = bed.scale().count(KEYS);
         Figures figures = new Figures();
-        try (ServerProcess server = bed.fresh()) {
+        try (MeasuredServer server = bed.fresh()) {
             try (ClosedLoop load =
                     ClosedLoop.ascending(server.clientPort(), 10, 100, Request.put(PREFIX, VALUE_BYTES))) {
                 LoadResult filled = load.run(server, keys);
@@ -72,7 +72,7 @@ final class SlowReaders implements Scenario {
     }
 
     /** Runs the readers and returns the size of the smallest response in bytes. */
-    private static long readAll(ServerProcess server) throws IOException, InterruptedException {
+    private static long readAll(MeasuredServer server) throws IOException, InterruptedException {
         List<Future<Integer>> readers = new ArrayList<>();
         try (ExecutorService threads = Executors.newFixedThreadPool(READERS)) {
             for (int reader = 0; reader < READERS; reader++) {

@@ -1,7 +1,7 @@
 package io.binnacle.bench.scenario;
 
 import io.binnacle.bench.load.Request;
-import io.binnacle.bench.process.ServerProcess;
+import io.binnacle.bench.process.MeasuredServer;
 import io.binnacle.bench.process.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ final class Snapshots implements Scenario {
                 Request.put("bench/snapshots/", VALUE_BYTES), bed.scale().count(KEYS));
         Figures figures = new Figures();
         long revision;
-        try (ServerProcess server = bed.seeded("snapshots", seeding)) {
+        try (MeasuredServer server = bed.seeded("snapshots", seeding)) {
             revision = ServerState.revision(server);
             note(
                     figures,
@@ -65,7 +65,7 @@ final class Snapshots implements Scenario {
                                 "--data-dir",
                                 bed.emptyData().toString()),
                         SECONDS_MAX));
-        try (ServerProcess server = bed.again()) {
+        try (MeasuredServer server = bed.again()) {
             figures.check(ServerState.revision(server) == revision, "the revision changed across the restore");
         }
         return figures;

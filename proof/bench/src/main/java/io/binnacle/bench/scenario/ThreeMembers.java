@@ -3,7 +3,7 @@ package io.binnacle.bench.scenario;
 import io.binnacle.bench.load.H2Load;
 import io.binnacle.bench.load.Load;
 import io.binnacle.bench.load.Request;
-import io.binnacle.bench.process.ServerProcess;
+import io.binnacle.bench.process.MeasuredServer;
 import java.io.IOException;
 import java.util.List;
 
@@ -24,9 +24,9 @@ record ThreeMembers(String name, String about, Request request, boolean writes, 
 
     @Override
     public Figures run(Bed bed) throws IOException, InterruptedException {
-        List<ServerProcess> cluster = bed.cluster(MEMBERS);
+        List<MeasuredServer> cluster = bed.cluster(MEMBERS);
         try {
-            ServerProcess asked = member(cluster, toLeader);
+            MeasuredServer asked = member(cluster, toLeader);
             // creates the key for the reads
             new H2Load(Request.put(Throughput.EXISTING, Throughput.VALUE_BYTES), 1, 1).run(asked, 1);
             Load load = new H2Load(request, 10, 100);
@@ -36,13 +36,14 @@ record ThreeMembers(String name, String about, Request request, boolean writes, 
             figures.check(ServerState.leads(asked) == toLeader, "the leader changed");
             return figures;
         } finally {
-            cluster.forEach(ServerProcess::close);
+            cluster.forEach(MeasuredServer::close);
         }
     }
 
     /** Returns the leader or a follower, as requested. */
-    static ServerProcess member(List<ServerProcess> cluster, boolean leader) throws IOException, InterruptedException {
-        for (ServerProcess member : cluster) {
+    static MeasuredServer member(List<MeasuredServer> cluster, boolean leader)
+            throws IOException, InterruptedException {
+        for (MeasuredServer member : cluster) {
             if (ServerState.leads(member) == leader) return member;
         }
         throw new IOException("all members are serving, but none reports being the leader");

@@ -5,10 +5,10 @@ import io.binnacle.bench.load.Load;
 import io.binnacle.bench.load.LoadResult;
 import io.binnacle.bench.load.Method;
 import io.binnacle.bench.load.Request;
+import io.binnacle.bench.process.MeasuredServer;
 import io.binnacle.bench.process.MemoryWatch;
 import io.binnacle.bench.process.Metrics;
 import io.binnacle.bench.process.ProcReading;
-import io.binnacle.bench.process.ServerProcess;
 import java.io.IOException;
 import java.util.List;
 
@@ -30,15 +30,14 @@ record Throughput(String name, String about, long warmUp, long requests, boolean
 
     static final int VALUE_BYTES = 256;
 
-    /** Creates a load. */
     @FunctionalInterface
     interface Source {
-        Load of(Bed bed, ServerProcess server) throws IOException;
+        Load of(Bed bed, MeasuredServer server) throws IOException;
     }
 
     @Override
     public Figures run(Bed bed) throws IOException, InterruptedException {
-        try (ServerProcess server = bed.fresh();
+        try (MeasuredServer server = bed.fresh();
                 MemoryWatch memory = server.watchMemory();
                 Connection connection = Connection.to(server.clientPort());
                 Load load = source.of(bed, server)) {
@@ -52,7 +51,7 @@ record Throughput(String name, String about, long warmUp, long requests, boolean
     }
 
     /** Runs a load on a standalone server, reading all counters before and after. */
-    static Figures measure(ServerProcess server, Load load, long requests, boolean writes)
+    static Figures measure(MeasuredServer server, Load load, long requests, boolean writes)
             throws IOException, InterruptedException {
         return measure(List.of(server), server, load, requests, writes);
     }
@@ -60,7 +59,8 @@ record Throughput(String name, String about, long warmUp, long requests, boolean
     /**
      * Runs a load on one cluster member, reading all counters before and after. CPU time is summed over all members.
      */
-    static Figures measure(List<ServerProcess> cluster, ServerProcess server, Load load, long requests, boolean writes)
+    static Figures measure(
+            List<MeasuredServer> cluster, MeasuredServer server, Load load, long requests, boolean writes)
             throws IOException, InterruptedException {
         long revisionBefore = ServerState.revision(server);
         Metrics metricsBefore = server.metrics();

@@ -4,7 +4,7 @@ import io.binnacle.bench.load.Connection;
 import io.binnacle.bench.load.LoadResult;
 import io.binnacle.bench.load.PacedLoop;
 import io.binnacle.bench.load.Request;
-import io.binnacle.bench.process.ServerProcess;
+import io.binnacle.bench.process.MeasuredServer;
 import io.binnacle.bench.process.ThreadTimes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ record YoungMember(String name, int perSecond, long storedKeys) implements Scena
     public Figures run(Bed bed) throws IOException, InterruptedException {
         warmGenerator(bed);
         Figures figures = new Figures();
-        try (ServerProcess server = start(bed);
+        try (MeasuredServer server = start(bed);
                 PacedLoop load = updates(server, bed.scale().rate(perSecond))) {
             long beganNanos = System.nanoTime();
             figures.less("start to serving ms", server.servingNanos() / 1e6);
@@ -64,7 +64,7 @@ record YoungMember(String name, int perSecond, long storedKeys) implements Scena
         return figures;
     }
 
-    private ServerProcess start(Bed bed) throws IOException, InterruptedException {
+    private MeasuredServer start(Bed bed) throws IOException, InterruptedException {
         if (storedKeys == 0) return bed.fresh();
         return bed.seeded(
                 name,
@@ -72,7 +72,7 @@ record YoungMember(String name, int perSecond, long storedKeys) implements Scena
     }
 
     /** Creates the key, whose put is the first answer, and starts updating it. */
-    static PacedLoop updates(ServerProcess server, int perSecond) throws IOException, InterruptedException {
+    static PacedLoop updates(MeasuredServer server, int perSecond) throws IOException, InterruptedException {
         try (Connection connection = Connection.to(server.clientPort())) {
             connection.await(Request.put(PREFIX, VALUE_BYTES), 60);
         }
@@ -82,7 +82,7 @@ record YoungMember(String name, int perSecond, long storedKeys) implements Scena
     /** Before a bed's first run, loads a throwaway server, so that this JVM's own warm-up is not measured. */
     static void warmGenerator(Bed bed) throws IOException, InterruptedException {
         if (Files.exists(bed.directory())) return;
-        try (ServerProcess server = bed.fresh();
+        try (MeasuredServer server = bed.fresh();
                 PacedLoop _ = updates(server, bed.scale().rate(4000))) {
             TimeUnit.MILLISECONDS.sleep(bed.scale().millis(12_000));
         }

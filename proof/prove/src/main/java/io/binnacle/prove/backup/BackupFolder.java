@@ -14,9 +14,7 @@ import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +85,7 @@ record BackupFolder(Path directory, Set<String> acknowledged) {
 
     /** Starts a command as a process whose output becomes the {@link #log}. */
     Process start(String command, List<String> flags) throws IOException {
-        String launcher = Repository.root().resolve("bin/etcdbrctl").toString();
+        String launcher = Repository.launcher("etcdbrctl");
         ProcessBuilder builder = new ProcessBuilder(
                 Stream.concat(Stream.of(launcher, command), flags.stream()).toList());
         builder.environment().put("BINNACLE_JAVA_OPTS", SHORT_RUN);
@@ -98,11 +96,7 @@ record BackupFolder(Path directory, Set<String> acknowledged) {
     }
 
     String log() {
-        try {
-            return Files.readString(directory.resolve("log"), StandardCharsets.ISO_8859_1);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return MemberDamage.contents(directory.resolve("log"));
     }
 
     /** Throws unless the moment's revision is restored to its hash. */

@@ -62,8 +62,7 @@ public final class BackupProof {
                 e.printStackTrace(new PrintWriter(trace));
                 return Optional.of("backing up " + source.name() + ": " + trace);
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IllegalStateException("interrupted", e);
+                throw Waiting.interrupted(e);
             }
         }
         return Optional.empty();

@@ -3,6 +3,7 @@ package io.binnacle.prove.backup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +15,6 @@ import java.util.Arrays;
 public final class MemberDamage {
     private MemberDamage() {}
 
-    /** Its database file. */
     public static Path database(Path dataDir) {
         return dataDir.resolve("member/snap/db");
     }
@@ -59,6 +59,23 @@ public final class MemberDamage {
     static void cut(Path file, long length) throws IOException {
         try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
             open.setLength(length);
+        }
+    }
+
+    /** A file as text with one character for each byte. */
+    public static String contents(Path file) {
+        try {
+            return Files.readString(file, StandardCharsets.ISO_8859_1);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    /** Overwrites the first byte of every copy of a text in place, so that a running member sees the change. */
+    public static void replaceFirstByte(Path file, String text, int replacement) throws IOException {
+        String contents = contents(file);
+        for (int at = contents.indexOf(text); at >= 0; at = contents.indexOf(text, at + 1)) {
+            write(file, at, new byte[] {(byte) replacement});
         }
     }
 }

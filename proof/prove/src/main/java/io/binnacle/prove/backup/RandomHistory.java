@@ -7,15 +7,13 @@ import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
 import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
 import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
-import io.binnacle.api.etcdserverpb.DefragmentRequest;
-import io.binnacle.api.etcdserverpb.DefragmentResponse;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.TxnRequest;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.Waiting;
@@ -116,12 +114,7 @@ final class RandomHistory implements AutoCloseable {
     }
 
     void defragment() {
-        EtcdClient.await(
-                "a defragmentation",
-                () -> client.call(
-                        "/etcdserverpb.Maintenance/Defragment",
-                        DefragmentRequest.getDefaultInstance(),
-                        DefragmentResponse.parser()));
+        EtcdClient.await("a defragmentation", () -> client.defragment());
     }
 
     /** Ends the leases that could expire, so that the cluster stays as it is. */
@@ -186,8 +179,8 @@ final class RandomHistory implements AutoCloseable {
     /** Repeats a call until it succeeds, or is refused with words that mean there is nothing left to do. */
     private void call(String method, MessageLite.Builder request, String done) {
         Waiting.until(method, Duration.ofMinutes(2), () -> {
-            Answer<Empty> answer = client.call("/etcdserverpb." + method, request.build(), Empty.parser());
-            return !(answer instanceof Answer.Failed<Empty>(int _, String why)) || why.contains(done);
+            CallResult<Empty> answer = client.call("/etcdserverpb." + method, request.build(), Empty.parser());
+            return !(answer instanceof CallResult.Failed<Empty>(int _, String why)) || why.contains(done);
         });
     }
 

@@ -2,20 +2,15 @@ package io.binnacle.prove.cases;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
-import io.binnacle.api.etcdserverpb.AlarmResponse;
 import io.binnacle.api.etcdserverpb.AlarmType;
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
-import io.binnacle.api.etcdserverpb.LeaseLeasesRequest;
 import io.binnacle.api.etcdserverpb.LeaseLeasesResponse;
-import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
-import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
 import io.binnacle.api.etcdserverpb.LeaseStatus;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
@@ -144,29 +139,15 @@ final class CaseActions {
 
     private void lease(long id, long ttl) {
         try (EtcdClient client = bed.client(0)) {
-            client.call(
-                            "/etcdserverpb.Lease/LeaseGrant",
-                            LeaseGrantRequest.newBuilder().setID(id).setTTL(ttl).build(),
-                            LeaseGrantResponse.parser())
-                    .orThrow();
+            client.grant(id, ttl).orThrow();
         }
     }
 
     private void revokeAll() {
         try (EtcdClient client = bed.client(0)) {
-            LeaseLeasesResponse leases = client.call(
-                            "/etcdserverpb.Lease/LeaseLeases",
-                            LeaseLeasesRequest.getDefaultInstance(),
-                            LeaseLeasesResponse.parser())
-                    .orThrow();
+            LeaseLeasesResponse leases = client.leases().orThrow();
             for (LeaseStatus lease : leases.getLeasesList()) {
-                client.call(
-                                "/etcdserverpb.Lease/LeaseRevoke",
-                                LeaseRevokeRequest.newBuilder()
-                                        .setID(lease.getID())
-                                        .build(),
-                                LeaseRevokeResponse.parser())
-                        .orThrow();
+                client.revoke(lease.getID()).orThrow();
             }
         }
     }
@@ -179,8 +160,7 @@ final class CaseActions {
                     .setMemberID(member)
                     .setAlarm(type)
                     .build();
-            client.call("/etcdserverpb.Maintenance/Alarm", request, AlarmResponse.parser())
-                    .orThrow();
+            client.alarm(request).orThrow();
         }
     }
 
@@ -213,12 +193,11 @@ final class CaseActions {
         byte[] end = prefix.getBytes(java.nio.charset.StandardCharsets.UTF_8);
         end[end.length - 1]++;
         try (EtcdClient client = bed.client(0)) {
-            RangeRequest request = RangeRequest.newBuilder()
-                    .setKey(ByteString.copyFromUtf8(prefix))
+            RangeRequest request = Kv.get(prefix)
                     .setRangeEnd(ByteString.copyFrom(end))
                     .setCountOnly(true)
                     .build();
-            return client.range(request) instanceof Answer.Done<RangeResponse>(RangeResponse response)
+            return client.range(request) instanceof CallResult.Done<RangeResponse>(RangeResponse response)
                     ? response.getCount()
                     : -1;
         }

@@ -5,12 +5,8 @@ import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.api.etcdserverpb.MemberAddResponse;
 import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.etcdserverpb.MemberListResponse;
-import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
-import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
-import io.binnacle.api.etcdserverpb.MoveLeaderRequest;
-import io.binnacle.api.etcdserverpb.MoveLeaderResponse;
 import io.binnacle.api.etcdserverpb.StatusResponse;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
@@ -122,12 +118,9 @@ final class CaseBed implements AutoCloseable {
         boolean all = true;
         for (int i = 0; i < setups.size(); i++) {
             try (EtcdClient client = client(i)) {
-                if (!(client.status() instanceof Answer.Done<StatusResponse>(StatusResponse status))) return false;
+                if (!(client.status() instanceof CallResult.Done<StatusResponse>(StatusResponse status))) return false;
                 if (status.getLeader() == status.getHeader().getMemberId() && status.getLeader() != first) {
-                    client.call(
-                            "/etcdserverpb.Maintenance/MoveLeader",
-                            MoveLeaderRequest.newBuilder().setTargetID(first).build(),
-                            MoveLeaderResponse.parser());
+                    client.moveLeader(first);
                 }
                 all &= status.getLeader() == first;
             }
@@ -162,8 +155,8 @@ final class CaseBed implements AutoCloseable {
     private boolean inStep() {
         try (EtcdClient one = client(0);
                 EtcdClient two = client(1)) {
-            return one.status() instanceof Answer.Done<StatusResponse>(StatusResponse a)
-                    && two.status() instanceof Answer.Done<StatusResponse>(StatusResponse b)
+            return one.status() instanceof CallResult.Done<StatusResponse>(StatusResponse a)
+                    && two.status() instanceof CallResult.Done<StatusResponse>(StatusResponse b)
                     && a.getRaftIndex() == b.getRaftIndex();
         }
     }
@@ -183,11 +176,7 @@ final class CaseBed implements AutoCloseable {
             long id = add(url);
             if (Long.compareUnsigned(id, above) > 0 && id >>> 60 != 0) return id;
             try (EtcdClient client = client(0)) {
-                client.call(
-                                "/etcdserverpb.Cluster/MemberRemove",
-                                MemberRemoveRequest.newBuilder().setID(id).build(),
-                                MemberRemoveResponse.parser())
-                        .orThrow();
+                client.removeMember(id).orThrow();
             }
             Waiting.pause(Duration.ofMillis(1_050)); // the id depends on the current second
         }
@@ -250,7 +239,7 @@ final class CaseBed implements AutoCloseable {
         Waiting.until("storage versions", WAIT_MAX, () -> {
             for (int i = 0; i < setups.size(); i++) {
                 try (EtcdClient client = client(i)) {
-                    if (!(client.status() instanceof Answer.Done<StatusResponse>(StatusResponse s))
+                    if (!(client.status() instanceof CallResult.Done<StatusResponse>(StatusResponse s))
                             || !s.getStorageVersion().equals("3.7.0")) {
                         return false;
                     }

@@ -2,6 +2,7 @@ package io.binnacle.prove.cases;
 
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.process.Waiting;
 import io.binnacle.server.boot.EmbeddedMember;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,8 +19,7 @@ public record EmbeddedServer(EmbeddedMember member) implements CaseServer {
         } catch (IOException e) {
             throw failure(e);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
+            throw Waiting.interrupted(e);
         }
     }
 
@@ -34,8 +34,7 @@ public record EmbeddedServer(EmbeddedMember member) implements CaseServer {
         } catch (ExecutionException | TimeoutException e) {
             throw failure(e);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
+            throw Waiting.interrupted(e);
         }
     }
 

@@ -33,7 +33,6 @@ public record ExpectedText(List<String> lines, List<String> attributes) {
             "blanks", " {1,2}",
             "any", "[^\n]*");
 
-    /** Copies the lists. */
     public ExpectedText {
         lines = List.copyOf(lines);
         attributes = List.copyOf(attributes);

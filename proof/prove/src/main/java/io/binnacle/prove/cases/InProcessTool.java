@@ -2,8 +2,12 @@ package io.binnacle.prove.cases;
 
 import io.binnacle.command.Console;
 import io.binnacle.command.Output;
+import io.binnacle.prove.process.ToolRun;
+import io.binnacle.prove.process.Waiting;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +30,20 @@ public record InProcessTool(Entry entry) implements Tool {
     public interface Entry {
         /** Runs to completion and returns the exit code. */
         int run(List<String> arguments, Console console);
+    }
+
+    /** Runs a tool on this thread, without input. Both of its streams are returned as standard output. */
+    public static ToolRun run(Entry entry, Path directory, List<String> arguments) {
+        ByteArrayOutputStream both = new ByteArrayOutputStream();
+        Output output = new Output(both);
+        Console console = new Console(Map.of(), directory, InputStream.nullInputStream(), output, output, false);
+        int exit = entry.run(arguments, console);
+        return new ToolRun(arguments, exit, both.toString(StandardCharsets.UTF_8), "");
+    }
+
+    /** The same, for arguments that are separated by spaces. */
+    public static ToolRun run(Entry entry, String line) {
+        return run(entry, Path.of(""), List.of(line.split(" ", -1)));
     }
 
     @Override
@@ -88,8 +106,7 @@ public record InProcessTool(Entry entry) implements Tool {
             } catch (ExecutionException e) {
                 return null;
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IllegalStateException("interrupted", e);
+                throw Waiting.interrupted(e);
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.binnacle.prove.cases;
 
+import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,7 +18,6 @@ final class MetricsPage {
         this.address = address;
     }
 
-    /** The number of watchers. */
     long watchers() {
         return get("/metrics")
                 .lines()
@@ -41,8 +41,7 @@ final class MetricsPage {
         } catch (IOException e) {
             return "";
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
+            throw Waiting.interrupted(e);
         }
     }
 }

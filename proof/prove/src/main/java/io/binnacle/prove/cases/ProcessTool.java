@@ -1,6 +1,7 @@
 package io.binnacle.prove.cases;
 
 import io.binnacle.prove.process.ToolRun;
+import io.binnacle.prove.process.Waiting;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * @param command the program and its leading arguments
  */
 public record ProcessTool(List<String> command) implements Tool {
-    /** Copies the list. */
     public ProcessTool {
         command = List.copyOf(command);
     }
@@ -85,7 +85,7 @@ public record ProcessTool(List<String> command) implements Tool {
 
         @Override
         public void signal(String name) {
-            ToolRun.of(List.of("kill", "-" + name, Long.toString(process.pid())));
+            ToolRun.of("kill", "-" + name, Long.toString(process.pid()));
         }
 
         @Override
@@ -100,8 +100,7 @@ public record ProcessTool(List<String> command) implements Tool {
                 err.join();
                 return ended ? process.exitValue() : null;
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IllegalStateException("interrupted", e);
+                throw Waiting.interrupted(e);
             }
         }
     }

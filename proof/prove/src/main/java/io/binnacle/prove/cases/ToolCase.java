@@ -47,7 +47,6 @@ public record ToolCase(
         ExpectedText stderr) {
     static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Copies the lists. */
     public ToolCase {
         server = List.copyOf(server);
         before = List.copyOf(before);

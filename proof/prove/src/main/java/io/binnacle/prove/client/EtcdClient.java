@@ -4,18 +4,49 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import io.binnacle.api.etcdserverpb.AlarmRequest;
+import io.binnacle.api.etcdserverpb.AlarmResponse;
+import io.binnacle.api.etcdserverpb.AuthEnableRequest;
+import io.binnacle.api.etcdserverpb.AuthEnableResponse;
+import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
+import io.binnacle.api.etcdserverpb.AuthRoleAddResponse;
+import io.binnacle.api.etcdserverpb.AuthRoleListRequest;
+import io.binnacle.api.etcdserverpb.AuthRoleListResponse;
+import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
+import io.binnacle.api.etcdserverpb.AuthUserAddResponse;
+import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
+import io.binnacle.api.etcdserverpb.AuthUserGrantRoleResponse;
+import io.binnacle.api.etcdserverpb.AuthUserListRequest;
+import io.binnacle.api.etcdserverpb.AuthUserListResponse;
 import io.binnacle.api.etcdserverpb.AuthenticateRequest;
 import io.binnacle.api.etcdserverpb.AuthenticateResponse;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.CompactionResponse;
+import io.binnacle.api.etcdserverpb.DefragmentRequest;
+import io.binnacle.api.etcdserverpb.DefragmentResponse;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
+import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
+import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
+import io.binnacle.api.etcdserverpb.LeaseLeasesRequest;
+import io.binnacle.api.etcdserverpb.LeaseLeasesResponse;
+import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
+import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
+import io.binnacle.api.etcdserverpb.MemberListRequest;
+import io.binnacle.api.etcdserverpb.MemberListResponse;
+import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
+import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
+import io.binnacle.api.etcdserverpb.MoveLeaderRequest;
+import io.binnacle.api.etcdserverpb.MoveLeaderResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.etcdserverpb.ResponseHeader;
 import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.api.etcdserverpb.TxnRequest;
@@ -83,13 +114,14 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     /** Makes one unary call. */
-    public <T> Answer<T> call(String path, MessageLite request, Parser<T> response) {
-        Answer<T> answer = send(path, request, response, metadata);
+    public <T> CallResult<T> call(String path, MessageLite request, Parser<T> response) {
+        CallResult<T> answer = send(path, request, response, metadata);
         for (int i = 0; login != null && i < LOGINS_MAX && needsLogin(answer); i++) {
             switch (send("/etcdserverpb.Auth/Authenticate", login, AuthenticateResponse.parser(), Map.of())) {
-                case Answer.Done<AuthenticateResponse>(var done) -> metadata = Map.of("token", done.getToken());
-                case Answer.Failed<AuthenticateResponse>(int code, String message) -> {
-                    if (!message.endsWith("authentication is not enabled")) return new Answer.Failed<>(code, message);
+                case CallResult.Done<AuthenticateResponse>(var done) -> metadata = Map.of("token", done.getToken());
+                case CallResult.Failed<AuthenticateResponse>(int code, String message) -> {
+                    if (!message.endsWith("authentication is not enabled"))
+                        return new CallResult.Failed<>(code, message);
                     metadata = Map.of();
                 }
             }
@@ -98,16 +130,16 @@ public final class EtcdClient implements AutoCloseable {
         return answer;
     }
 
-    private static boolean needsLogin(Answer<?> answer) {
-        return answer instanceof Answer.Failed<?> failed
+    private static boolean needsLogin(CallResult<?> answer) {
+        return answer instanceof CallResult.Failed<?> failed
                 && NEEDS_LOGIN.matcher(failed.message()).matches();
     }
 
-    private <T> Answer<T> send(String path, MessageLite request, Parser<T> response, Map<String, String> metadata) {
+    private <T> CallResult<T> send(String path, MessageLite request, Parser<T> response, Map<String, String> metadata) {
         return switch (calls.unary(path, request.toByteArray(), metadata, callMax)) {
-            case Outcome.Message(byte[] bytes) -> new Answer.Done<>(parsed(response, bytes));
-            case Outcome.End(int code, String message) -> new Answer.Failed<>(code, message);
-            case Outcome.Silence _ -> new Answer.Failed<>(4, "no response and no status");
+            case Outcome.Message(byte[] bytes) -> new CallResult.Done<>(parsed(response, bytes));
+            case Outcome.End(int code, String message) -> new CallResult.Failed<>(code, message);
+            case Outcome.Silence _ -> new CallResult.Failed<>(4, "no response and no status");
         };
     }
 
@@ -124,28 +156,31 @@ public final class EtcdClient implements AutoCloseable {
         return calls.open(path, metadata, STREAM_MAX);
     }
 
-    /** Put. */
-    public Answer<PutResponse> put(PutRequest request) {
+    public CallResult<PutResponse> put(PutRequest request) {
         return call("/etcdserverpb.KV/Put", request, PutResponse.parser());
     }
 
-    /** Range. */
-    public Answer<RangeResponse> range(RangeRequest request) {
+    public CallResult<PutResponse> put(String key, String value) {
+        return put(Kv.put(key, value).build());
+    }
+
+    public CallResult<RangeResponse> get(String key) {
+        return range(Kv.get(key).build());
+    }
+
+    public CallResult<RangeResponse> range(RangeRequest request) {
         return call("/etcdserverpb.KV/Range", request, RangeResponse.parser());
     }
 
-    /** DeleteRange. */
-    public Answer<DeleteRangeResponse> delete(DeleteRangeRequest request) {
+    public CallResult<DeleteRangeResponse> delete(DeleteRangeRequest request) {
         return call("/etcdserverpb.KV/DeleteRange", request, DeleteRangeResponse.parser());
     }
 
-    /** Txn. */
-    public Answer<TxnResponse> txn(TxnRequest request) {
+    public CallResult<TxnResponse> txn(TxnRequest request) {
         return call("/etcdserverpb.KV/Txn", request, TxnResponse.parser());
     }
 
-    /** Compact. */
-    public Answer<CompactionResponse> compact(long revision, boolean physical) {
+    public CallResult<CompactionResponse> compact(long revision, boolean physical) {
         CompactionRequest request = CompactionRequest.newBuilder()
                 .setRevision(revision)
                 .setPhysical(physical)
@@ -154,14 +189,101 @@ public final class EtcdClient implements AutoCloseable {
     }
 
     /** HashKV at a revision; 0 is the newest. */
-    public Answer<HashKVResponse> hashKv(long revision) {
+    public CallResult<HashKVResponse> hashKv(long revision) {
         HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
         return call("/etcdserverpb.Maintenance/HashKV", request, HashKVResponse.parser());
     }
 
-    /** Status. */
-    public Answer<StatusResponse> status() {
+    public CallResult<StatusResponse> status() {
         return call("/etcdserverpb.Maintenance/Status", StatusRequest.getDefaultInstance(), StatusResponse.parser());
+    }
+
+    /** Grants a lease; with the id 0, the server chooses one. */
+    public CallResult<LeaseGrantResponse> grant(long id, long seconds) {
+        var request = LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds);
+        return call("/etcdserverpb.Lease/LeaseGrant", request.build(), LeaseGrantResponse.parser());
+    }
+
+    public CallResult<LeaseRevokeResponse> revoke(long id) {
+        var request = LeaseRevokeRequest.newBuilder().setID(id);
+        return call("/etcdserverpb.Lease/LeaseRevoke", request.build(), LeaseRevokeResponse.parser());
+    }
+
+    public CallResult<LeaseLeasesResponse> leases() {
+        return call(
+                "/etcdserverpb.Lease/LeaseLeases",
+                LeaseLeasesRequest.getDefaultInstance(),
+                LeaseLeasesResponse.parser());
+    }
+
+    /** The response also lists the keys of the lease. */
+    public CallResult<LeaseTimeToLiveResponse> timeToLive(long id) {
+        var request = LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(true);
+        return call("/etcdserverpb.Lease/LeaseTimeToLive", request.build(), LeaseTimeToLiveResponse.parser());
+    }
+
+    /** The members as this one knows them, without asking a quorum. */
+    public CallResult<MemberListResponse> members() {
+        return call(
+                "/etcdserverpb.Cluster/MemberList",
+                MemberListRequest.getDefaultInstance(),
+                MemberListResponse.parser());
+    }
+
+    public CallResult<MemberRemoveResponse> removeMember(long id) {
+        var request = MemberRemoveRequest.newBuilder().setID(id);
+        return call("/etcdserverpb.Cluster/MemberRemove", request.build(), MemberRemoveResponse.parser());
+    }
+
+    public CallResult<MoveLeaderResponse> moveLeader(long id) {
+        var request = MoveLeaderRequest.newBuilder().setTargetID(id);
+        return call("/etcdserverpb.Maintenance/MoveLeader", request.build(), MoveLeaderResponse.parser());
+    }
+
+    public CallResult<DefragmentResponse> defragment() {
+        return call(
+                "/etcdserverpb.Maintenance/Defragment",
+                DefragmentRequest.getDefaultInstance(),
+                DefragmentResponse.parser());
+    }
+
+    public CallResult<AuthUserAddResponse> addUser(String user, String password) {
+        var request = AuthUserAddRequest.newBuilder().setName(user).setPassword(password);
+        return call("/etcdserverpb.Auth/UserAdd", request.build(), AuthUserAddResponse.parser());
+    }
+
+    public CallResult<AuthRoleAddResponse> addRole(String role) {
+        var request = AuthRoleAddRequest.newBuilder().setName(role);
+        return call("/etcdserverpb.Auth/RoleAdd", request.build(), AuthRoleAddResponse.parser());
+    }
+
+    public CallResult<AuthUserGrantRoleResponse> grantRole(String user, String role) {
+        var request = AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(role);
+        return call("/etcdserverpb.Auth/UserGrantRole", request.build(), AuthUserGrantRoleResponse.parser());
+    }
+
+    public CallResult<AuthUserListResponse> users() {
+        return call(
+                "/etcdserverpb.Auth/UserList", AuthUserListRequest.getDefaultInstance(), AuthUserListResponse.parser());
+    }
+
+    public CallResult<AuthRoleListResponse> roles() {
+        return call(
+                "/etcdserverpb.Auth/RoleList", AuthRoleListRequest.getDefaultInstance(), AuthRoleListResponse.parser());
+    }
+
+    public CallResult<AuthEnableResponse> enableAuth() {
+        return call(
+                "/etcdserverpb.Auth/AuthEnable", AuthEnableRequest.getDefaultInstance(), AuthEnableResponse.parser());
+    }
+
+    public CallResult<AuthenticateResponse> authenticate(String user, String password) {
+        var request = AuthenticateRequest.newBuilder().setName(user).setPassword(password);
+        return call("/etcdserverpb.Auth/Authenticate", request.build(), AuthenticateResponse.parser());
+    }
+
+    public CallResult<AlarmResponse> alarm(AlarmRequest request) {
+        return call("/etcdserverpb.Maintenance/Alarm", request, AlarmResponse.parser());
     }
 
     /** Reads all keys and their metadata linearizably at the latest revision. */
@@ -177,11 +299,30 @@ public final class EtcdClient implements AutoCloseable {
         return await("a linearizable read", () -> range(probe)).getHeader().getRevision();
     }
 
+    /** Repeats a put until it is acknowledged, so it may be applied more than once. */
+    public PutResponse awaitPut(String key, String value) {
+        return await("a put", () -> put(key, value));
+    }
+
+    public RangeResponse awaitGet(String key) {
+        return await("a read", () -> get(key));
+    }
+
+    /** The value of a key that must exist. */
+    public String awaitValue(String key) {
+        return awaitGet(key).getKvs(0).getValue().toStringUtf8();
+    }
+
+    /** The ids and the revision in the member's status. */
+    public ResponseHeader awaitHeader() {
+        return await("a status", this::status).getHeader();
+    }
+
     /** Repeats an idempotent call until it succeeds. */
-    public static <T> T await(String what, Supplier<Answer<T>> call) {
+    public static <T> T await(String what, Supplier<CallResult<T>> call) {
         long end = System.nanoTime() + AWAIT_MAX.toNanos();
-        Answer<T> answer = call.get();
-        for (; answer instanceof Answer.Failed<T>; answer = call.get()) {
+        CallResult<T> answer = call.get();
+        for (; answer instanceof CallResult.Failed<T>; answer = call.get()) {
             if (System.nanoTime() > end) throw new IllegalStateException("timed out on " + what + ": " + answer);
             Waiting.pause(BETWEEN);
         }

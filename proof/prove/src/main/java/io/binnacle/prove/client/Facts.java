@@ -1,16 +1,12 @@
 package io.binnacle.prove.client;
 
 import com.google.protobuf.ByteString;
-import io.binnacle.api.etcdserverpb.AuthRoleListRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleListResponse;
 import io.binnacle.api.etcdserverpb.AuthUserGetRequest;
 import io.binnacle.api.etcdserverpb.AuthUserGetResponse;
-import io.binnacle.api.etcdserverpb.AuthUserListRequest;
 import io.binnacle.api.etcdserverpb.AuthUserListResponse;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
-import io.binnacle.api.etcdserverpb.LeaseLeasesRequest;
 import io.binnacle.api.etcdserverpb.LeaseLeasesResponse;
-import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import java.util.ArrayList;
@@ -41,7 +37,6 @@ public record Facts(
     private static final int HASHES_MAX = 6;
     private static final int UNIMPLEMENTED = 12;
 
-    /** Copies the collections. */
     public Facts {
         hashes = new TreeMap<>(hashes);
         live = List.copyOf(live);
@@ -73,20 +68,9 @@ public record Facts(
 
     private static TreeMap<String, String> leases(EtcdClient client) {
         TreeMap<String, String> leases = new TreeMap<>();
-        LeaseLeasesResponse list = client.call(
-                        "/etcdserverpb.Lease/LeaseLeases",
-                        LeaseLeasesRequest.getDefaultInstance(),
-                        LeaseLeasesResponse.parser())
-                .orThrow();
+        LeaseLeasesResponse list = client.leases().orThrow();
         list.getLeasesList().forEach(lease -> {
-            LeaseTimeToLiveResponse one = client.call(
-                            "/etcdserverpb.Lease/LeaseTimeToLive",
-                            LeaseTimeToLiveRequest.newBuilder()
-                                    .setID(lease.getID())
-                                    .setKeys(true)
-                                    .build(),
-                            LeaseTimeToLiveResponse.parser())
-                    .orThrow();
+            LeaseTimeToLiveResponse one = client.timeToLive(lease.getID()).orThrow();
             List<String> keys = one.getKeysList().stream()
                     .map(ByteString::toStringUtf8)
                     .sorted()
@@ -97,9 +81,8 @@ public record Facts(
     }
 
     private static @Nullable List<String> users(EtcdClient client) {
-        Answer<AuthUserListResponse> list = client.call(
-                "/etcdserverpb.Auth/UserList", AuthUserListRequest.getDefaultInstance(), AuthUserListResponse.parser());
-        if (list instanceof Answer.Failed<AuthUserListResponse>(int code, String _) && code == UNIMPLEMENTED) {
+        CallResult<AuthUserListResponse> list = client.users();
+        if (list instanceof CallResult.Failed<AuthUserListResponse>(int code, String _) && code == UNIMPLEMENTED) {
             return null;
         }
         TreeMap<String, String> users = new TreeMap<>();
@@ -111,11 +94,7 @@ public record Facts(
                     .orThrow();
             users.put("user " + user, one.getRolesList().toString());
         }
-        AuthRoleListResponse roles = client.call(
-                        "/etcdserverpb.Auth/RoleList",
-                        AuthRoleListRequest.getDefaultInstance(),
-                        AuthRoleListResponse.parser())
-                .orThrow();
+        AuthRoleListResponse roles = client.roles().orThrow();
         roles.getRolesList().forEach(role -> users.put("role " + role, ""));
         return users.entrySet().stream().map(e -> e.getKey() + e.getValue()).toList();
     }

@@ -17,17 +17,19 @@ public final class Kv {
         return ByteString.copyFromUtf8(text);
     }
 
-    /** A put. */
     public static PutRequest.Builder put(String key, String value) {
         return PutRequest.newBuilder().setKey(bytes(key)).setValue(bytes(value));
     }
 
-    /** A read of one key. */
+    /** A put of a value that matters only for its size. */
+    public static PutRequest.Builder putZeros(String key, int valueBytes) {
+        return put(key, "").setValue(ByteString.copyFrom(new byte[valueBytes]));
+    }
+
     public static RangeRequest.Builder get(String key) {
         return RangeRequest.newBuilder().setKey(bytes(key));
     }
 
-    /** A deletion of one key. */
     public static DeleteRangeRequest.Builder delete(String key) {
         return DeleteRangeRequest.newBuilder().setKey(bytes(key));
     }

@@ -1,11 +1,9 @@
 package io.binnacle.prove.cluster;
 
 import io.binnacle.api.etcdserverpb.HashKVResponse;
-import io.binnacle.api.etcdserverpb.MoveLeaderRequest;
-import io.binnacle.api.etcdserverpb.MoveLeaderResponse;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.prove.cases.EmbeddedServer;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.ServerCommand;
@@ -50,7 +48,9 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    private Cluster() {}
+    private Cluster(List<ServerSetup> setups) {
+        setups.forEach(setup -> nodes.add(new Node(setup)));
+    }
 
     /**
      * Creates a loopback cluster with one member per command and waits until all are serving.
@@ -64,17 +64,11 @@ public final class Cluster implements AutoCloseable {
     /** Creates a cluster with a given address for each member. */
     public static Cluster found(Path directory, List<ServerCommand> commands, List<String> hosts, List<String> flags)
             throws StartFailure {
-        Cluster cluster = new Cluster();
-        List<Integer> peerPorts =
-                commands.stream().map(_ -> ServerSetup.freePort()).toList();
-        List<String> members = new ArrayList<>();
-        for (int i = 0; i < commands.size(); i++) {
-            members.add("m" + i + "=" + ServerSetup.peerScheme(flags) + "://" + hosts.get(i) + ":" + peerPorts.get(i));
-        }
-        for (int i = 0; i < commands.size(); i++) {
-            cluster.nodes.add(new Node(setup(
-                    directory.resolve("m" + i), hosts.get(i), peerPorts.get(i), String.join(",", members), i, flags)));
-        }
+        return start(ServerSetup.cluster(member -> directory.resolve("m" + member), hosts, flags), commands);
+    }
+
+    private static Cluster start(List<ServerSetup> setups, List<ServerCommand> commands) throws StartFailure {
+        Cluster cluster = new Cluster(setups);
         try {
             cluster.startAll(commands);
             return cluster;
@@ -91,43 +85,14 @@ public final class Cluster implements AutoCloseable {
      */
     public static Cluster foundOne(Path directory, ServerCommand command, int places, List<String> flags)
             throws StartFailure {
-        Cluster cluster = new Cluster();
+        List<String> hosts = Collections.nCopies(places, ServerSetup.LOOPBACK);
+        List<ServerSetup> slots = ServerSetup.cluster(member -> directory.resolve("m" + member), hosts, flags);
+        List<ServerSetup> alone = new ArrayList<>();
         for (int i = 0; i < places; i++) {
-            int peerPort = ServerSetup.freePort();
-            String alone =
-                    "m" + i + "=" + ServerSetup.peerScheme(flags) + "://" + ServerSetup.LOOPBACK + ":" + peerPort;
-            cluster.nodes.add(
-                    new Node(setup(directory.resolve("m" + i), ServerSetup.LOOPBACK, peerPort, alone, i, flags)));
+            ServerSetup slot = slots.get(i);
+            alone.add(slot.asMember(i, "m" + i + "=" + slot.peerUrl(), "new"));
         }
-        try {
-            cluster.start(0, command);
-            return cluster;
-        } catch (StartFailure | RuntimeException failure) {
-            cluster.close();
-            throw failure;
-        }
-    }
-
-    private static ServerSetup setup(
-            Path directory, String host, int peerPort, String members, int number, List<String> flags) {
-        int clientPort = ServerSetup.freePort();
-        return new ServerSetup(
-                directory,
-                host,
-                clientPort,
-                peerPort,
-                identity(number, members, "new", host, peerPort, clientPort, flags),
-                flags);
-    }
-
-    private static List<String> identity(
-            int number, String members, String state, String host, int peerPort, int clientPort, List<String> flags) {
-        return List.of(
-                "--name=m" + number,
-                "--initial-cluster=" + members,
-                "--initial-cluster-state=" + state,
-                "--initial-advertise-peer-urls=" + ServerSetup.peerScheme(flags) + "://" + host + ":" + peerPort,
-                "--advertise-client-urls=http://" + host + ":" + clientPort);
+        return start(alone, List.of(command));
     }
 
     /** The number of members, running or not. */
@@ -183,8 +148,16 @@ public final class Cluster implements AutoCloseable {
 
     /** The URL at which other members reach this one. */
     public String peerUrl(int member) {
-        return ServerSetup.peerScheme(nodes.get(member).setup.flags()) + "://"
-                + nodes.get(member).setup.host() + ":" + nodes.get(member).setup.peerPort();
+        return setup(member).peerUrl();
+    }
+
+    /** The value of {@code --initial-cluster} that names all members at their present addresses. */
+    public String initialCluster() {
+        return ServerSetup.initialCluster(nodes.stream().map(node -> node.setup).toList());
+    }
+
+    public Path database(int member) {
+        return setup(member).dataDir().resolve("member/snap/db");
     }
 
     /** Whether a member has been started and not since terminated by this cluster. */
@@ -205,15 +178,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Gives a stopped member the flags of one that joins, with this {@code --initial-cluster}. */
     public void prepareToJoin(int member, String members) {
-        Node node = nodes.get(member);
-        ServerSetup old = node.setup;
-        node.setup = new ServerSetup(
-                old.dataDir(),
-                old.host(),
-                old.clientPort(),
-                old.peerPort(),
-                identity(member, members, "existing", old.host(), old.peerPort(), old.clientPort(), old.flags()),
-                old.flags());
+        nodes.get(member).setup = setup(member).asMember(member, members, "existing");
     }
 
     /** Assigns a new peer port to a stopped member. */
@@ -315,14 +280,13 @@ public final class Cluster implements AutoCloseable {
 
     /** Transfers leadership to a member, trying again if an election intervenes. */
     public void lead(int member) {
-        long id =
-                EtcdClient.await("a status", client(member)::status).getHeader().getMemberId();
-        MoveLeaderRequest move = MoveLeaderRequest.newBuilder().setTargetID(id).build();
+        long id = client(member).awaitHeader().getMemberId();
+
         Waiting.until("m" + member + " as the leader", SETTLE_MAX, () -> {
             int leader = awaitLeader();
             if (leader == member) return true;
-            var answer = client(leader).call("/etcdserverpb.Maintenance/MoveLeader", move, MoveLeaderResponse.parser());
-            if (answer instanceof Answer.Failed<?> failed
+            var answer = client(leader).moveLeader(id);
+            if (answer instanceof CallResult.Failed<?> failed
                     && !failed.unknownOutcome()
                     && !failed.message().endsWith("not leader")) {
                 throw new IllegalStateException("moving leadership to m" + member + ": " + failed);
@@ -336,7 +300,7 @@ public final class Cluster implements AutoCloseable {
         int number = -1;
         for (int i = 0; i < nodes.size(); i++) {
             if (!runs(i)) continue;
-            if (!(client(i).status() instanceof Answer.Done<StatusResponse>(StatusResponse status))
+            if (!(client(i).status() instanceof CallResult.Done<StatusResponse>(StatusResponse status))
                     || status.getLeader() == 0) {
                 return Optional.empty();
             }
@@ -348,14 +312,12 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Waits until all running members have the same revision and hash. There must be no concurrent writes. */
-    public long awaitEqualHashes() {
-        long[] hash = {0};
+    public void awaitEqualHashes() {
         Waiting.until("equal hashes on all members: " + hashes(), SETTLE_MAX, () -> {
             Map<String, String> all = hashes();
-            hash[0] = all.isEmpty() ? 0 : all.values().iterator().next().hashCode();
+
             return all.values().stream().distinct().count() == 1 && !all.containsValue("");
         });
-        return hash[0];
     }
 
     /** Requires equal hashes at the current revision. Writes may go on, compactions may not. */
@@ -385,7 +347,7 @@ public final class Cluster implements AutoCloseable {
             if (runs(i)) {
                 all.put(
                         "m" + i,
-                        client(i).hashKv(0) instanceof Answer.Done<HashKVResponse>(HashKVResponse h)
+                        client(i).hashKv(0) instanceof CallResult.Done<HashKVResponse>(HashKVResponse h)
                                 ? h.getHeader().getRevision() + "/" + h.getHash() + "/" + h.getCompactRevision()
                                 : "");
             }

@@ -30,9 +30,7 @@ public final class Membership {
 
     /** Runs {@code etcdctl} against one member. */
     public ToolRun ctl(int through, String... words) {
-        List<String> command = new ArrayList<>(List.of(tools.ctl(), "--endpoints=" + cluster.address(through)));
-        command.addAll(List.of(words));
-        return ToolRun.of(command);
+        return ToolRun.of(List.of(tools.ctl(), "--endpoints=" + cluster.address(through)), words);
     }
 
     /** Retries a change while the cluster reports that its members are not yet known to be ready. */
@@ -74,7 +72,6 @@ public final class Membership {
         change(through, "member", "remove", id(through, member));
     }
 
-    /** Changes a member's peer URL. */
     public void update(int through, int member, String peerUrl) {
         change(through, "member", "update", id(through, member), "--peer-urls=" + peerUrl);
     }

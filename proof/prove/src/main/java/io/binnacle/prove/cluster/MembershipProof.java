@@ -5,7 +5,6 @@ import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.ToolRun;
-import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,8 +21,8 @@ import java.util.Optional;
  */
 public final class MembershipProof {
     private static final int PLACES = 5;
-    private static final int WRITERS = 2;
-    private static final int PUTS_BETWEEN = 30;
+    private static final Drill.Writers WRITERS =
+            new Drill.Writers(2, Duration.ofSeconds(1), 30, Duration.ofSeconds(40));
     /**
      * The error for a put sent to a leader that is transferring leadership or has been removed. etcd's clients see it
      * too.
@@ -33,130 +32,122 @@ public final class MembershipProof {
     private static final String STOPPED = "2: raft: stopped";
 
     private static final String LEARNER = "etcdserver: rpc not supported for learner";
-    private static final Duration WITNESS_PACE = Duration.ofMillis(50);
-    private static final Duration TRY_MAX = Duration.ofSeconds(1);
-    private static final Duration PROGRESS_MAX = Duration.ofSeconds(40);
-
+    private static final Duration RECORDER_PACE = Duration.ofMillis(50);
     private final ServerCommand server;
-    private final RealEtcd tools;
-    private final Path directory;
-    private final List<String> steps = new ArrayList<>();
-    private final List<String> wrong = new ArrayList<>();
+    private final Drill drill;
+    private final Cluster cluster;
+    private final Membership members;
 
-    /** {@code directory} must be empty. */
-    public MembershipProof(ServerCommand server, RealEtcd tools, Path directory) {
+    private MembershipProof(ServerCommand server, RealEtcd tools, Drill drill) {
         this.server = server;
-        this.tools = tools;
-        this.directory = directory;
+        this.drill = drill;
+        this.cluster = drill.cluster;
+        this.members = new Membership(cluster, tools);
     }
 
-    /** Runs the proof. Returns a description of the failure, or empty on success. */
-    public Optional<String> run() throws StartFailure, IOException {
-        try (Cluster cluster = Cluster.foundOne(directory, server, PLACES, List.of());
-                Witnesses witnesses = Witnesses.light(cluster, WITNESS_PACE, System.nanoTime())) {
-            Membership members = new Membership(cluster, tools);
-            try (SteadyWriters writers = new SteadyWriters(cluster.addresses(), WRITERS, TRY_MAX)) {
-                progress(writers, "founded");
-                witnesses.expectRefusal(LEARNER, true);
-                grow(cluster, members, writers);
-                witnesses.expectRefusal(LEARNER, false);
-                move(cluster, members, writers);
-                replaceTheDead(cluster, members, writers);
-                settle(cluster, writers, "five members");
-            }
-            try (SteadyWriters writers = new SteadyWriters(cluster.addresses(), WRITERS, TRY_MAX)) {
-                removeTheLeader(cluster, members, writers);
-                shrink(cluster, members, writers);
-                settle(cluster, writers, "one member");
-            }
-            loseTheQuorum(cluster, members);
-            witnesses.stop();
-            witnesses.wrong(cluster).ifPresent(wrong::add);
-            forceNewCluster(cluster, members);
-            return wrong.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", wrong));
-        } catch (IllegalStateException e) {
-            return Optional.of("after " + steps + ": " + e.getMessage());
-        }
+    /** Runs the proof in an empty directory. Returns a description of the failure, or empty on success. */
+    public static Optional<String> run(ServerCommand server, RealEtcd tools, Path directory)
+            throws StartFailure, IOException {
+        Cluster cluster = Cluster.foundOne(directory, server, PLACES, List.of());
+        HistoryClients recorders = HistoryClients.light(cluster, RECORDER_PACE, System.nanoTime());
+        return Drill.run(cluster, recorders, drill -> new MembershipProof(server, tools, drill).play());
     }
 
-    private void grow(Cluster cluster, Membership members, SteadyWriters writers) throws StartFailure {
+    private void play() throws StartFailure, IOException {
+        drill.startWriters(WRITERS);
+        drill.awaitPutsAfter("founded");
+        drill.recorders.expectRefusal(LEARNER, true);
+        grow();
+        drill.recorders.expectRefusal(LEARNER, false);
+        move();
+        replaceTheDead();
+        settle();
+        drill.startWriters(WRITERS);
+        removeTheLeader();
+        shrink();
+        settle();
+        loseTheQuorum();
+        drill.checkHistory();
+        forceNewCluster();
+    }
+
+    private void grow() throws StartFailure {
         for (int joining = 1; joining <= 2; joining++) {
             cluster.join(joining, server, members.add(0, joining, false));
-            progress(writers, "m" + joining + " joined");
+            drill.awaitPutsAfter("m" + joining + " joined");
         }
         cluster.join(3, server, members.add(0, 3, true));
-        int follower = another(cluster, cluster.awaitLeader());
-        expectRefusedByLearner(members);
+        int follower = another(cluster.awaitLeader());
+        expectRefusedByLearner();
         members.promote(follower, 3);
-        progress(writers, "learner m3 joined and was promoted through follower m" + follower);
+        drill.awaitPutsAfter("learner m3 joined and was promoted through follower m" + follower);
         cluster.join(4, server, members.add(3, 4, false));
-        progress(writers, "m4 joined through m3");
-        if (members.list(4).size() != PLACES) wrong.add("expected five members: " + members.list(4));
+        drill.awaitPutsAfter("m4 joined through m3");
+        if (members.list(4).size() != PLACES) drill.fail("expected five members: " + members.list(4));
     }
 
-    private void expectRefusedByLearner(Membership members) {
+    private void expectRefusedByLearner() {
         ToolRun put = members.ctl(3, "put", "x", "y");
-        if (put.exit() == 0 || !put.stderr().contains(LEARNER)) wrong.add("a learner accepted a put: " + put);
+        if (put.exit() == 0 || !put.stderr().contains(LEARNER)) drill.fail("a learner accepted a put: " + put);
     }
 
-    private void move(Cluster cluster, Membership members, SteadyWriters writers) throws StartFailure {
+    private void move() throws StartFailure {
         int leader = cluster.awaitLeader();
-        int next = another(cluster, leader);
+        int next = another(leader);
         members.moveLeader(leader, next);
         if (cluster.awaitLeader() != next) {
-            wrong.add("the leadership went to m" + cluster.awaitLeader() + ", not m" + next);
+            drill.fail("the leadership went to m" + cluster.awaitLeader() + ", not m" + next);
         }
-        progress(writers, "leadership moved from m" + leader + " to m" + next);
+        drill.awaitPutsAfter("leadership moved from m" + leader + " to m" + next);
 
         cluster.stop(leader);
         cluster.move(leader);
         members.update(next, leader, cluster.peerUrl(leader));
         cluster.start(leader, server);
-        progress(writers, "m" + leader + " moved to another peer URL");
+        drill.awaitPutsAfter("m" + leader + " moved to another peer URL");
     }
 
-    private void replaceTheDead(Cluster cluster, Membership members, SteadyWriters writers)
-            throws StartFailure, IOException {
+    private void replaceTheDead() throws StartFailure, IOException {
         int leader = cluster.awaitLeader();
-        int dead = another(cluster, leader);
+        int dead = another(leader);
         cluster.kill(dead);
-        progress(writers, "m" + dead + " killed");
+        drill.awaitPutsAfter("m" + dead + " killed");
         members.remove(leader, dead);
         cluster.wipe(dead);
         cluster.join(dead, server, members.add(leader, dead, false));
-        progress(writers, "m" + dead + " replaced");
+        drill.awaitPutsAfter("m" + dead + " replaced");
     }
 
-    private void removeTheLeader(Cluster cluster, Membership members, SteadyWriters writers) throws IOException {
+    private void removeTheLeader() throws IOException {
         int leader = cluster.awaitLeader();
-        members.remove(another(cluster, leader), leader);
-        ended(cluster, leader);
-        progress(writers, "leader m" + leader + " removed");
+        members.remove(another(leader), leader);
+        ended(leader);
+        drill.awaitPutsAfter("leader m" + leader + " removed");
     }
 
-    private void shrink(Cluster cluster, Membership members, SteadyWriters writers) throws IOException {
+    private void shrink() throws IOException {
         for (int left = PLACES - 1; left > 1; left--) {
             int leader = cluster.awaitLeader();
-            int leaving = another(cluster, leader);
+            int leaving = another(leader);
             members.remove(leader, leaving);
-            ended(cluster, leaving);
-            progress(writers, "m" + leaving + " removed");
+            ended(leaving);
+            drill.awaitPutsAfter("m" + leaving + " removed");
         }
         if (members.list(cluster.awaitLeader()).size() != 1) {
-            wrong.add("expected one member: " + members.list(cluster.awaitLeader()));
+            drill.fail("expected one member: " + members.list(cluster.awaitLeader()));
         }
     }
 
-    private void ended(Cluster cluster, int member) throws IOException {
+    private void ended(int member) throws IOException {
         int exit = cluster.awaitEnd(member);
-        if (exit != 0) wrong.add("m" + member + " was removed and exited with " + exit);
+        if (exit != 0) drill.fail("m" + member + " was removed and exited with " + exit);
         cluster.wipe(member);
     }
 
     /**
      * Two of three members die: nothing is acknowledged, but stale reads work. When one returns, the cluster recovers.
      */
-    private void loseTheQuorum(Cluster cluster, Membership members) throws StartFailure {
+    private void loseTheQuorum() throws StartFailure {
         int survivor = cluster.awaitLeader();
         List<Integer> others = new ArrayList<>();
         for (int member = 0; others.size() < 2; member++) {
@@ -177,81 +168,57 @@ public final class MembershipProof {
                 "");
         String stale = members.ctl(survivor, "get", "before", "--consistency=s", "--print-value-only")
                 .output();
-        if (!stale.equals("loss\n")) wrong.add("a stale read without a quorum: " + stale);
-        steps.add("quorum lost");
+        if (!stale.equals("loss\n")) drill.fail("a stale read without a quorum: " + stale);
+        drill.note("quorum lost");
         cluster.start(others.getFirst(), server);
         cluster.awaitLeader();
         members.ctl(survivor, "put", "after", "loss").output();
         cluster.start(others.getLast(), server);
         cluster.awaitLeader();
         cluster.requireEqualHashes();
-        steps.add("quorum found again");
+        drill.note("quorum found again");
     }
 
     private void expect(String what, ToolRun run, String error) {
-        if (run.exit() == 0 || !run.stderr().contains(error)) wrong.add(what + ": " + run);
+        if (run.exit() == 0 || !run.stderr().contains(error)) drill.fail(what + ": " + run);
     }
 
     /**
      * All members but one are lost permanently. The survivor continues as a single-member cluster, keeping its data and
      * ids.
      */
-    private void forceNewCluster(Cluster cluster, Membership members) throws StartFailure {
+    private void forceNewCluster() throws StartFailure {
         int survivor = cluster.awaitLeader();
         JsonNode before = members.list(survivor).stream()
                 .filter(node -> node.path("name").asText().equals("m" + survivor))
                 .findFirst()
                 .orElseThrow();
-        for (int member = 0; member < cluster.size(); member++) {
-            if (cluster.runs(member)) cluster.kill(member);
-        }
+        cluster.running().forEach(cluster::kill);
         cluster.startWith(survivor, server, List.of("--force-new-cluster=true"));
         List<JsonNode> after = members.list(survivor);
-        if (!after.equals(List.of(before))) wrong.add("after --force-new-cluster: " + after + ", before " + before);
+        if (!after.equals(List.of(before))) drill.fail("after --force-new-cluster: " + after + ", before " + before);
         String value =
                 members.ctl(survivor, "get", "after", "--print-value-only").output();
-        if (!value.equals("loss\n")) wrong.add("after --force-new-cluster: " + value);
+        if (!value.equals("loss\n")) drill.fail("after --force-new-cluster: " + value);
         members.ctl(survivor, "put", "alone", "again").output();
         cluster.stop(survivor);
         cluster.start(survivor, server);
         members.ctl(survivor, "get", "alone").output();
-        steps.add("m" + survivor + " made a cluster of its own");
+        drill.note("m" + survivor + " made a cluster of its own");
     }
 
     /** A running member other than the given one. */
-    private static int another(Cluster cluster, int but) {
+    private int another(int but) {
         for (int member = 0; member < cluster.size(); member++) {
             if (member != but && cluster.runs(member)) return member;
         }
         throw new IllegalStateException("m" + but + " is alone");
     }
 
-    private void progress(SteadyWriters writers, String step) {
-        int enough = writers.acknowledged() + PUTS_BETWEEN;
-        Waiting.until(PUTS_BETWEEN + " more puts once " + step, PROGRESS_MAX, () -> writers.acknowledged() >= enough);
-        steps.add(step);
-    }
-
-    private void settle(Cluster cluster, SteadyWriters writers, String step) {
-        writers.stop();
+    private void settle() {
+        drill.writers().stop();
         cluster.awaitLeader();
         cluster.requireEqualHashes();
-        for (int member = 0; member < cluster.size(); member++) {
-            if (cluster.runs(member)) {
-                writers.lost(cluster.client(member)).stream()
-                        .limit(5)
-                        .forEach(key -> wrong.add(step + ": lost " + key));
-            }
-        }
-        writers.wrongErrors().stream()
-                .filter(error -> !error.equals(DROPPED))
-                .filter(error -> !(error.equals(STOPPED) && server.name().startsWith("etcd")))
-                .forEach(error -> wrong.add(step + ": " + error));
-        steps.add(step + ": " + writers.acknowledged() + " puts acknowledged, " + writers.retries() + " tried again");
-    }
-
-    /** The steps performed. */
-    public List<String> steps() {
-        return List.copyOf(steps);
+        drill.checkWrites(server.isEtcd() ? List.of(DROPPED, STOPPED) : List.of(DROPPED));
     }
 }

@@ -68,7 +68,6 @@ public final class Namespaces implements AutoCloseable {
         return subnet + (number + 1);
     }
 
-    /** The addresses of all namespaces. */
     public List<String> hosts() {
         List<String> hosts = new ArrayList<>();
         for (int i = 0; i < size; i++) hosts.add(host(i));
@@ -77,9 +76,7 @@ public final class Namespaces implements AutoCloseable {
 
     /** Wraps a server command to run inside a namespace. The resulting process is the server itself. */
     public ServerCommand inside(int number, ServerCommand command) {
-        List<String> line = new ArrayList<>(List.of("ip", "netns", "exec", name(number)));
-        line.addAll(command.command());
-        return new ServerCommand(command.name(), command.version(), line);
+        return command.under("ip", "netns", "exec", name(number));
     }
 
     /**
@@ -106,20 +103,7 @@ public final class Namespaces implements AutoCloseable {
      */
     public void narrow() {
         for (int number = 0; number < size; number++) {
-            run(
-                    "tc",
-                    "qdisc",
-                    "add",
-                    "dev",
-                    outside(number),
-                    "root",
-                    "tbf",
-                    "rate",
-                    "512kbit",
-                    "burst",
-                    "1600",
-                    "limit",
-                    "1600");
+            run(("tc qdisc add dev " + outside(number) + " root tbf rate 512kbit burst 1600 limit 1600").split(" "));
         }
     }
 
@@ -127,7 +111,7 @@ public final class Namespaces implements AutoCloseable {
     public long lost() {
         long lost = 0;
         for (int number = 0; number < size; number++) {
-            Matcher figure = DROPPED.matcher(ToolRun.of(List.of("tc", "-s", "qdisc", "show", "dev", outside(number)))
+            Matcher figure = DROPPED.matcher(ToolRun.of("tc", "-s", "qdisc", "show", "dev", outside(number))
                     .output());
             if (figure.find()) lost += Long.parseLong(figure.group(1));
         }
@@ -157,19 +141,17 @@ public final class Namespaces implements AutoCloseable {
     }
 
     private String inside(int number, String... command) {
-        List<String> line = new ArrayList<>(List.of("ip", "netns", "exec", name(number)));
-        line.addAll(List.of(command));
-        return ToolRun.of(line).output();
+        return ToolRun.of(List.of("ip", "netns", "exec", name(number)), command).output();
     }
 
     private void run(String... command) {
-        ToolRun.of(List.of(command)).output();
+        ToolRun.of(command).output();
     }
 
     /** Removes the namespaces, even if only partly created. The servers inside must have exited. */
     @Override
     public void close() {
-        for (int i = 0; i < size; i++) ToolRun.of(List.of("ip", "netns", "del", name(i)));
-        ToolRun.of(List.of("ip", "link", "del", bridge()));
+        for (int i = 0; i < size; i++) ToolRun.of("ip", "netns", "del", name(i));
+        ToolRun.of("ip", "link", "del", bridge());
     }
 }

@@ -1,17 +1,18 @@
 package io.binnacle.prove.cluster;
 
-import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.process.Waiting;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,148 +27,116 @@ import java.util.Optional;
  */
 public final class PartitionProof {
     private static final int MEMBERS = 3;
-    private static final int WRITERS = 4;
-    private static final int PUTS_BETWEEN = 60;
-    private static final Duration TRY_MAX = Duration.ofMillis(500);
+
     private static final Duration RESUME_MAX = Duration.ofSeconds(30);
     private static final Duration HOLD = Duration.ofSeconds(4); // longer than any election
 
-    private final ServerCommand command;
-    private final RealEtcd etcd;
+    private final Drill drill;
+    private final Cluster cluster;
     private final Namespaces network;
-    private final Path directory;
-    private final List<String> steps = new ArrayList<>();
+
+    private PartitionProof(Drill drill, Namespaces network) {
+        this.drill = drill;
+        this.cluster = drill.cluster;
+        this.network = network;
+    }
 
     /**
-     * {@code directory} must be empty, and the network must have three namespaces and no cut links. {@code etcd}
-     * supplies the Go client.
+     * Returns a description of the failure, or empty on success. {@code directory} must be empty, and the network must
+     * have three namespaces and no cut links. {@code etcd} supplies the Go client.
      */
-    public PartitionProof(ServerCommand command, RealEtcd etcd, Namespaces network, Path directory) {
-        this.command = command;
-        this.etcd = etcd;
-        this.network = network;
-        this.directory = directory;
-    }
-
-    /** Runs the proof. Returns a description of the failure, or empty on success. */
-    public Optional<String> run() throws StartFailure {
+    public static Optional<String> run(ServerCommand command, RealEtcd etcd, Namespaces network, Path directory)
+            throws StartFailure, IOException {
         List<ServerCommand> commands = new ArrayList<>();
         for (int i = 0; i < MEMBERS; i++) commands.add(network.inside(i, command));
-        try (Cluster cluster = Cluster.found(directory, commands, network.hosts(), List.of());
-                SteadyWriters writers = new SteadyWriters(cluster.addresses(), WRITERS, TRY_MAX);
-                Witnesses witnesses = new Witnesses(cluster.addresses(), TRY_MAX);
-                GoClients clients = new GoClients(etcd, cluster.addresses(), SteadyWriters.PREFIX, directory)) {
-            progress(writers);
-            leaderCutOff(cluster, writers);
-            followerCutOff(cluster, writers);
-            oneWay(cluster, writers);
-            narrow(cluster, writers);
-            stopped(cluster, writers);
-            for (int i = 0; i < MEMBERS; i++) cluster.kill(i);
-            cluster.startAll(commands);
-            progress(writers);
-            steps.add("all killed and started again");
-            writers.stop();
-            witnesses.stop();
-            cluster.awaitLeader();
-            cluster.awaitEqualHashes();
-            for (int i = 0; i < MEMBERS; i++) {
-                List<String> lost = writers.lost(cluster.client(i));
-                if (!lost.isEmpty()) {
-                    return Optional.of("lost on m" + i + ": " + lost.subList(0, Math.min(10, lost.size())));
-                }
+        Cluster cluster = Cluster.found(directory, commands, network.hosts(), List.of());
+        return Drill.run(cluster, new Drill.Writers(4, Duration.ofMillis(500), 60, RESUME_MAX), drill -> {
+            try (GoClients clients = new GoClients(etcd, cluster.addresses(), SteadyWriters.PREFIX, directory)) {
+                new PartitionProof(drill, network).play(commands);
+                clients.wrong(drill.writers().revisions()).ifPresent(drill::fail);
             }
-            if (!writers.wrongErrors().isEmpty()) return Optional.of("errors seen: " + writers.wrongErrors());
-            steps.add(witnesses.recorded() + " requests through all members");
-            return witnesses.wrong(cluster).or(() -> clients.wrong(writers.revisions()));
-        } catch (IllegalStateException e) {
-            return Optional.of("after " + steps + ": " + e.getMessage());
-        }
+        });
     }
 
-    /** The steps performed, with measurements. */
-    public List<String> steps() {
-        return List.copyOf(steps);
+    private void play(List<ServerCommand> commands) throws StartFailure {
+        drill.awaitPuts();
+        leaderCutOff();
+        followerCutOff();
+        oneWay();
+        narrow();
+        stopped();
+        cluster.running().forEach(cluster::kill);
+        cluster.startAll(commands);
+        drill.awaitPutsAfter("all killed and started again");
+        drill.finish();
     }
 
-    private void leaderCutOff(Cluster cluster, SteadyWriters writers) {
+    private void leaderCutOff() {
         int leader = cluster.awaitLeader();
         network.isolate(leader);
-        writers.mark();
-        Waiting.until("writes without the old leader", RESUME_MAX, () -> writers.resumedAfter() != null);
-        steps.add("leader cut off, writes after " + writers.resumedAfter());
+        drill.timeOutage("leader cut off");
         try (EtcdClient alone = EtcdClient.impatient(cluster.address(leader), HOLD)) {
-            PutRequest put = PutRequest.newBuilder()
-                    .setKey(ByteString.copyFromUtf8("alone"))
-                    .build();
-            RangeRequest read = RangeRequest.newBuilder()
-                    .setKey(ByteString.copyFromUtf8("alone"))
-                    .build();
-            if (alone.put(put) instanceof Answer.Done<PutResponse>
-                    || alone.range(read) instanceof Answer.Done<RangeResponse>) {
+            PutRequest put = Kv.put("alone", "").build();
+            RangeRequest read = Kv.get("alone").build();
+            if (alone.put(put) instanceof CallResult.Done<PutResponse>
+                    || alone.range(read) instanceof CallResult.Done<RangeResponse>) {
                 throw new IllegalStateException("a member that was cut off answered a linearizable request");
             }
-            if (!(alone.range(read.toBuilder().setSerializable(true).build()) instanceof Answer.Done<RangeResponse>)) {
+            if (!(alone.range(read.toBuilder().setSerializable(true).build())
+                    instanceof CallResult.Done<RangeResponse>)) {
                 throw new IllegalStateException("a member that was cut off did not answer a serializable read");
             }
         }
         network.heal();
         cluster.awaitLeader();
-        progress(writers);
+        drill.awaitPuts();
     }
 
-    private void followerCutOff(Cluster cluster, SteadyWriters writers) {
+    private void followerCutOff() {
         int leader = cluster.awaitLeader();
         long term = cluster.client(leader).status().orThrow().getRaftTerm();
-        writers.takeLongestGap();
+        drill.writers().takeLongestGap();
         network.isolate((leader + 1) % MEMBERS);
         Waiting.pause(HOLD);
-        progress(writers);
-        Duration gap = writers.takeLongestGap();
+        drill.awaitPuts();
+        Duration gap = drill.writers().takeLongestGap();
         network.heal();
         if (cluster.awaitLeader() != leader
                 || cluster.client(leader).status().orThrow().getRaftTerm() != term) {
             throw new IllegalStateException("a follower that came back unseated the leader");
         }
-        steps.add("follower cut off, longest pause " + gap.toMillis() + " ms");
-        progress(writers);
+        drill.note("follower cut off, longest pause " + gap.toMillis() + " ms");
+        drill.awaitPuts();
     }
 
-    private void oneWay(Cluster cluster, SteadyWriters writers) {
+    private void oneWay() {
         int leader = cluster.awaitLeader();
         network.cut((leader + 1) % MEMBERS, leader);
         Waiting.pause(HOLD);
-        progress(writers);
+        drill.awaitPuts();
         network.heal();
         cluster.awaitLeader();
-        progress(writers);
-        steps.add("one way cut");
+        drill.awaitPuts();
+        drill.note("one way cut");
     }
 
-    private void narrow(Cluster cluster, SteadyWriters writers) {
+    private void narrow() {
         network.narrow();
         Waiting.until("lost packets", RESUME_MAX, () -> network.lost() > 0);
-        progress(writers);
-        steps.add("narrow links, " + network.lost() + " packets lost");
+        drill.awaitPuts();
+        drill.note("narrow links, " + network.lost() + " packets lost");
         network.widen();
         cluster.awaitLeader();
-        progress(writers);
+        drill.awaitPuts();
     }
 
-    private void stopped(Cluster cluster, SteadyWriters writers) {
+    private void stopped() {
         int leader = cluster.awaitLeader();
         String pid = Long.toString(cluster.process(leader).pid());
-        ToolRun.of(List.of("kill", "-STOP", pid)).output();
-        writers.mark();
-        Waiting.until("writes without the stopped leader", RESUME_MAX, () -> writers.resumedAfter() != null);
-        steps.add("leader stopped, writes after " + writers.resumedAfter());
-        ToolRun.of(List.of("kill", "-CONT", pid)).output();
+        ToolRun.of("kill", "-STOP", pid).output();
+        drill.timeOutage("leader stopped");
+        ToolRun.of("kill", "-CONT", pid).output();
         cluster.awaitLeader();
-        progress(writers);
-    }
-
-    private static void progress(SteadyWriters writers) {
-        int enough = writers.acknowledged() + PUTS_BETWEEN;
-        Waiting.until(PUTS_BETWEEN + " more puts", RESUME_MAX, () -> writers.acknowledged() >= enough);
+        drill.awaitPuts();
     }
 }

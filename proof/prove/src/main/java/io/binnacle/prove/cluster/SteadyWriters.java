@@ -1,12 +1,13 @@
 package io.binnacle.prove.cluster;
 
-import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.mvccpb.KeyValue;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.process.Waiting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -59,20 +60,17 @@ public final class SteadyWriters implements AutoCloseable {
         int member = number % members.size();
         for (int made = 0; !stopping; made++) {
             String key = PREFIX + number + "/" + made;
-            PutRequest put = PutRequest.newBuilder()
-                    .setKey(ByteString.copyFromUtf8(key))
-                    .setValue(ByteString.copyFromUtf8("v" + made))
-                    .build();
+            PutRequest put = Kv.put(key, "v" + made).build();
             boolean done = false;
             while (!done && !stopping) {
                 long began = System.nanoTime();
                 switch (members.get(member).put(put)) {
-                    case Answer.Done<PutResponse>(PutResponse response) -> {
+                    case CallResult.Done<PutResponse>(PutResponse response) -> {
                         acknowledged.put(key, response.getHeader().getRevision());
                         noteAcknowledgement(began);
                         done = true;
                     }
-                    case Answer.Failed<PutResponse>(int code, String message) -> {
+                    case CallResult.Failed<PutResponse>(int code, String message) -> {
                         retries.incrementAndGet();
                         if (code != UNAVAILABLE
                                 && code != DEADLINE_EXCEEDED
@@ -113,9 +111,14 @@ public final class SteadyWriters implements AutoCloseable {
         return Duration.ofNanos(longestGapNanos.getAndSet(0));
     }
 
-    /** How many puts were acknowledged. */
     public int acknowledged() {
         return acknowledged.size();
+    }
+
+    /** Waits until this many further puts have been acknowledged. */
+    public void awaitMore(int puts, Duration most) {
+        int enough = acknowledged() + puts;
+        Waiting.until(puts + " more puts", most, () -> acknowledged() >= enough);
     }
 
     /** The revisions of all acknowledged puts. */
@@ -136,14 +139,7 @@ public final class SteadyWriters implements AutoCloseable {
     /** Stops the writers and waits for them. */
     public void stop() {
         stopping = true;
-        for (Thread thread : threads) {
-            try {
-                thread.join();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IllegalStateException("interrupted", e);
-            }
-        }
+        threads.forEach(Waiting::join);
     }
 
     /** The acknowledged puts missing from this member. Call after {@link #stop}. */

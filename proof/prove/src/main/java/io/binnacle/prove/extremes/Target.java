@@ -1,22 +1,18 @@
 package io.binnacle.prove.extremes;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmResponse;
 import io.binnacle.api.etcdserverpb.DowngradeRequest;
 import io.binnacle.api.etcdserverpb.DowngradeResponse;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
-import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.etcdserverpb.MemberListResponse;
-import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
-import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
-import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Facts;
+import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -124,11 +120,8 @@ final class Target implements AutoCloseable {
 
     /** Whether a read at this revision is refused as compacted. */
     boolean hasCompacted(long revision) {
-        RangeRequest read = RangeRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8("any"))
-                .setRevision(revision)
-                .build();
-        return client.range(read) instanceof Answer.Failed<RangeResponse> refused
+        RangeRequest read = Kv.get("any").setRevision(revision).build();
+        return client.range(read) instanceof CallResult.Failed<RangeResponse> refused
                 && refused.message().endsWith("has been compacted");
     }
 
@@ -156,40 +149,24 @@ final class Target implements AutoCloseable {
     private void undo(String method) {
         switch (method) {
             case "MemberAdd" -> {
-                MemberListResponse all = client.call(
-                                "/etcdserverpb.Cluster/MemberList",
-                                MemberListRequest.getDefaultInstance(),
-                                MemberListResponse.parser())
-                        .orThrow();
+                MemberListResponse all = client.members().orThrow();
                 all.getMembersList().stream()
                         .filter(member -> member.getID() != all.getHeader().getMemberId())
-                        .forEach(member -> client.call(
-                                        "/etcdserverpb.Cluster/MemberRemove",
-                                        MemberRemoveRequest.newBuilder()
-                                                .setID(member.getID())
-                                                .build(),
-                                        MemberRemoveResponse.parser())
-                                .orThrow());
+                        .forEach(member -> client.removeMember(member.getID()).orThrow());
             }
             case "Alarm" -> {
-                AlarmResponse raised = client.call(
-                                "/etcdserverpb.Maintenance/Alarm",
-                                AlarmRequest.getDefaultInstance(),
-                                AlarmResponse.parser())
-                        .orThrow();
+                AlarmResponse raised =
+                        client.alarm(AlarmRequest.getDefaultInstance()).orThrow();
                 raised.getAlarmsList()
-                        .forEach(alarm -> client.call(
-                                        "/etcdserverpb.Maintenance/Alarm",
-                                        AlarmRequest.newBuilder()
-                                                .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
-                                                .setAlarmValue(alarm.getAlarmValue())
-                                                .setMemberID(alarm.getMemberID())
-                                                .build(),
-                                        AlarmResponse.parser())
+                        .forEach(alarm -> client.alarm(AlarmRequest.newBuilder()
+                                        .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
+                                        .setAlarmValue(alarm.getAlarmValue())
+                                        .setMemberID(alarm.getMemberID())
+                                        .build())
                                 .orThrow());
             }
             case "Downgrade" -> {
-                Answer<DowngradeResponse> _ = client.call(
+                CallResult<DowngradeResponse> _ = client.call(
                         "/etcdserverpb.Maintenance/Downgrade",
                         DowngradeRequest.newBuilder()
                                 .setAction(DowngradeRequest.DowngradeAction.CANCEL)
@@ -280,10 +257,7 @@ final class Target implements AutoCloseable {
      * restart would lose.
      */
     void write() {
-        client.put(PutRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8("last"))
-                        .build())
-                .orThrow();
+        client.put("last", "").orThrow();
     }
 
     /** Waits until the member has no more descriptors open than at its start, and throws if it keeps any. */

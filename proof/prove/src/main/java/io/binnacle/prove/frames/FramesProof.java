@@ -1,7 +1,7 @@
 package io.binnacle.prove.frames;
 
 import io.binnacle.api.etcdserverpb.StatusResponse;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
@@ -41,7 +41,7 @@ public final class FramesProof {
 
     /** {@code directory} must be empty. */
     public FramesProof(ServerCommand command, Path directory, long seed) {
-        this.jvm = !command.name().startsWith("etcd");
+        this.jvm = !command.isEtcd();
         this.command = jvm ? watched(command) : command;
         this.setup = ServerSetup.recorded(directory.resolve("data"), List.of());
         this.seed = seed;
@@ -96,8 +96,7 @@ public final class FramesProof {
         } catch (IOException e) {
             throw new IllegalStateException("no connection at frame " + number, e);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
+            throw Waiting.interrupted(e);
         }
     }
 
@@ -112,7 +111,7 @@ public final class FramesProof {
     }
 
     private static void probe(EtcdClient healthy) {
-        Answer<StatusResponse> status = healthy.status();
+        CallResult<StatusResponse> status = healthy.status();
         status.orThrow();
         healthy.everything();
     }
@@ -134,7 +133,7 @@ public final class FramesProof {
 
     private static void noLeak(ServerProcess server, EtcdClient healthy) {
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        ToolRun.of(List.of(jcmd, Long.toString(server.pid()), "GC.run")).output();
+        ToolRun.of(jcmd, Long.toString(server.pid()), "GC.run").output();
         for (int i = 0; i < PROBES_AFTER_COLLECTION; i++) probe(healthy);
     }
 }

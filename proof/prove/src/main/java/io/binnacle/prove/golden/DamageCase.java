@@ -3,7 +3,7 @@ package io.binnacle.prove.golden;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.api.etcdserverpb.StatusResponse;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
@@ -126,7 +126,6 @@ public record DamageCase(String name, String base, JsonNode edits, Outcome expec
         }
     }
 
-    /** The tail of the log. */
     private static String said(ServerProcess server) {
         return plain(server.log().tail(LINES_KEPT));
     }
@@ -139,10 +138,10 @@ public record DamageCase(String name, String base, JsonNode edits, Outcome expec
     private Outcome healthy(ServerSetup setup, ServerProcess server, Undamaged undamaged) throws IOException {
         try (EtcdClient client = new EtcdClient(
                 setup.clientAddress(), GoldenCheck.authenticate(setup).token())) {
-            Answer<StatusResponse> status = client.status();
+            CallResult<StatusResponse> status = client.status();
             Integer exit = server.exit();
             if (exit != null) return new Exited(exit, said(server));
-            if (!(status instanceof Answer.Done<StatusResponse>(StatusResponse s))) return new Stuck();
+            if (!(status instanceof CallResult.Done<StatusResponse>(StatusResponse s))) return new Stuck();
             Healthy healthy = new Healthy(s.getHeader().getRevision());
             if (!healthy.equals(expected)) return healthy;
             List<String> differences =

@@ -8,8 +8,9 @@ import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.mvccpb.KeyValue;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -76,14 +77,12 @@ public final class GoldenCheck {
      * etcd's error instead.
      */
     private static List<String> refused(ServerSetup setup) {
-        RangeRequest one =
-                RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build();
-        PutRequest put =
-                PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build();
+        RangeRequest one = Kv.get("a").build();
+        PutRequest put = Kv.put("a", "").build();
         try (EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
             List<String> differences = new ArrayList<>();
-            for (Answer<?> answer : List.<Answer<?>>of(client.range(one), client.put(put))) {
-                if (!(answer instanceof Answer.Failed<?>(int _, String message))
+            for (CallResult<?> answer : List.<CallResult<?>>of(client.range(one), client.put(put))) {
+                if (!(answer instanceof CallResult.Failed<?>(int _, String message))
                         || !message.equals("etcdserver: user name is empty")) {
                     differences.add("auth is on, a request without identity got " + answer);
                 }
@@ -102,14 +101,11 @@ public final class GoldenCheck {
                 .setPassword("rootpw")
                 .build();
         try (EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            boolean open = client.range(RangeRequest.newBuilder()
-                            .setKey(ByteString.copyFromUtf8("-"))
-                            .build())
-                    instanceof Answer.Done<RangeResponse>;
+            boolean open = client.get("-") instanceof CallResult.Done<RangeResponse>;
             return switch (client.call("/etcdserverpb.Auth/Authenticate", root, AuthenticateResponse.parser())) {
-                case Answer.Done<AuthenticateResponse>(AuthenticateResponse response) ->
+                case CallResult.Done<AuthenticateResponse>(AuthenticateResponse response) ->
                     new Identity(true, response.getToken());
-                case Answer.Failed<AuthenticateResponse>(int code, String _) ->
+                case CallResult.Failed<AuthenticateResponse>(int code, String _) ->
                     new Identity(open || code != UNIMPLEMENTED, "");
             };
         }

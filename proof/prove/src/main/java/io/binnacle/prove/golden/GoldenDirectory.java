@@ -48,7 +48,6 @@ public record GoldenDirectory(String name, Path source, JsonNode manifest) {
         return found;
     }
 
-    /** The member's name. */
     public String memberName() {
         return manifest.path("members").path(0).path("name").asText();
     }

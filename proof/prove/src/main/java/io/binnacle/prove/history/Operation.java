@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 public record Operation(int client, Input input, @Nullable Output output, long callNanos, long returnNanos) {
     /** A request. */
     public sealed interface Input {
-        /** The key it operates on. */
         String key();
     }
 

@@ -1,6 +1,7 @@
 package io.binnacle.prove.history;
 
-import com.google.protobuf.ByteString;
+import static io.binnacle.prove.client.Kv.bytes;
+
 import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
@@ -9,10 +10,12 @@ import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.mvccpb.KeyValue;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.history.Operation.Input;
 import io.binnacle.prove.history.Operation.Output;
+import io.binnacle.prove.process.Waiting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -83,7 +86,7 @@ public final class RecordingClients {
         expectedUntilNanos = expected ? Long.MAX_VALUE : System.nanoTime();
     }
 
-    private boolean isExpected(Answer.Failed<Output> failed, long callNanos) {
+    private boolean isExpected(CallResult.Failed<Output> failed, long callNanos) {
         return callNanos <= expectedUntilNanos && failed.message().endsWith(expectedRefusal);
     }
 
@@ -109,14 +112,7 @@ public final class RecordingClients {
     public List<Operation> stop() {
         stopping = true;
         hurry();
-        for (Thread thread : threads) {
-            try {
-                thread.join();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IllegalStateException("interrupted", e);
-            }
-        }
+        threads.forEach(Waiting::join);
         return List.copyOf(history);
     }
 
@@ -156,14 +152,14 @@ public final class RecordingClients {
                             ? new Operation.Get(key)
                             : dice < 8 ? new Operation.Delete(key) : new Operation.Swap(key, lastModRevision, value);
             long call = System.nanoTime();
-            Answer<Output> answer = make(client, input);
+            CallResult<Output> answer = make(client, input);
             long end = System.nanoTime();
             switch (answer) {
-                case Answer.Done<Output>(Output output) -> {
+                case CallResult.Done<Output>(Output output) -> {
                     lastModRevision = output.modRevision();
                     history.add(new Operation(number, input, output, call, end));
                 }
-                case Answer.Failed<Output> failed -> {
+                case CallResult.Failed<Output> failed -> {
                     if (failed.unknownOutcome()) {
                         history.add(new Operation(number, input, null, call, Long.MAX_VALUE));
                     } else if (!isExpected(failed, call) && refusals.size() < REFUSALS_MAX) {
@@ -178,7 +174,7 @@ public final class RecordingClients {
         }
     }
 
-    private static Answer<Output> make(EtcdClient client, Input input) {
+    private static CallResult<Output> make(EtcdClient client, Input input) {
         return switch (input) {
             case Operation.Put(String key, String value) ->
                 map(client.put(put(key, value)), r -> new Output(r.getHeader().getRevision(), null, 0, true));
@@ -203,10 +199,7 @@ public final class RecordingClients {
     }
 
     private static PutRequest put(String key, String value) {
-        return PutRequest.newBuilder()
-                .setKey(bytes(key))
-                .setValue(ByteString.copyFromUtf8(value))
-                .build();
+        return Kv.put(key, value).build();
     }
 
     private static TxnRequest swap(String key, long expected, String value) {
@@ -219,14 +212,10 @@ public final class RecordingClients {
                 .build();
     }
 
-    private static ByteString bytes(String key) {
-        return ByteString.copyFromUtf8(key);
-    }
-
-    private static <T> Answer<Output> map(Answer<T> answer, Function<T, Output> output) {
+    private static <T> CallResult<Output> map(CallResult<T> answer, Function<T, Output> output) {
         return switch (answer) {
-            case Answer.Done<T>(T response) -> new Answer.Done<>(output.apply(response));
-            case Answer.Failed<T>(int code, String message) -> new Answer.Failed<>(code, message);
+            case CallResult.Done<T>(T response) -> new CallResult.Done<>(output.apply(response));
+            case CallResult.Failed<T>(int code, String message) -> new CallResult.Failed<>(code, message);
         };
     }
 }

@@ -27,7 +27,6 @@ public record Store(long revision, Map<String, Entry> entries, LongUnaryOperator
         this(revision, entries, EVERY_REVISION);
     }
 
-    /** Copies the map. */
     public Store {
         entries = Map.copyOf(entries);
     }

@@ -37,7 +37,6 @@ public record HttpCase(
         String answer,
         List<String> flags) {
 
-    /** Copies the collections. */
     public HttpCase {
         headers = Map.copyOf(headers);
         answerHeaders = Map.copyOf(answerHeaders);

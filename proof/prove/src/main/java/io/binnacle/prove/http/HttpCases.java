@@ -126,9 +126,7 @@ public final class HttpCases {
     private static void awaitVersion(int port) {
         Waiting.until("the versions are decided", VERSIONS_MAX, () -> {
             try {
-                return text(Http1.exchange(port, "GET", "/version", Map.of(), new byte[0])
-                                .body())
-                        .contains("\"storage\":\"3.7.0\"");
+                return text(Http1.get(port, "/version").body()).contains("\"storage\":\"3.7.0\"");
             } catch (IOException refused) {
                 throw new UncheckedIOException(refused);
             }

@@ -1,19 +1,14 @@
 package io.binnacle.prove.incidents;
 
 import io.binnacle.prove.backup.MemberDamage;
-import io.binnacle.prove.client.EtcdClient;
-import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.incidents.Incident.Trait;
 import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** The incidents in which a disk is slow or returns something else than it was given. */
+/** The incidents in which a disk is slow or corrupts data. */
 final class DiskIncidents {
     private static final Duration FOR_GOOD = Duration.ofHours(1);
     private static final Duration SETTLE_MAX = Duration.ofSeconds(30);
@@ -26,7 +21,7 @@ final class DiskIncidents {
                 Incident.of(
                                 "3",
                                 "the leader's syncs take 400 ms",
-                                scene -> scene.delaySyncs(0, Duration.ofMillis(400), ""),
+                                scene -> scene.disk(0).delay(Duration.ofMillis(400), ""),
                                 scene -> scene.step(_ -> scene.membership().moveLeader(0, 1)))
                         .until(scene -> scene.isDeposed(0, 1))
                         .with(Trait.SLOW_DISKS),
@@ -48,14 +43,14 @@ final class DiskIncidents {
     }
 
     private static Incident stall(String row, String title, String files) {
-        Incident.Act strike = scene -> {
+        Incident.Act fault = scene -> {
             scene.writeOff(0);
-            scene.delaySyncs(0, FOR_GOOD, files);
+            scene.disk(0).delay(FOR_GOOD, files);
         };
         return Incident.of(
                         row,
                         title,
-                        strike,
+                        fault,
                         scene -> scene.step(_ -> scene.cluster().kill(0)))
                 .until(scene -> scene.isDeposed(0, 1))
                 .with(Trait.SLOW_DISKS);
@@ -83,31 +78,19 @@ final class DiskIncidents {
     /** Waits until the known value lies on a page that later writes leave alone. */
     private static void settle(Scene scene, int member) {
         for (int i = 0; i < 8; i++) {
-            var ballast = Kv.put("/registry/ballast/" + i, "x".repeat(8192)).build();
-            EtcdClient.await("a put", () -> scene.client(0).put(ballast));
+            scene.client(0).awaitPut("/registry/ballast/" + i, "x".repeat(8192));
         }
         Waiting.until(
                 "a commit",
                 SETTLE_MAX,
                 Duration.ofMillis(200),
-                () -> text(scene, member).contains("/registry/ballast/7"));
+                () -> MemberDamage.contents(scene.cluster().database(member)).contains("/registry/ballast/7"));
     }
 
     /** Changes the file of the running member, in every copy that it holds of the page. */
     private static void flipKnownValue(Scene scene, int member) throws IOException {
-        String text = text(scene, member);
-        byte[] flipped = {(byte) (Load.MARK.charAt(0) ^ 1)};
-        for (int at = text.indexOf(Load.MARK); at >= 0; at = text.indexOf(Load.MARK, at + 1)) {
-            MemberDamage.write(MemberDamage.database(scene.dataDir(member)), at, flipped);
-        }
+        MemberDamage.replaceFirstByte(
+                scene.cluster().database(member), PacedRequests.MARK, PacedRequests.MARK.charAt(0) ^ 1);
         Waiting.until("the damage to show", SETTLE_MAX, () -> !scene.serves(member));
-    }
-
-    private static String text(Scene scene, int member) {
-        try {
-            return Files.readString(MemberDamage.database(scene.dataDir(member)), StandardCharsets.ISO_8859_1);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
     }
 }

@@ -4,19 +4,21 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * One thing that goes wrong, and its cure by hand.
+ * A fault, and the runbook with which an operator cures it.
  *
  * @param row how the command line and the table name it
+ * @param etcdFlags what an operator of etcd would have set against it; Binnacle does not get these
  * @param prepare readies a healthy cluster, before the load begins
- * @param ended what must hold at its end, besides a whole cluster and a calm load
+ * @param ended what must hold at its end, besides three healthy voters and requests that succeed
  */
 record Incident(
         String row,
         String title,
         List<Trait> traits,
         List<String> flags,
+        List<String> etcdFlags,
         Act prepare,
-        Act strike,
+        Act fault,
         Predicate<Scene> ended,
         Act cure) {
 
@@ -30,7 +32,7 @@ record Incident(
         GROWN,
         /** It takes all processors, so nothing is played beside it. */
         ALONE,
-        /** No autopilot may end it, and its cure may lose writes. */
+        /** The autopilot must leave it to an operator, because its cure may lose writes. */
         BY_HAND
     }
 
@@ -39,24 +41,28 @@ record Incident(
         void on(Scene scene) throws Exception;
     }
 
-    static Incident of(String row, String title, Act strike, Act cure) {
-        return new Incident(row, title, List.of(), List.of(), _ -> {}, strike, _ -> true, cure);
+    static Incident of(String row, String title, Act fault, Act cure) {
+        return new Incident(row, title, List.of(), List.of(), List.of(), _ -> {}, fault, _ -> true, cure);
     }
 
     Incident with(Trait trait) {
-        return new Incident(row, title, List.of(trait), flags, prepare, strike, ended, cure);
+        return new Incident(row, title, List.of(trait), flags, etcdFlags, prepare, fault, ended, cure);
     }
 
     Incident withFlag(String flag) {
-        return new Incident(row, title, traits, List.of(flag), prepare, strike, ended, cure);
+        return new Incident(row, title, traits, List.of(flag), etcdFlags, prepare, fault, ended, cure);
+    }
+
+    Incident withEtcdFlags(String... given) {
+        return new Incident(row, title, traits, flags, List.of(given), prepare, fault, ended, cure);
     }
 
     Incident after(Act preparation) {
-        return new Incident(row, title, traits, flags, preparation, strike, ended, cure);
+        return new Incident(row, title, traits, flags, etcdFlags, preparation, fault, ended, cure);
     }
 
     Incident until(Predicate<Scene> end) {
-        return new Incident(row, title, traits, flags, prepare, strike, end, cure);
+        return new Incident(row, title, traits, flags, etcdFlags, prepare, fault, end, cure);
     }
 
     boolean has(Trait trait) {

@@ -19,11 +19,11 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /**
- * Plays incidents on Binnacle with the autopilot on {@code full}, and on etcd. All but a lost quorum must end by
- * themselves on Binnacle, in time and without a lost write. Of etcd nothing is demanded.
+ * Runs incidents on Binnacle with the autopilot on {@code full}, and on etcd. On Binnacle, all but a lost quorum must
+ * end by themselves, in time and without a lost write. etcd is only measured.
  */
 public final class IncidentsProof {
-    /** etcd's plays are mostly waiting, and take little of the processors. */
+    /** The runs on etcd mostly wait, so several can share the processors. */
     private static final int ETCD_PLAYS_AT_ONCE = 3;
 
     private record Run(Incident incident, ServerCommand server) {
@@ -32,14 +32,14 @@ public final class IncidentsProof {
         }
 
         boolean isOurs() {
-            return !server.name().startsWith("etcd");
+            return !server.isEtcd();
         }
     }
 
     private final RealEtcd tools;
     private final Path directory;
     private final Map<Run, String> lines = new ConcurrentHashMap<>();
-    private final Map<Run, String> breaches = new ConcurrentHashMap<>();
+    private final Map<Run, String> violations = new ConcurrentHashMap<>();
 
     private IncidentsProof(RealEtcd tools, Path directory) {
         this.tools = tools;
@@ -55,7 +55,6 @@ public final class IncidentsProof {
                 .toList();
     }
 
-    /** The names of all rows. */
     public static List<String> rows() {
         return all().stream().map(Incident::row).toList();
     }
@@ -75,35 +74,35 @@ public final class IncidentsProof {
             }
         }
         runs.stream().filter(run -> run.incident().has(Trait.ALONE)).forEach(proof::play);
-        StringBuilder table = new StringBuilder(Outcome.HEADER);
+        StringBuilder table = new StringBuilder(IncidentCost.HEADER);
         StringBuilder wrong = new StringBuilder();
         for (Run run : runs) {
             String line = proof.lines.get(run);
-            String breach = proof.breaches.getOrDefault(run, line == null ? "it has no outcome" : "");
+            String violation = proof.violations.getOrDefault(run, line == null ? "it has no outcome" : "");
             if (line != null) table.append(line).append('\n');
-            if (!breach.isEmpty())
-                wrong.append("\n" + run.title() + ", " + run.server().name() + ": " + breach + "\n");
+            if (!violation.isEmpty())
+                wrong.append("\n" + run.title() + ", " + run.server().name() + ": " + violation + "\n");
         }
         System.out.print("\n" + table);
         Files.writeString(Repository.root().resolve("proof/prove/target/incidents.md"), table);
         return wrong.isEmpty() ? Optional.empty() : Optional.of(wrong.toString());
     }
 
-    /** A play that cannot be finished refutes the proof, and the others go on. */
+    /** A run that cannot be finished fails the proof, but the other runs continue. */
     private void play(Run run) {
         Path place = directory.resolve(run.incident().row() + (run.isOurs() ? "-ours" : "-etcd"));
         try {
             try (Scene scene = new Scene(run.incident(), run.server(), tools, Files.createDirectory(place))) {
-                Outcome outcome = Play.of(run.incident(), scene);
+                IncidentCost outcome = IncidentRun.of(run.incident(), scene);
                 String line = outcome.line(run.title(), run.server().name());
-                System.out.println(outcome.cured() ? line : line + "\n" + outcome.flaw());
+                System.out.println(outcome.cured() ? line : line + "\n" + outcome.problem());
                 lines.put(run, line);
-                if (run.isOurs()) breaches.put(run, outcome.breach(run.incident()));
+                if (run.isOurs()) violations.put(run, outcome.violation(run.incident()));
             }
             Directories.delete(place);
         } catch (Exception failed) {
-            breaches.put(run, "it could not be played: " + failed);
-            System.out.println(run.title() + ", " + run.server().name() + ": " + breaches.get(run));
+            violations.put(run, "it could not be played: " + failed);
+            System.out.println(run.title() + ", " + run.server().name() + ": " + violations.get(run));
         }
     }
 }

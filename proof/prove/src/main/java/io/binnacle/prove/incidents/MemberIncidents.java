@@ -27,7 +27,11 @@ final class MemberIncidents {
                         "an emptied voter returns while another is down",
                         MemberIncidents::forget,
                         scene -> Runbooks.replace(scene, scene.serves(1) ? 0 : 1)),
-                Incident.of("7", "a dead machine and its successor", MemberIncidents::succeed, MemberIncidents::admit),
+                Incident.of(
+                        "7",
+                        "a dead machine and its successor",
+                        MemberIncidents::startSuccessor,
+                        MemberIncidents::admit),
                 Incident.of("8", "the quorum is lost for good", MemberIncidents::loseQuorum, Runbooks::recover)
                         .with(Trait.BY_HAND),
                 Incident.of("9", "certificates from a new CA", MemberIncidents::reissue, MemberIncidents::restartOthers)
@@ -65,7 +69,7 @@ final class MemberIncidents {
         scene.launch(0);
     }
 
-    private static void succeed(Scene scene) throws IOException {
+    private static void startSuccessor(Scene scene) throws IOException {
         scene.cluster().kill(2);
         scene.cluster().wipe(2);
         scene.cluster().move(2);
@@ -84,9 +88,9 @@ final class MemberIncidents {
         scene.cluster().kill(1);
     }
 
-    /** Connections that stand are not checked again, so one member is restarted. */
+    /** Certificates are checked only when a connection opens, so one member is restarted. */
     private static void reissue(Scene scene) throws Exception {
-        PeerCertificates.issue(scene.directory(), "second CA");
+        scene.issuePeerCertificate("second CA");
         scene.cluster().stop(2);
         scene.launch(2);
     }
@@ -100,7 +104,7 @@ final class MemberIncidents {
         scene.cluster().stop(2);
         scene.cluster().wipe(2);
         scene.membership().remove(0, 2);
-        scene.pointAt(2, scene.membership().add(0, 2, true));
+        scene.cluster().prepareToJoin(2, scene.membership().add(0, 2, true));
         scene.launch(2);
     }
 

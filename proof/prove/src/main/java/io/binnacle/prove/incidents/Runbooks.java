@@ -1,6 +1,5 @@
 package io.binnacle.prove.incidents;
 
-import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.process.Waiting;
@@ -22,19 +21,20 @@ final class Runbooks {
     }
 
     static void defragment(Scene scene) throws Exception {
-        for (int member : scene.sound()) etcdctl(scene, member, "defrag");
+        for (int member : scene.serviceable()) etcdctl(scene, member, "defrag");
     }
 
     static void reclaim(Scene scene) throws Exception {
-        long revision = EtcdClient.await("a status", scene.client(0)::status)
-                .getHeader()
-                .getRevision();
-        etcdctl(scene, 0, "compaction", "--physical", Long.toString(revision));
+        long revision = scene.client(0).awaitHeader().getRevision();
+        scene.step(_ -> {
+            ToolRun run = scene.membership().ctl(0, "--command-timeout=1m", "compaction", "--physical", "" + revision);
+            if (!run.stderr().contains("has been compacted")) run.output(); // auto-compaction may have come first
+        });
         defragment(scene);
         etcdctl(scene, 0, "alarm", "disarm");
     }
 
-    /** Replaces a member that is on its machine still. */
+    /** Replaces a member whose machine still works, at the same address. */
     static void replace(Scene scene, int member) throws Exception {
         int through = (member + 1) % Scene.MEMBERS;
         scene.step(_ -> scene.cluster().kill(member));
@@ -45,7 +45,7 @@ final class Runbooks {
     }
 
     static void add(Scene scene, int through, int member) throws Exception {
-        scene.step(_ -> scene.pointAt(member, scene.membership().add(through, member, true)));
+        scene.step(_ -> scene.cluster().prepareToJoin(member, scene.membership().add(through, member, true)));
         scene.step(_ -> scene.start(member));
         scene.step(_ -> scene.membership().promote(through, member));
     }
@@ -94,18 +94,19 @@ final class Runbooks {
                 COMMAND_MAX,
                 Duration.ofMillis(250),
                 () -> command.isDone() || scene.membership().list(2).size() > member + 1);
-        scene.pointAt(
-                member,
-                "m2=" + scene.cluster().peerUrl(2) + ",m0=" + scene.cluster().peerUrl(0)
-                        + (member == 0 ? "" : ",m1=" + url));
+        scene.cluster()
+                .prepareToJoin(
+                        member,
+                        "m2=" + scene.cluster().peerUrl(2) + ",m0="
+                                + scene.cluster().peerUrl(0) + (member == 0 ? "" : ",m1=" + url));
         if (!command.isDone()) scene.step(_ -> scene.start(member));
         command.get().output();
     }
 
     private static ToolRun binnacle(Scene scene, String... words) {
         List<String> start = List.of(
-                Repository.root().resolve("bin/binnacle").toString(),
+                Repository.launcher("binnacle"),
                 "--endpoints=" + scene.cluster().address(2));
-        return ToolRun.of(Stream.concat(start.stream(), Stream.of(words)).toList());
+        return ToolRun.of(start, words);
     }
 }

@@ -2,25 +2,25 @@ package io.binnacle.prove.incidents;
 
 import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.api.etcdserverpb.Member;
-import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.StatusResponse;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
-import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.cluster.Membership;
 import io.binnacle.prove.incidents.Incident.Trait;
+import io.binnacle.prove.process.CertificateFolder;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.SlowSync;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,24 +49,23 @@ final class Scene implements AutoCloseable {
     private final Membership membership;
     private final Set<Integer> writtenOff = new TreeSet<>();
     private final long[] launchedNanos = new long[MEMBERS];
-    private final ExecutorService rogues = Executors.newVirtualThreadPerTaskExecutor();
-    private final AtomicBoolean roguesRun = new AtomicBoolean(true);
+    private final ExecutorService badClients = Executors.newVirtualThreadPerTaskExecutor();
+    private final AtomicBoolean badClientsRun = new AtomicBoolean(true);
     private int steps;
 
     Scene(Incident incident, ServerCommand server, RealEtcd tools, Path directory)
             throws StartFailure, IOException, GeneralSecurityException {
         this.directory = directory;
         this.server = server;
-        String slowsync = Repository.root().resolve("proof/interop/slowsync").toString();
+
         commands = IntStream.range(0, MEMBERS)
-                .mapToObj(each -> incident.has(Trait.SLOW_DISKS)
-                        ? server.under(slowsync, delays(each).toString())
-                        : server)
+                .mapToObj(each -> incident.has(Trait.SLOW_DISKS) ? disk(each).wrap(server) : server)
                 .toList();
         List<String> flags = new ArrayList<>(incident.flags());
         flags.add("--quota-backend-bytes=" + QUOTA_BYTES);
         if (isOurs()) flags.addAll(List.of("--autopilot=full", "--autopilot-patience=" + PATIENCE.toSeconds() + "s"));
-        if (incident.has(Trait.PEER_TLS)) flags.addAll(PeerCertificates.begin(directory));
+        if (server.isEtcd()) flags.addAll(incident.etcdFlags());
+        if (incident.has(Trait.PEER_TLS)) flags.addAll(issuePeerCertificate("first CA"));
         cluster = incident.has(Trait.GROWN)
                 ? Cluster.foundOne(directory, server, MEMBERS, flags)
                 : Cluster.found(directory, commands, flags);
@@ -81,17 +80,22 @@ final class Scene implements AutoCloseable {
             membership.promote(0, member);
         }
         cluster.lead(0);
-        EtcdClient.await(
-                "a put",
-                () -> client(0).put(Kv.put(Load.KNOWN_KEY, Load.KNOWN_VALUE).build()));
+        client(0).awaitPut(PacedRequests.KNOWN_KEY, PacedRequests.KNOWN_VALUE);
+    }
+
+    /** Adds a new CA to the peers' trusted ones, replaces their shared certificate, and returns the flags for both. */
+    List<String> issuePeerCertificate(String authority) throws IOException, GeneralSecurityException {
+        CertificateFolder folder = new CertificateFolder(directory);
+        String pem = folder.addAuthority("issuer", authority).certificatePem();
+        Files.writeString(folder.file("ca.crt"), pem, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        folder.add("peer", "peer", List.of("127.0.0.1"), CertificateFolder.BOTH, "issuer");
+        List<String> flags = new ArrayList<>(folder.flags("peer-", "peer"));
+        flags.addAll(List.of("--peer-trusted-ca-file=" + folder.file("ca.crt"), "--peer-client-cert-auth"));
+        return flags;
     }
 
     boolean isOurs() {
-        return !server.name().startsWith("etcd");
-    }
-
-    Path directory() {
-        return directory;
+        return !server.isEtcd();
     }
 
     Cluster cluster() {
@@ -110,14 +114,8 @@ final class Scene implements AutoCloseable {
         return cluster.setup(member).dataDir();
     }
 
-    private Path delays(int member) {
-        return directory.resolve("delay" + member);
-    }
-
-    /** Delays a member's syncs of the files whose names end in this way. */
-    void delaySyncs(int member, Duration delay, String ending) throws IOException {
-        Path next = Files.writeString(directory.resolve("delay"), delay.toNanos() / 1000 + " " + ending);
-        Files.move(next, delays(member), StandardCopyOption.ATOMIC_MOVE);
+    SlowSync disk(int member) {
+        return new SlowSync(Repository.root(), directory.resolve("delay" + member));
     }
 
     /** Expects nothing more of a member whose hardware is gone, except that it keeps no client waiting. */
@@ -145,7 +143,7 @@ final class Scene implements AutoCloseable {
         }
     }
 
-    /** Lets time pass that belongs to the incident. */
+    /** Waits for this long, and meanwhile restarts the members that exit. */
     void superviseFor(Duration time) {
         long end = System.nanoTime() + time.toNanos();
         Waiting.until("the end of a pause", time.multipliedBy(10), () -> {
@@ -156,30 +154,22 @@ final class Scene implements AutoCloseable {
 
     /** Gives a stopped member the flags with which it joins the others at its present address. */
     void pointAtOthers(int member) {
-        pointAt(
-                member,
-                IntStream.range(0, MEMBERS)
-                        .mapToObj(each -> "m" + each + "=" + cluster.peerUrl(each))
-                        .collect(Collectors.joining(",")));
+        cluster.prepareToJoin(member, cluster.initialCluster());
     }
 
-    void pointAt(int member, String initialCluster) {
-        cluster.prepareToJoin(member, initialCluster);
-    }
-
-    /** Repeats what a client does wrong until the scene ends. */
-    void rogue(Runnable request) {
-        rogues.execute(() -> {
-            while (roguesRun.get()) request.run();
+    /** Repeats a misbehaving client's request until {@link #stopBadClients}. */
+    void repeatRequest(Runnable request) {
+        badClients.execute(() -> {
+            while (badClientsRun.get()) request.run();
         });
     }
 
-    void stopRogues() {
-        roguesRun.set(false);
-        rogues.close();
+    void stopBadClients() {
+        badClientsRun.set(false);
+        badClients.close();
     }
 
-    /** Does and counts one step by hand. */
+    /** Performs and counts one step of an operator's runbook. */
     void step(Incident.Act act) throws Exception {
         steps++;
         act.on(this);
@@ -190,7 +180,7 @@ final class Scene implements AutoCloseable {
     }
 
     /** The members that are expected to serve. */
-    List<Integer> sound() {
+    List<Integer> serviceable() {
         return cluster.running().stream()
                 .filter(member -> !writtenOff.contains(member))
                 .toList();
@@ -199,19 +189,19 @@ final class Scene implements AutoCloseable {
     /** Whether a member answers a linearizable read with the right value. */
     boolean serves(int member) {
         client(member).reconnect();
-        return client(member).range(Kv.get(Load.KNOWN_KEY).build()) instanceof Answer.Done<RangeResponse>(var read)
-                && Load.isRight(read);
+        return client(member).get(PacedRequests.KNOWN_KEY) instanceof CallResult.Done<RangeResponse>(var read)
+                && PacedRequests.isRight(read);
     }
 
     /** What keeps the cluster from being three voters that serve the same data without an alarm; empty if nothing. */
-    String flaw() {
-        if (sound().size() + writtenOff.size() < MEMBERS) return "only " + sound() + " run";
+    String problem() {
+        if (serviceable().size() + writtenOff.size() < MEMBERS) return "only " + serviceable() + " run";
         Set<String> peers =
                 IntStream.range(0, MEMBERS).mapToObj(cluster::peerUrl).collect(Collectors.toSet());
         long revision = Long.MAX_VALUE;
-        for (int member : sound()) {
+        for (int member : serviceable()) {
             if (!serves(member)) return "m" + member + " does not serve the known value";
-            if (!(client(member).status() instanceof Answer.Done<StatusResponse>(var status)))
+            if (!(client(member).status() instanceof CallResult.Done<StatusResponse>(var status)))
                 return "m" + member + " has no status";
             if (status.getErrorsCount() > 0) return "m" + member + " reports " + status.getErrorsList();
             revision = Math.min(revision, status.getHeader().getRevision());
@@ -224,8 +214,8 @@ final class Scene implements AutoCloseable {
                 return "m" + member + " lists the voters " + voters + " of " + listed.size() + " members";
         }
         Set<Integer> hashes = new HashSet<>();
-        for (int member : sound()) {
-            if (!(client(member).hashKv(revision) instanceof Answer.Done<HashKVResponse>(var hash)))
+        for (int member : serviceable()) {
+            if (!(client(member).hashKv(revision) instanceof CallResult.Done<HashKVResponse>(var hash)))
                 return "m" + member + " has no hash";
             hashes.add(hash.getHash());
         }
@@ -233,28 +223,22 @@ final class Scene implements AutoCloseable {
     }
 
     private List<Member> members(int member) {
-        return client(member)
-                                .call(
-                                        "/etcdserverpb.Cluster/MemberList",
-                                        MemberListRequest.getDefaultInstance(),
-                                        MemberListResponse.parser())
-                        instanceof Answer.Done<MemberListResponse>(var list)
+        return client(member).members() instanceof CallResult.Done<MemberListResponse>(var list)
                 ? list.getMembersList()
                 : List.of();
     }
 
-    /** Whether the witness knows another leader than this member. */
-    boolean isDeposed(int member, int witness) {
-        return client(witness).status() instanceof Answer.Done<StatusResponse>(var status)
-                && members(witness).stream()
+    /** Whether the observer reports a leader other than this member. */
+    boolean isDeposed(int member, int observer) {
+        return client(observer).status() instanceof CallResult.Done<StatusResponse>(var status)
+                && members(observer).stream()
                         .anyMatch(each -> each.getID() == status.getLeader()
                                 && !each.getName().equals("m" + member));
     }
 
     @Override
     public void close() {
-        roguesRun.set(false);
-        rogues.close();
+        stopBadClients();
         cluster.close();
     }
 }

@@ -4,7 +4,7 @@ import com.google.protobuf.Empty;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.incidents.Incident.Trait;
@@ -21,6 +21,11 @@ final class SpaceIncidents {
     private static final String VALUE = "x".repeat(VALUE_BYTES);
     private static final int VALUES_IN_QUOTA = Scene.QUOTA_BYTES / VALUE_BYTES;
     private static final int FLOOD_CALLS = 16;
+    /**
+     * How much history etcd keeps in row 1. An operator chooses a retention whose history fits the quota. The row
+     * writes a quota's worth in a second or a few, and etcd holds up to twice its retention.
+     */
+    private static final String RETENTION = "250ms";
 
     private SpaceIncidents() {}
 
@@ -31,13 +36,14 @@ final class SpaceIncidents {
                                 "history fills the quota",
                                 scene -> fill(scene, _ -> "hot", 2 * VALUES_IN_QUOTA),
                                 Runbooks::reclaim)
-                        .until(scene -> put(scene, "hot") instanceof Answer.Done<?>),
+                        .withEtcdFlags("--auto-compaction-mode=periodic", "--auto-compaction-retention=" + RETENTION)
+                        .until(scene -> put(scene, "hot") instanceof CallResult.Done<?>),
                 Incident.of("2", "one prefix grows without end", SpaceIncidents::runAway, SpaceIncidents::clearPrefix),
                 Incident.of(
                                 "6",
                                 "a flood of lists and writes",
                                 SpaceIncidents::flood,
-                                scene -> scene.step(Scene::stopRogues))
+                                scene -> scene.step(Scene::stopBadClients))
                         .after(scene -> fill(scene, Integer::toString, VALUES_IN_QUOTA / 8))
                         .with(Trait.ALONE),
                 Incident.of("11", "fragmentation", SpaceIncidents::fragment, Runbooks::defragment)
@@ -45,28 +51,28 @@ final class SpaceIncidents {
                         .until(SpaceIncidents::isDense));
     }
 
-    private static Answer<PutResponse> put(Scene scene, String name) {
-        return scene.client(0).put(Kv.put(PREFIX + name, VALUE).build());
+    private static CallResult<PutResponse> put(Scene scene, String name) {
+        return scene.client(0).put(PREFIX + name, VALUE);
     }
 
     /** Puts this many large values, or until one is refused for lack of space. */
     private static void fill(Scene scene, IntFunction<String> names, int count) {
         for (int i = 0; i < count; i++) {
-            if (put(scene, names.apply(i)) instanceof Answer.Failed<?> failed && !failed.unknownOutcome()) return;
+            if (put(scene, names.apply(i)) instanceof CallResult.Failed<?> failed && !failed.unknownOutcome()) return;
         }
     }
 
     private static void runAway(Scene scene) {
         fill(scene, Integer::toString, 2 * VALUES_IN_QUOTA);
         AtomicLong next = new AtomicLong();
-        scene.rogue(() -> {
+        scene.repeatRequest(() -> {
             var _ = put(scene, "more-" + next.incrementAndGet());
             Waiting.pause(Duration.ofMillis(100));
         });
     }
 
     private static void clearPrefix(Scene scene) throws Exception {
-        scene.step(Scene::stopRogues);
+        scene.step(Scene::stopBadClients);
         Runbooks.etcdctl(scene, 0, "del", "--prefix", PREFIX);
         Runbooks.reclaim(scene);
     }
@@ -76,9 +82,9 @@ final class SpaceIncidents {
         RangeRequest list = Kv.get(PREFIX).setRangeEnd(Kv.bytes(PREFIX + "~")).build();
         EtcdClient client = scene.client(0);
         for (int call = 0; call < FLOOD_CALLS; call++) {
-            scene.rogue(() -> client.call("/etcdserverpb.KV/Range", list, Empty.parser()));
-            // An empty deletion goes through the log, and does not turn this into an incident of space.
-            scene.rogue(() -> client.delete(Kv.delete(PREFIX + "absent").build()));
+            scene.repeatRequest(() -> client.call("/etcdserverpb.KV/Range", list, Empty.parser()));
+            // An empty deletion goes through the log, but does not fill the database.
+            scene.repeatRequest(() -> client.delete(Kv.delete(PREFIX + "absent").build()));
         }
         scene.superviseFor(Scene.PATIENCE);
     }
@@ -92,8 +98,8 @@ final class SpaceIncidents {
     }
 
     private static boolean isDense(Scene scene) {
-        return scene.sound().stream()
-                .allMatch(member -> scene.client(member).status() instanceof Answer.Done<StatusResponse>(var status)
+        return scene.serviceable().stream()
+                .allMatch(member -> scene.client(member).status() instanceof CallResult.Done<StatusResponse>(var status)
                         && status.getDbSize() < Scene.QUOTA_BYTES / 8);
     }
 }

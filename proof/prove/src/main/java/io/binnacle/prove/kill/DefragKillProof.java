@@ -1,15 +1,15 @@
 package io.binnacle.prove.kill;
 
 import com.google.protobuf.ByteString;
-import io.binnacle.api.etcdserverpb.DefragmentRequest;
 import io.binnacle.api.etcdserverpb.DefragmentResponse;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
@@ -97,8 +97,7 @@ public final class DefragKillProof {
             client.put(put(ByteString.copyFromUtf8("k" + (i % 3 == 0 ? round % 5 : 9) + "-" + i), value))
                     .orThrow();
         }
-        long revision = client.delete(DeleteRangeRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8("k9"))
+        long revision = client.delete(Kv.delete("k9")
                         .setRangeEnd(ByteString.copyFromUtf8("k:"))
                         .build())
                 .orThrow()
@@ -126,23 +125,15 @@ public final class DefragKillProof {
         Thread writing = Thread.ofVirtual().start(() -> writeUntilGone(client, round, sizes, acknowledged));
         Waiting.pause(Duration.ofMillis(random.nextInt(KILL_MILLIS_MAX)));
         server.kill();
-        try {
-            defragmenting.join();
-            writing.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
-        }
+        Waiting.join(defragmenting);
+        Waiting.join(writing);
     }
 
     private static void defragmentUntilGone(EtcdClient client) {
-        Answer<DefragmentResponse> last;
+        CallResult<DefragmentResponse> last;
         do {
-            last = client.call(
-                    "/etcdserverpb.Maintenance/Defragment",
-                    DefragmentRequest.getDefaultInstance(),
-                    DefragmentResponse.parser());
-        } while (last instanceof Answer.Done<DefragmentResponse>);
+            last = client.defragment();
+        } while (last instanceof CallResult.Done<DefragmentResponse>);
     }
 
     private static void writeUntilGone(
@@ -152,9 +143,9 @@ public final class DefragKillProof {
             sizes.nextBytes(value);
             ByteString key = ByteString.copyFromUtf8("w" + round + "-" + number);
             switch (client.put(put(key, value))) {
-                case Answer.Done<PutResponse>(PutResponse done) ->
+                case CallResult.Done<PutResponse>(PutResponse done) ->
                     acknowledged.put(key, new Acknowledged(done.getHeader().getRevision(), ByteString.copyFrom(value)));
-                case Answer.Failed<PutResponse> _ -> {
+                case CallResult.Failed<PutResponse> _ -> {
                     return;
                 }
             }
@@ -163,10 +154,9 @@ public final class DefragKillProof {
 
     private void check(Path database) {
         tools.bbolt()
-                .ifPresent(bbolt ->
-                        ToolRun.of(List.of(bbolt, "check", database.toString())).output());
-        ToolRun.of(List.of(tools.utl(), "hashkv", database.toString(), "-w", "json"))
-                .output();
+                .ifPresent(
+                        bbolt -> ToolRun.of(bbolt, "check", database.toString()).output());
+        ToolRun.of(tools.utl(), "hashkv", database.toString(), "-w", "json").output();
     }
 
     private Optional<String> verify(long seen, int hash, Map<ByteString, Acknowledged> acknowledged) {
@@ -195,11 +185,7 @@ public final class DefragKillProof {
     /** The last defragmentation runs undisturbed. It must complete and leave a valid file. */
     private Optional<String> finished(ServerProcess server) {
         try (EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            client.call(
-                            "/etcdserverpb.Maintenance/Defragment",
-                            DefragmentRequest.getDefaultInstance(),
-                            DefragmentResponse.parser())
-                    .orThrow();
+            client.defragment().orThrow();
         }
         server.stop();
         check(setup.dataDir().resolve("member/snap/db"));

@@ -1,8 +1,7 @@
 package io.binnacle.prove.kill;
 
-import io.binnacle.api.etcdserverpb.DefragmentRequest;
 import io.binnacle.api.etcdserverpb.DefragmentResponse;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.history.LinearizabilityChecker;
 import io.binnacle.prove.history.Operation;
@@ -104,8 +103,7 @@ public final class KillProof {
             }
             return history;
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
+            throw Waiting.interrupted(e);
         } finally {
             client.close();
             watching.close();
@@ -115,13 +113,10 @@ public final class KillProof {
     /** Compacts the revisions the watcher has seen, then defragments repeatedly until the server is gone. */
     private static void maintain(EtcdClient client, long compactable) {
         if (compactable > 0) client.compact(compactable, true);
-        Answer<DefragmentResponse> last;
+        CallResult<DefragmentResponse> last;
         do {
-            last = client.call(
-                    "/etcdserverpb.Maintenance/Defragment",
-                    DefragmentRequest.getDefaultInstance(),
-                    DefragmentResponse.parser());
-        } while (last instanceof Answer.Done<DefragmentResponse>);
+            last = client.defragment();
+        } while (last instanceof CallResult.Done<DefragmentResponse>);
     }
 
     private Optional<String> verify(Store before, List<Operation> history, WatchFollower watcher) {

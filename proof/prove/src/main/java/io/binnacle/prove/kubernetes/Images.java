@@ -60,7 +60,6 @@ record Images(Path directory) {
     }
 
     private static void untar(Path archive, Path into) {
-        ToolRun.of(List.of("tar", "-xf", archive.toString(), "-C", into.toString()))
-                .output();
+        ToolRun.of("tar", "-xf", archive.toString(), "-C", into.toString()).output();
     }
 }

@@ -43,7 +43,7 @@ final class Kubelet {
     static void main(String[] args) throws IOException {
         Thread.setDefaultUncaughtExceptionHandler(Loop::fail);
         if (!Files.exists(KUBECONFIG)) { // instead of the TLS bootstrap
-            ToolRun.of(List.of("kubeadm", "init", "phase", "kubeconfig", "kubelet", "--kubernetes-version", args[3]))
+            ToolRun.of("kubeadm", "init", "phase", "kubeconfig", "kubelet", "--kubernetes-version", args[3])
                     .output();
         }
         HttpServer health = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), HEALTH_PORT), 0);

@@ -48,7 +48,7 @@ public final class KubernetesProof {
             return Optional.of("this proof needs root, a writable cgroup2 file system and systemd's programs");
         }
         Scenario scenario = Scenario.values()[Math.floorMod(seed - 1, SCENARIOS)];
-        Store store = server.name().startsWith("etcd") ? Store.ETCD : Store.BINNACLE;
+        Store store = server.isEtcd() ? Store.ETCD : Store.BINNACLE;
         Path directory = Files.createTempDirectory("prove-kubernetes");
         Path group = Files.createDirectory(ownGroup.orElseThrow().resolve(directory.getFileName()));
         List<String> command = new ArrayList<>(List.of("unshare", "--net", "--pid", "--kill-child", "--mount-proc"));
@@ -65,7 +65,7 @@ public final class KubernetesProof {
         Runnable end = () -> {
             process.children().forEach(ProcessHandle::destroyForcibly);
             Patience.until("the end of all hosts", () -> !process.isAlive());
-            ToolRun.of(List.of("find", group.toString(), "-type", "d", "-delete"));
+            ToolRun.of("find", group.toString(), "-type", "d", "-delete");
         };
         Runtime.getRuntime().addShutdownHook(new Thread(end));
         Waiting.until("the scenario", SCENARIO_MAX, Duration.ofSeconds(1), () -> !process.isAlive());
@@ -74,7 +74,7 @@ public final class KubernetesProof {
 
     /** This process's control group. Each host's systemd gets one below it. */
     private static Optional<Path> controlGroup() {
-        Optional<String> mount = ToolRun.of(List.of("findmnt", "-nlt", "cgroup2", "-o", "TARGET"))
+        Optional<String> mount = ToolRun.of("findmnt", "-nlt", "cgroup2", "-o", "TARGET")
                 .stdout()
                 .lines()
                 .findFirst();

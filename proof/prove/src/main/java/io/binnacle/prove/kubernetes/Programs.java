@@ -33,7 +33,7 @@ record Programs(Path kubernetes, String version, RealEtcd etcd, List<Path> image
         String backup = "packages/build --etcdbrctl deb image";
         return new Programs(
                 kubernetes,
-                ToolRun.of(List.of(kubernetes + "/kubeadm", "version", "-o", "short"))
+                ToolRun.of(kubernetes + "/kubeadm", "version", "-o", "short")
                         .output()
                         .strip(),
                 RealEtcd.v37().orElseThrow(),

@@ -68,10 +68,8 @@ final class ProgressScenario {
             Timing.report(
                     command.name() + ": RequestProgress",
                     REQUESTS,
-                    () -> written[0] = client.put(Kv.put("busy", "").build())
-                            .orThrow()
-                            .getHeader()
-                            .getRevision(),
+                    () -> written[0] =
+                            client.put("busy", "").orThrow().getHeader().getRevision(),
                     () -> Check.that(ask(watch, request) == written[0], "a progress report missed the last write"));
         }
     }

@@ -46,7 +46,7 @@ import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.ResponseOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.Waiting;
@@ -160,11 +160,11 @@ final class ControlPlane {
         long id = ++shortLease;
         grant(id, LONG_LEASE_SECONDS).at(mirror.reference()).orThrow();
         EtcdClient member = cluster.client(anyMember());
-        Answer<?> answer = grant(id, SHORT_LEASE_SECONDS).at(member);
-        if (answer instanceof Answer.Done<?>) {
+        CallResult<?> answer = grant(id, SHORT_LEASE_SECONDS).at(member);
+        if (answer instanceof CallResult.Done<?>) {
             answer = member.put(put(EXPIRING + id, "").setLease(id).build());
         }
-        if (answer instanceof Answer.Failed<?> failed
+        if (answer instanceof CallResult.Failed<?> failed
                 && !failed.unknownOutcome()
                 && !failed.message().endsWith("requested lease not found")) {
             throw new IllegalStateException("short lease " + id + ": " + failed);
@@ -179,7 +179,7 @@ final class ControlPlane {
                 "the expiry of abandoned leases",
                 EXPIRY_MAX,
                 Duration.ofMillis(250),
-                () -> member.range(all) instanceof Answer.Done<RangeResponse>(var left) && left.getCount() == 0);
+                () -> member.range(all) instanceof CallResult.Done<RangeResponse>(var left) && left.getCount() == 0);
     }
 
     /** Sends a write that also reads a future revision. Members of etcd 3.5 and 3.6 must not apply it either. */
@@ -238,7 +238,7 @@ final class ControlPlane {
         // etcd 3.5 skips permission checks from an alarm until its next start, so even its own members would diverge.
         String user = random.nextInt(4) == 0 && !alarm ? KUBELET : Mirror.ROOT;
         var answer = mirror.ask(anyMember(), user, new Mirror.Call<>("KV/Txn", request, TxnResponse.parser()));
-        if (!(answer instanceof Answer.Done<TxnResponse>(TxnResponse response))) return;
+        if (!(answer instanceof CallResult.Done<TxnResponse>(TxnResponse response))) return;
         ResponseOp result = response.getResponses(0);
         modRevisions.put(key, result.hasResponsePut() ? response.getHeader().getRevision() : 0);
         result.getResponseRange().getKvsList().forEach(kv -> modRevisions.put(key, kv.getModRevision()));
@@ -281,11 +281,11 @@ final class ControlPlane {
         return new Mirror.Call<>("Lease/LeaseGrant", request, LeaseGrantResponse.parser());
     }
 
-    private Answer<RangeResponse> range(RangeRequest.Builder request) {
+    private CallResult<RangeResponse> range(RangeRequest.Builder request) {
         return ask("KV/Range", request, RangeResponse.parser());
     }
 
-    private <T extends Message> Answer<T> ask(String method, Message.Builder request, Parser<T> parser) {
+    private <T extends Message> CallResult<T> ask(String method, Message.Builder request, Parser<T> parser) {
         return mirror.ask(anyMember(), Mirror.ROOT, new Mirror.Call<>(method, request.build(), parser));
     }
 

@@ -11,7 +11,7 @@ import io.binnacle.api.etcdserverpb.ResponseHeader;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Cluster;
@@ -50,7 +50,7 @@ final class Mirror {
 
     /** A request to a method such as {@code KV/Put}. */
     record Call<T extends Message>(String method, Message request, Parser<T> parser) {
-        Answer<T> at(EtcdClient client) {
+        CallResult<T> at(EtcdClient client) {
             return client.call("/etcdserverpb." + method, request, parser);
         }
 
@@ -79,23 +79,23 @@ final class Mirror {
     }
 
     /** Asks a member and the reference as the given user, and returns their common answer. */
-    <T extends Message> Answer<T> ask(int member, String user, Call<T> call) {
+    <T extends Message> CallResult<T> ask(int member, String user, Call<T> call) {
         EtcdClient client = login(cluster.client(member), user);
-        Answer<T> actual = call.at(client);
+        CallResult<T> actual = call.at(client);
         int attempts = 1;
-        while (attempts < ATTEMPTS_MAX && actual instanceof Answer.Failed<T> failed && failed.unknownOutcome()) {
+        while (attempts < ATTEMPTS_MAX && actual instanceof CallResult.Failed<T> failed && failed.unknownOutcome()) {
             cluster.client(member).awaitReads();
             actual = call.at(client);
             attempts++;
         }
-        long answeredAt = actual instanceof Answer.Done<T>(T response)
+        long answeredAt = actual instanceof CallResult.Done<T>(T response)
                 ? header(response).getRevision()
                 : cluster.client(member).awaitReads();
         // Each attempt may have taken effect, so the reference gets up to as many.
         while (true) {
             if (call.followsWrites()) copyWrites(answeredAt);
-            Answer<T> expected = call.at(login(reference, user));
-            if (expected instanceof Answer.Done<T>(T response)) {
+            CallResult<T> expected = call.at(login(reference, user));
+            if (expected instanceof CallResult.Done<T>(T response)) {
                 revision = Math.max(revision, header(response).getRevision());
             }
             if (comparable(expected).equals(comparable(actual))) break;
@@ -158,17 +158,17 @@ final class Mirror {
     }
 
     /** Drops what legitimately differs: ids, terms, remaining time, and revisions that do not order the request. */
-    private static Answer<?> comparable(Answer<? extends Message> answer) {
-        if (answer instanceof Answer.Failed<?>) return answer;
+    private static CallResult<?> comparable(CallResult<? extends Message> answer) {
+        if (answer instanceof CallResult.Failed<?>) return answer;
         Message response = answer.orThrow();
         if (response instanceof LeaseTimeToLiveResponse lease) {
             List<ByteString> keys = new ArrayList<>(lease.getKeysList());
             keys.sort(ByteString.unsignedLexicographicalComparator());
-            return new Answer.Done<>(List.of(lease.getID(), lease.getGrantedTTL(), keys));
+            return new CallResult.Done<>(List.of(lease.getID(), lease.getGrantedTTL(), keys));
         }
         boolean ordered = response instanceof RangeResponse || response instanceof TxnResponse;
         Message body = response.toBuilder().clearField(headerField(response)).build();
-        return new Answer.Done<>(List.of(body, ordered ? header(response).getRevision() : 0));
+        return new CallResult.Done<>(List.of(body, ordered ? header(response).getRevision() : 0));
     }
 
     private static ResponseHeader header(Message response) {

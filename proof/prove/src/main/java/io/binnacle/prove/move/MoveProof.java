@@ -2,7 +2,7 @@ package io.binnacle.prove.move;
 
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.cluster.Cluster;
-import io.binnacle.prove.cluster.Witnesses;
+import io.binnacle.prove.cluster.HistoryClients;
 import io.binnacle.prove.process.OurServer;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
@@ -34,7 +34,7 @@ public final class MoveProof {
     private static final String NO_FSYNC = "--unsafe-no-fsync";
     private static final int BURSTS = 3;
     private static final int ACTIONS_PER_BURST = 2;
-    private static final Duration WITNESS_PACE = Duration.ofSeconds(2);
+    private static final Duration RECORDER_PACE = Duration.ofSeconds(2);
     /** Saves CPU. A killed process loses nothing that it has written, synced or not. */
     private static final List<String> CHEAP =
             List.of("--bcrypt-cost=4", "--heartbeat-interval=250", "--election-timeout=1250", NO_FSYNC);
@@ -58,7 +58,7 @@ public final class MoveProof {
         this.directory = directory;
         random = new SplittableRandom(seed);
         plan = Plan.draw(random);
-        ours = !server.name().startsWith("etcd");
+        ours = !server.isEtcd();
         embeds = ours && !isSlowed(server) && seed % PROCESSES_EVERY != 0;
         from = OLDEST_MINOR + Math.floorMod(seed, 3);
         to = ours ? NEWEST_MINOR : Math.min(from + 1, NEWEST_MINOR);
@@ -72,8 +72,8 @@ public final class MoveProof {
         try (Cluster alone = Cluster.found(directory.resolve("alone"), List.of(old), List.of());
                 Cluster cluster = Cluster.found(directory, Collections.nCopies(plan.members(), old), List.of())) {
             cluster.logIn(Mirror.ROOT, Mirror.PASSWORD);
-            try (Witnesses witnesses = Witnesses.light(cluster, WITNESS_PACE, random.nextLong())) {
-                new Migration(cluster, alone.client(0), witnesses).run();
+            try (HistoryClients recorders = HistoryClients.light(cluster, RECORDER_PACE, random.nextLong())) {
+                new Migration(cluster, alone.client(0), recorders).run();
                 return Optional.empty();
             } catch (IllegalStateException | StartFailure e) {
                 return Optional.of(summary() + ": " + e.getMessage() + cluster.logs());
@@ -119,16 +119,16 @@ public final class MoveProof {
     /** The plan being carried out on a running cluster. */
     private final class Migration {
         private final Cluster cluster;
-        private final Witnesses witnesses;
+        private final HistoryClients recorders;
         private final Mirror mirror;
         private final ControlPlane load;
         private final Runbook runbook;
         private final List<ServerCommand> servers = new ArrayList<>(Collections.nCopies(plan.members(), old));
 
-        Migration(Cluster cluster, EtcdClient reference, Witnesses witnesses) {
+        Migration(Cluster cluster, EtcdClient reference, HistoryClients recorders) {
             this.cluster = cluster;
-            this.witnesses = witnesses;
-            mirror = new Mirror(cluster, reference, witnesses.events());
+            this.recorders = recorders;
+            mirror = new Mirror(cluster, reference, recorders.events());
             load = new ControlPlane(cluster, mirror, random.split());
             runbook = new Runbook(cluster, directory);
         }
@@ -144,11 +144,11 @@ public final class MoveProof {
             work();
             if (plan.downgrade()) goBack();
             load.awaitExpiry();
-            witnesses.stop();
+            recorders.stop();
             mirror.compareState();
-            Optional<String> wrong = witnesses.wrong(cluster);
+            Optional<String> wrong = recorders.wrong(cluster);
             if (wrong.isPresent()) throw new IllegalStateException(wrong.orElseThrow());
-            steps.add(mirror.compared() + " answers compared, " + witnesses.recorded() + " operations witnessed");
+            steps.add(mirror.compared() + " answers compared, " + recorders.recorded() + " operations witnessed");
         }
 
         private void take(Plan.Step step, boolean endsInKill) throws StartFailure {
@@ -191,7 +191,7 @@ public final class MoveProof {
 
         private void end(int member, boolean kill) {
             watchAt((member + 1) % cluster.size()); // an open stream would delay a graceful stop
-            witnesses.hurry();
+            recorders.hurry();
             if (kill) {
                 cluster.kill(member);
             } else {
@@ -209,7 +209,7 @@ public final class MoveProof {
                 cluster.start(member, server);
             }
             servers.set(member, server);
-            witnesses.hurry();
+            recorders.hurry();
             watchAt(member);
             work();
             mirror.compareState();
@@ -220,7 +220,7 @@ public final class MoveProof {
 
         private void work() {
             for (int i = 0; i < BURSTS; i++) {
-                witnesses.hurry();
+                recorders.hurry();
                 load.run(ACTIONS_PER_BURST);
             }
         }
@@ -232,14 +232,14 @@ public final class MoveProof {
         }
 
         private void alarm(boolean on) {
-            if (on) witnesses.expectRefusal(NO_SPACE, true);
+            if (on) recorders.expectRefusal(NO_SPACE, true);
             load.alarm(on);
-            witnesses.expectRefusal(NO_SPACE, on);
+            recorders.expectRefusal(NO_SPACE, on);
             mirror.compareState();
         }
 
         private void watchAt(int member) {
-            witnesses.events().resume(cluster.client(member));
+            recorders.events().resume(cluster.client(member));
         }
     }
 }

@@ -87,7 +87,7 @@ final class Runbook {
     private String get(int member, String path) {
         int port = cluster.setup(member).clientPort();
         try {
-            return text(Http1.exchange(port, "GET", path, Map.of(), new byte[0]).body());
+            return text(Http1.get(port, path).body());
         } catch (IOException e) {
             throw new IllegalStateException("GET " + path + " at m" + member + ": " + e, e);
         }

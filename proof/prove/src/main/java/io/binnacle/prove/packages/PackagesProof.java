@@ -43,7 +43,7 @@ public final class PackagesProof {
      * compares the bytes, and tries the trained packages.
      */
     public static Optional<String> run(Path directory, long part) throws IOException {
-        if (ToolRun.of(List.of("bash", "-c", "[ $UID = 0 ] && hash podman mmdebstrap groff"))
+        if (ToolRun.of("bash", "-c", "[ $UID = 0 ] && hash podman mmdebstrap groff")
                         .exit()
                 != 0) {
             return Optional.of("this proof needs root, and Debian's packages podman, mmdebstrap and groff-base");

@@ -7,20 +7,8 @@ import com.google.protobuf.Message;
 import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.etcdserverpb.AuthDisableRequest;
 import io.binnacle.api.etcdserverpb.AuthDisableResponse;
-import io.binnacle.api.etcdserverpb.AuthEnableRequest;
-import io.binnacle.api.etcdserverpb.AuthEnableResponse;
-import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
-import io.binnacle.api.etcdserverpb.AuthRoleAddResponse;
 import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionResponse;
-import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
-import io.binnacle.api.etcdserverpb.AuthUserAddResponse;
-import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
-import io.binnacle.api.etcdserverpb.AuthUserGrantRoleResponse;
-import io.binnacle.api.etcdserverpb.AuthenticateRequest;
-import io.binnacle.api.etcdserverpb.AuthenticateResponse;
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.prove.client.EtcdClient;
@@ -110,14 +98,7 @@ public final class PermissionMatrix {
 
     private static void prepare(EtcdClient client) {
         for (long lease : new long[] {Requests.OWN_LEASE, Requests.FOREIGN_LEASE}) {
-            client.call(
-                            "/etcdserverpb.Lease/LeaseGrant",
-                            LeaseGrantRequest.newBuilder()
-                                    .setID(lease)
-                                    .setTTL(100_000)
-                                    .build(),
-                            LeaseGrantResponse.parser())
-                    .orThrow();
+            client.grant(lease, 100_000).orThrow();
         }
         client.put(put("a1", 0)).orThrow();
         client.put(put("a2", Requests.OWN_LEASE)).orThrow();
@@ -130,27 +111,15 @@ public final class PermissionMatrix {
         user(client, "reader", "r");
         user(client, "writer", "w");
         user(client, "both", "r", "w");
-        client.call(
-                        "/etcdserverpb.Auth/AuthEnable",
-                        AuthEnableRequest.getDefaultInstance(),
-                        AuthEnableResponse.parser())
-                .orThrow();
+        client.enableAuth().orThrow();
     }
 
     private static PutRequest put(String key, long lease) {
-        return PutRequest.newBuilder()
-                .setKey(Kv.bytes(key))
-                .setValue(Kv.bytes("v"))
-                .setLease(lease)
-                .build();
+        return Kv.put(key, "v").setLease(lease).build();
     }
 
     private static void role(EtcdClient client, String name, Permission.Type type) {
-        client.call(
-                        "/etcdserverpb.Auth/RoleAdd",
-                        AuthRoleAddRequest.newBuilder().setName(name).build(),
-                        AuthRoleAddResponse.parser())
-                .orThrow();
+        client.addRole(name).orThrow();
         ByteString from = Kv.bytes("a");
         client.call(
                         "/etcdserverpb.Auth/RoleGrantPermission",
@@ -167,23 +136,9 @@ public final class PermissionMatrix {
 
     /** Adds a user whose password is the first letter of its name. */
     private static void user(EtcdClient client, String name, String... roles) {
-        client.call(
-                        "/etcdserverpb.Auth/UserAdd",
-                        AuthUserAddRequest.newBuilder()
-                                .setName(name)
-                                .setPassword(name.substring(0, 1))
-                                .build(),
-                        AuthUserAddResponse.parser())
-                .orThrow();
+        client.addUser(name, name.substring(0, 1)).orThrow();
         for (String role : roles) {
-            client.call(
-                            "/etcdserverpb.Auth/UserGrantRole",
-                            AuthUserGrantRoleRequest.newBuilder()
-                                    .setUser(name)
-                                    .setRole(role)
-                                    .build(),
-                            AuthUserGrantRoleResponse.parser())
-                    .orThrow();
+            client.grantRole(name, role).orThrow();
         }
     }
 
@@ -194,15 +149,7 @@ public final class PermissionMatrix {
     }
 
     private static String login(EtcdClient client, String name) {
-        return client.call(
-                        "/etcdserverpb.Auth/Authenticate",
-                        AuthenticateRequest.newBuilder()
-                                .setName(name)
-                                .setPassword(name.substring(0, 1))
-                                .build(),
-                        AuthenticateResponse.parser())
-                .orThrow()
-                .getToken();
+        return client.authenticate(name, name.substring(0, 1)).orThrow().getToken();
     }
 
     private void askAll(String caller, Map<String, String> metadata) {

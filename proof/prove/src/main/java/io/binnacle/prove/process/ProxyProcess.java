@@ -2,11 +2,10 @@ package io.binnacle.prove.process;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** A {@code grpc-proxy} in front of a member. Not thread-safe. */
 public final class ProxyProcess implements AutoCloseable {
@@ -44,7 +43,7 @@ public final class ProxyProcess implements AutoCloseable {
             process.getOutputStream().close();
             ServerLog log = ServerLog.follow(process.getInputStream());
             ProxyProcess proxy = new ProxyProcess(process, address);
-            if (!ready(log)) {
+            if (!log.awaitReady(Duration.ofSeconds(READY_SECONDS_MAX))) {
                 proxy.close();
                 throw StartFailure.of("grpc-proxy of " + command.name(), log.tail(20));
             }
@@ -54,23 +53,6 @@ public final class ProxyProcess implements AutoCloseable {
         }
     }
 
-    private static boolean ready(ServerLog log) {
-        try {
-            return log.ready()
-                    .thenApply(_ -> true)
-                    .applyToEither(log.ended().thenApply(_ -> false), ready -> ready)
-                    .get(READY_SECONDS_MAX, TimeUnit.SECONDS);
-        } catch (TimeoutException silent) {
-            return false;
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("log of a proxy", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
-        }
-    }
-
-    /** The address it listens on. */
     public String address() {
         return address;
     }

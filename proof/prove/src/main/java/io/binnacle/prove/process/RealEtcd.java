@@ -40,7 +40,6 @@ public record RealEtcd(String version, Path directory) {
         return complete ? Optional.of(new RealEtcd(version, directory)) : Optional.empty();
     }
 
-    /** The server of this version. */
     public ServerCommand server() {
         return new ServerCommand(
                 "etcd " + version, version, List.of(directory.resolve("server").toString()));
@@ -60,5 +59,10 @@ public record RealEtcd(String version, Path directory) {
     public Optional<String> bbolt() {
         Path tool = directory.resolve("bbolt");
         return Files.isExecutable(tool) ? Optional.of(tool.toString()) : Optional.empty();
+    }
+
+    /** Runs its {@code etcdctl}, which must succeed, and returns the output. */
+    public String etcdctl(String endpoint, String... words) {
+        return ToolRun.of(List.of(ctl(), "--endpoints=" + endpoint), words).output();
     }
 }

@@ -35,4 +35,9 @@ public final class Repository {
     public static boolean mustNotSkip() {
         return "true".equals(System.getenv("CI"));
     }
+
+    /** The path of a program in {@code bin}. */
+    public static String launcher(String name) {
+        return root().resolve("bin", name).toString();
+    }
 }

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
  * @param command the program and its leading arguments
  */
 public record ServerCommand(String name, String version, List<String> command) {
-    /** Copies the list. */
     public ServerCommand {
         command = List.copyOf(command);
     }
@@ -23,5 +22,10 @@ public record ServerCommand(String name, String version, List<String> command) {
                 name,
                 version,
                 Stream.concat(Stream.of(wrapper), command.stream()).toList());
+    }
+
+    /** Whether this is real etcd, and not Binnacle. */
+    public boolean isEtcd() {
+        return name.startsWith("etcd");
     }
 }

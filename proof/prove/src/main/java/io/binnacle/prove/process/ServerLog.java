@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -53,12 +54,18 @@ public final class ServerLog {
         }
     }
 
-    CompletableFuture<String> ready() {
-        return ready;
-    }
-
-    CompletableFuture<String> ended() {
-        return ended;
+    /** Returns whether the server reported that it serves, before its output ended and before the timeout. */
+    boolean awaitReady(Duration most) {
+        try {
+            CompletableFuture.anyOf(ready, ended).get(most.toMillis(), TimeUnit.MILLISECONDS);
+            return ready.isDone();
+        } catch (TimeoutException silent) {
+            return false;
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("reading a log", e);
+        } catch (InterruptedException e) {
+            throw Waiting.interrupted(e);
+        }
     }
 
     /**
@@ -90,5 +97,10 @@ public final class ServerLog {
     /** Whether any retained line contains the text. */
     public boolean contains(String text) {
         return lines().stream().anyMatch(line -> line.contains(text));
+    }
+
+    /** How many retained lines contain the text. */
+    public long count(String text) {
+        return lines().stream().filter(line -> line.contains(text)).count();
     }
 }

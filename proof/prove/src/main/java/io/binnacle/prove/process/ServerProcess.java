@@ -5,10 +5,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,9 +43,15 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Starts a server without waiting, for starts that are expected to fail. */
     public static ServerProcess launch(ServerCommand command, ServerSetup setup) {
+        return launch(command, setup, ProcessBuilder.Redirect.PIPE);
+    }
+
+    /** The same, with another target for its output. {@link #log} stays empty unless that is a pipe. */
+    public static ServerProcess launch(ServerCommand command, ServerSetup setup, ProcessBuilder.Redirect output) {
         List<String> line = new ArrayList<>(command.command());
         line.addAll(setup.arguments());
-        ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true);
+        ProcessBuilder builder =
+                new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(output);
         ToolRun.cleanEnvironment(builder);
         try {
             Process process = builder.start();
@@ -75,18 +78,7 @@ public final class ServerProcess implements AutoCloseable {
 
     /** Waits until the server is ready, the process exits or the timeout expires. Returns whether it is ready. */
     public boolean awaitReady(Duration most) {
-        CompletableFuture<Boolean> either =
-                log.ready().thenApply(_ -> true).applyToEither(log.ended().thenApply(_ -> false), ready -> ready);
-        try {
-            return either.get(most.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            return false;
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("log of " + command.name(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
-        }
+        return log.awaitReady(most);
     }
 
     /** The exit code, or null while running. Death by signal gives 128 plus the signal number. */
@@ -101,8 +93,7 @@ public final class ServerProcess implements AutoCloseable {
             log.awaitEnd();
             return process.exitValue();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
+            throw Waiting.interrupted(e);
         }
     }
 
@@ -132,22 +123,23 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** The setup it was started with. */
     public ServerSetup setup() {
         return setup;
     }
 
-    /** The command it was started with. */
     public ServerCommand command() {
         return command;
     }
 
-    /** The process id. */
+    /** For signals that the caller does not wait for. */
+    public ProcessHandle handle() {
+        return process.toHandle();
+    }
+
     public long pid() {
         return process.pid();
     }
 
-    /** Its output so far. */
     public ServerLog log() {
         return log;
     }

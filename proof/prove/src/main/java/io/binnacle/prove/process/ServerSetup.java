@@ -11,6 +11,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * One member's data directory, listen addresses and identity.
@@ -45,7 +48,6 @@ public record ServerSetup(
     private static final AtomicInteger NEXT_PORT =
             new AtomicInteger((int) (ProcessHandle.current().pid() * 61 % PORTS));
 
-    /** Copies the lists. */
     public ServerSetup {
         identity = List.copyOf(identity);
         flags = List.copyOf(flags);
@@ -71,6 +73,39 @@ public record ServerSetup(
                 flags);
     }
 
+    /** The founders of a cluster, one for each host, on free ports. They are named m0, m1 and so on. */
+    public static List<ServerSetup> cluster(IntFunction<Path> dataDirs, List<String> hosts, List<String> flags) {
+        List<ServerSetup> unnamed = IntStream.range(0, hosts.size())
+                .mapToObj(
+                        i -> new ServerSetup(dataDirs.apply(i), hosts.get(i), freePort(), freePort(), List.of(), flags))
+                .toList();
+        return IntStream.range(0, hosts.size())
+                .mapToObj(i -> unnamed.get(i).asMember(i, initialCluster(unnamed), "new"))
+                .toList();
+    }
+
+    /** The value of {@code --initial-cluster} for these members. */
+    public static String initialCluster(List<ServerSetup> members) {
+        return IntStream.range(0, members.size())
+                .mapToObj(i -> "m" + i + "=" + members.get(i).peerUrl())
+                .collect(Collectors.joining(","));
+    }
+
+    /** The same data and ports as a numbered member of a cluster, whose state is {@code new} or {@code existing}. */
+    public ServerSetup asMember(int number, String initialCluster, String state) {
+        List<String> named = List.of(
+                "--name=m" + number,
+                "--initial-cluster=" + initialCluster,
+                "--initial-cluster-state=" + state,
+                "--initial-advertise-peer-urls=" + peerUrl(),
+                "--advertise-client-urls=http://" + clientAddress());
+        return new ServerSetup(dataDir, host, clientPort, peerPort, named, flags);
+    }
+
+    public String peerUrl() {
+        return peerScheme(flags) + "://" + host + ":" + peerPort;
+    }
+
     /** The same member and data with different flags. */
     public ServerSetup withFlags(List<String> others) {
         return new ServerSetup(dataDir, host, clientPort, peerPort, identity, others);
@@ -93,7 +128,7 @@ public record ServerSetup(
         List<String> all = new ArrayList<>(identity);
         all.add("--data-dir=" + dataDir);
         all.add("--listen-client-urls=http://" + host + ":" + clientPort);
-        all.add("--listen-peer-urls=" + peerScheme(flags) + "://" + host + ":" + peerPort);
+        all.add("--listen-peer-urls=" + peerUrl());
         all.addAll(flags);
         return all;
     }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * One finished run of a command-line tool.
@@ -21,7 +22,6 @@ import java.util.concurrent.TimeUnit;
 public record ToolRun(List<String> command, int exit, String stdout, String stderr) {
     private static final Duration RUN_MAX = Duration.ofMinutes(5);
 
-    /** Copies the list. */
     public ToolRun {
         command = List.copyOf(command);
     }
@@ -30,11 +30,16 @@ public record ToolRun(List<String> command, int exit, String stdout, String stde
      * Runs a tool with empty input and without inherited {@code ETCD} variables. A run longer than five minutes is
      * killed and treated as an error.
      */
-    public static ToolRun of(List<String> command) {
-        return of(command, "", Map.of());
+    public static ToolRun of(String... command) {
+        return of(List.of(), command);
     }
 
-    /** Like {@link #of(List)}, with text on standard input and additional environment variables. */
+    /** The same, for a command and further arguments. */
+    public static ToolRun of(List<String> command, String... arguments) {
+        return of(Stream.concat(command.stream(), Stream.of(arguments)).toList(), "", Map.of());
+    }
+
+    /** Like {@link #of(String...)}, with text on standard input and additional environment variables. */
     public static ToolRun of(List<String> command, String input, Map<String, String> variables) {
         return of(command, input, variables, RUN_MAX);
     }

@@ -1,15 +1,13 @@
 package io.binnacle.prove.rotation;
 
-import com.google.protobuf.ByteString;
-import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.process.CertificateFolder;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.Waiting;
-import io.binnacle.rpc.CertificateMaker;
 import io.binnacle.rpc.CertificateMaker.Made;
-import io.binnacle.rpc.CertificateMaker.Subject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -22,14 +20,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -39,7 +33,6 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces a server's certificate under load, file by file as kubeadm does. No put may fail on existing or new
@@ -56,10 +49,11 @@ public final class RotationProof {
 
     private final ServerCommand command;
     private final Path directory;
-    private final Map<String, Made> certificates = new HashMap<>();
+    private final CertificateFolder certificates;
 
     /** {@code directory} must be empty. */
-    public RotationProof(ServerCommand command, Path directory) {
+    public RotationProof(ServerCommand command, Path directory) throws IOException {
+        this.certificates = new CertificateFolder(directory);
         this.command = command;
         this.directory = directory;
     }
@@ -67,53 +61,24 @@ public final class RotationProof {
     /** Performs the given number of rotations. Returns a description of the failure, or empty on success. */
     public Optional<String> run(int rotations) throws IOException, StartFailure {
         try {
-            make("ca", List.of(), null);
-            make("server", List.of(Subject.SERVER), "ca");
-            make("second", List.of(Subject.SERVER), "ca");
-            make("client", List.of(Subject.CLIENT), "ca");
+            List<String> hosts = List.of("localhost", "127.0.0.1");
+            certificates.addAuthority("ca", "ca");
+            certificates.add("server", "server", hosts, CertificateFolder.SERVER, "ca");
+            certificates.add("second", "second", hosts, CertificateFolder.SERVER, "ca");
+            certificates.add("client", "client", hosts, CertificateFolder.CLIENT, "ca");
             return rotate(rotations, context());
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("certificates of our own", impossible);
         } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", interrupted);
+            throw Waiting.interrupted(interrupted);
         }
-    }
-
-    private void make(String name, List<String> usages, @Nullable String issuer)
-            throws GeneralSecurityException, IOException {
-        Instant now = Instant.now();
-        Made made = CertificateMaker.make(
-                new Subject("", name, List.of("localhost", "127.0.0.1"), issuer == null, usages),
-                "secp256r1",
-                now.minus(Duration.ofHours(1)),
-                now.plus(Duration.ofDays(1)),
-                issuer == null ? null : certificates.get(issuer),
-                new SecureRandom());
-        certificates.put(name, made);
-        Files.writeString(directory.resolve(name + ".crt"), made.certificatePem());
-        Files.writeString(directory.resolve(name + ".key"), made.keyPem());
     }
 
     private Optional<String> rotate(int rotations, SSLContext context)
             throws IOException, StartFailure, InterruptedException {
         replace("server");
-        int port = ServerSetup.freePort();
-        ServerSetup setup = new ServerSetup(
-                directory.resolve("data"),
-                ServerSetup.LOOPBACK,
-                port,
-                ServerSetup.freePort(),
-                List.of("--name=default"),
-                List.of(
-                        "--listen-client-urls=https://127.0.0.1:" + port,
-                        "--advertise-client-urls=https://127.0.0.1:" + port,
-                        "--initial-advertise-peer-urls=http://localhost:2380",
-                        "--initial-cluster=default=http://localhost:2380",
-                        "--cert-file=" + directory.resolve("current.crt"),
-                        "--key-file=" + directory.resolve("current.key"),
-                        "--trusted-ca-file=" + directory.resolve("ca.crt"),
-                        "--client-cert-auth"));
+        ServerSetup setup = certificates.member(directory.resolve("data"), "current");
+        int port = setup.clientPort();
         try (ServerProcess server = ServerProcess.start(command, setup)) {
             Waiting.until("the port is served", SOON, () -> server.log().contains("serving client traffic"));
             AtomicBoolean over = new AtomicBoolean();
@@ -172,11 +137,7 @@ public final class RotationProof {
 
     /** A hand-built gRPC call. A response message proves success, since a rejection has none. */
     private void put(HttpClient client, int port) {
-        byte[] message = PutRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8("k"))
-                .setValue(ByteString.copyFromUtf8("v"))
-                .build()
-                .toByteArray();
+        byte[] message = Kv.put("k", "v").build().toByteArray();
         byte[] frame = ByteBuffer.allocate(5 + message.length)
                 .put((byte) 0)
                 .putInt(message.length)
@@ -215,11 +176,11 @@ public final class RotationProof {
     }
 
     private SSLContext context() throws GeneralSecurityException, IOException {
-        Made client = made("client");
+        Made client = certificates.get("client");
         KeyStore own = KeyStore.getInstance("PKCS12");
         own.load(null, null);
         own.setKeyEntry("own", client.key(), new char[0], new X509Certificate[] {client.certificate()});
-        own.setCertificateEntry("authority", made("ca").certificate());
+        own.setCertificateEntry("authority", certificates.get("ca").certificate());
         KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
         keys.init(own, new char[0]);
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
@@ -227,11 +188,5 @@ public final class RotationProof {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
         return context;
-    }
-
-    private Made made(String name) {
-        Made made = certificates.get(name);
-        if (made == null) throw new IllegalStateException("no certificate " + name);
-        return made;
     }
 }

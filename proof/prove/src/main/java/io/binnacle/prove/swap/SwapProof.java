@@ -2,6 +2,7 @@ package io.binnacle.prove.swap;
 
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Facts;
+import io.binnacle.prove.client.RandomWrites;
 import io.binnacle.prove.cluster.Downgrade;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.Repository;
@@ -40,7 +41,7 @@ public final class SwapProof {
     private final RealEtcd older;
     private final ServerSetup setup;
     private final Random random;
-    private final Workload workload;
+    private final RandomWrites workload;
     private final List<String> story = new ArrayList<>();
     private @Nullable Facts last;
 
@@ -54,18 +55,18 @@ public final class SwapProof {
         this.older = older;
         this.setup = ServerSetup.recorded(directory.resolve("data"), List.of());
         this.random = new Random(seed);
-        this.workload = new Workload(seed);
+        this.workload = new RandomWrites(seed);
     }
 
     /** Runs the history. Returns the failure and the steps leading to it, or empty on success. */
     public Optional<String> run(boolean olderFirst, boolean olderLast) {
         try {
-            Level level = Level.V37;
+
             if (olderFirst) turn(older.server(), true, Level.V36);
             int swaps = 2 + random.nextInt(3);
             boolean oursNext = random.nextBoolean();
             for (int i = 0; i < swaps; i++) {
-                turn(oursNext ? ours : newer.server(), !oursNext, level);
+                turn(oursNext ? ours : newer.server(), !oursNext, Level.V37);
                 oursNext = !oursNext;
             }
             refuseOlder();
@@ -131,14 +132,13 @@ public final class SwapProof {
         String db = database();
         Optional<String> bbolt = newer.bbolt();
         if (bbolt.isPresent()) {
-            ToolRun.of(List.of(bbolt.get(), "check", db)).output();
+            ToolRun.of(bbolt.get(), "check", db).output();
         } else if (Repository.mustNotSkip()) {
             throw new IllegalStateException("bbolt is not among the built tools; run proof/interop/build");
         }
-        String status = ToolRun.of(List.of(newer.utl(), "snapshot", "status", db, "-w", "json"))
-                .output();
-        String hash =
-                ToolRun.of(List.of(newer.utl(), "hashkv", db, "-w", "json")).output();
+        String status =
+                ToolRun.of(newer.utl(), "snapshot", "status", db, "-w", "json").output();
+        String hash = ToolRun.of(newer.utl(), "hashkv", db, "-w", "json").output();
         Facts facts = last;
         if (!killed && facts != null) {
             String wanted = "\"hash\":" + Integer.toUnsignedString(facts.newestHash());
@@ -170,7 +170,7 @@ public final class SwapProof {
             Downgrade.enable(client);
             Downgrade.awaitReady(client, server.log());
             stop(server);
-            String status = ToolRun.of(List.of(newer.utl(), "snapshot", "status", database(), "-w", "json"))
+            String status = ToolRun.of(newer.utl(), "snapshot", "status", database(), "-w", "json")
                     .output();
             if (!status.contains("\"version\":\"3.6.0\"")) {
                 throw new IllegalStateException("said storage version 3.6.0 and left " + status.strip() + "; its log:\n"

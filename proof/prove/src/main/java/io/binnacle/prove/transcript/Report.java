@@ -12,7 +12,6 @@ import java.util.TreeMap;
  * @param differences the differences in each differing step, numbered from 1
  */
 public record Report(String scenario, int steps, SortedMap<Integer, List<String>> differences) {
-    /** Copies the map. */
     public Report {
         differences = new TreeMap<>(differences);
     }

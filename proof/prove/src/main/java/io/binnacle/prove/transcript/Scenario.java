@@ -22,14 +22,12 @@ import java.util.TreeMap;
 public record Scenario(String name, List<String> flags, Map<String, String> files, List<JsonNode> steps) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Copies the collections. */
     public Scenario {
         flags = List.copyOf(flags);
         files = Map.copyOf(files);
         steps = List.copyOf(steps);
     }
 
-    /** Reads one file. */
     public static Scenario read(Path file) throws IOException {
         List<JsonNode> lines = new ArrayList<>();
         for (String line : Files.readAllLines(file)) lines.add(JSON.readTree(line));

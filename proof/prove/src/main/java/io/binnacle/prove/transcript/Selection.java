@@ -23,7 +23,6 @@ public final class Selection {
         this.ranges = Collections.unmodifiableMap(ranges);
     }
 
-    /** Reads the file. */
     public static Selection read(Path file) throws IOException {
         return parse(Files.readAllLines(file));
     }
@@ -53,7 +52,6 @@ public final class Selection {
         return ranges;
     }
 
-    /** The listed scenarios. */
     public List<String> scenarios() {
         return List.copyOf(ranges.keySet());
     }

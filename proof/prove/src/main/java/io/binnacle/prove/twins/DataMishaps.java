@@ -14,22 +14,24 @@ final class DataMishaps {
     private DataMishaps() {}
 
     /** Restores all hosts, at once or in turn beside the old members. */
-    static void restore(Site site, List<Host> order, SplittableRandom random) throws IOException, Site.Failed {
+    static void restore(TwinSite site, List<TwinHost> order, SplittableRandom random)
+            throws IOException, TwinSite.Failed {
         prepareRestore(site, order, random);
         boolean inTurn = random.nextBoolean();
-        if (!inTurn) order.forEach(Host::kill);
-        for (Host host : order) {
+        if (!inTurn) order.forEach(TwinHost::kill);
+        for (TwinHost host : order) {
             site.restore(host);
             if (inTurn) site.during(NOTICED_SECONDS, () -> {});
         }
     }
 
     /** Restores two hosts. The third boots on its old data, and is restored later. */
-    static void oldMemberReturns(Site site, List<Host> order, SplittableRandom random) throws IOException, Site.Failed {
+    static void oldMemberReturns(TwinSite site, List<TwinHost> order, SplittableRandom random)
+            throws IOException, TwinSite.Failed {
         prepareRestore(site, order, random);
-        order.forEach(Host::kill);
-        List<Host> restored = order.subList(0, 2);
-        for (Host host : restored) site.restore(host);
+        order.forEach(TwinHost::kill);
+        List<TwinHost> restored = order.subList(0, 2);
+        for (TwinHost host : restored) site.restore(host);
         site.observe("two are restored", restored);
         order.getLast().start();
         site.during(2 * NOTICED_SECONDS, () -> {});
@@ -37,38 +39,41 @@ final class DataMishaps {
         site.restore(order.getLast());
     }
 
-    private static void prepareRestore(Site site, List<Host> order, SplittableRandom random) throws Site.Failed {
+    private static void prepareRestore(TwinSite site, List<TwinHost> order, SplittableRandom random)
+            throws TwinSite.Failed {
         Set<String> saved = site.save(order.getFirst());
         site.write(order.getFirst(), NOTICED_SECONDS);
-        site.owed.retainAll(saved);
+        site.mustSurvive.retainAll(saved);
         if (random.nextInt(3) == 0) site.token = "token" + random.nextInt();
     }
 
     /** Puts some or all hosts back on images of different ages. If they are a majority, the newest starts first. */
-    static void rollBack(Site site, List<Host> order, SplittableRandom random) throws IOException, Site.Failed {
-        List<Host> victims = order.subList(0, Math.min(order.size(), random.nextInt(1, 5)));
+    static void rollBack(TwinSite site, List<TwinHost> order, SplittableRandom random)
+            throws IOException, TwinSite.Failed {
+        List<TwinHost> victims = order.subList(0, Math.min(order.size(), random.nextInt(1, 5)));
         boolean ofDisks = random.nextInt(4) > 0;
         Set<String> kept = Set.of();
-        for (Host host : victims) {
-            kept = Set.copyOf(site.owed);
+        for (TwinHost host : victims) {
+            kept = Set.copyOf(site.mustSurvive);
             site.during(1, () -> {}); // a member may answer before its own log has the write
             host.takeImage(ofDisks);
             site.write(order.getLast(), NOTICED_SECONDS);
         }
-        if (victims.size() == order.size()) site.owed.retainAll(kept);
-        order.forEach(Host::kill);
-        for (Host host : victims) host.revertToImage();
-        for (Host host : victims.size() == 1 ? order : order.reversed()) {
+        if (victims.size() == order.size()) site.mustSurvive.retainAll(kept);
+        order.forEach(TwinHost::kill);
+        for (TwinHost host : victims) host.revertToImage();
+        for (TwinHost host : victims.size() == 1 ? order : order.reversed()) {
             host.start();
             site.during(3, () -> {});
         }
     }
 
     /** Runs a cluster of one, with its own name and token, at the address of a member that is down. */
-    static void reuseAddress(Site site, List<Host> order, SplittableRandom random) throws IOException, Site.Failed {
-        Host host = order.getFirst();
-        Set<String> kept = Set.copyOf(site.owed);
-        site.owed.clear();
+    static void reuseAddress(TwinSite site, List<TwinHost> order, SplittableRandom random)
+            throws IOException, TwinSite.Failed {
+        TwinHost host = order.getFirst();
+        Set<String> kept = Set.copyOf(site.mustSurvive);
+        site.mustSurvive.clear();
         host.start(
                 "--name=other",
                 "--data-dir=" + site.spare.data(),
@@ -76,15 +81,16 @@ final class DataMishaps {
                 "--initial-cluster-token=other" + random.nextInt(),
                 "--initial-cluster-state=new");
         site.observe("a stranger has the address", List.of(host));
-        site.owed.clear();
-        site.owed.addAll(kept);
+        site.mustSurvive.clear();
+        site.mustSurvive.addAll(kept);
         host.start();
         site.spare.wipe();
     }
 
     /** Runs an empty machine with a member's flags, while that member is restarted. */
-    static void cloneHost(Site site, List<Host> order, SplittableRandom random) throws IOException, Site.Failed {
-        Host original = order.getFirst();
+    static void cloneHost(TwinSite site, List<TwinHost> order, SplittableRandom random)
+            throws IOException, TwinSite.Failed {
+        TwinHost original = order.getFirst();
         site.spare.start(original.identity().toArray(String[]::new));
         original.kill();
         site.write(order.getLast(), random.nextInt(3, 12));
@@ -94,26 +100,28 @@ final class DataMishaps {
     }
 
     /** Forces a cluster of one, perhaps beside the old members, and lets it grow again. */
-    static void force(Site site, List<Host> order, SplittableRandom random) throws IOException, Site.Failed {
-        Host survivor = order.getFirst();
-        Set<String> kept = Set.copyOf(site.owed);
+    static void force(TwinSite site, List<TwinHost> order, SplittableRandom random)
+            throws IOException, TwinSite.Failed {
+        TwinHost survivor = order.getFirst();
+        Set<String> kept = Set.copyOf(site.mustSurvive);
         site.write(survivor, 2);
-        site.owed.retainAll(kept); // it drops what it does not know to be committed
-        order.forEach(Host::kill);
+        site.mustSurvive.retainAll(kept); // it drops what it does not know to be committed
+        order.forEach(TwinHost::kill);
         survivor.start("--force-new-cluster");
         site.observe("forced", List.of(survivor));
-        if (random.nextBoolean()) site.except(survivor).forEach(Host::start);
+        if (random.nextBoolean()) site.except(survivor).forEach(TwinHost::start);
         survivor.start();
         site.observe("restarted without the flag", List.of(survivor));
-        site.except(survivor).forEach(Host::kill);
+        site.except(survivor).forEach(TwinHost::kill);
         site.join(order.subList(0, 2));
         site.join(order);
     }
 
-    static void replaceInTurn(Site site, List<Host> order, SplittableRandom random) throws IOException, Site.Failed {
-        for (Host host : order.subList(0, random.nextInt(1, order.size() + 1))) {
+    static void replaceInTurn(TwinSite site, List<TwinHost> order, SplittableRandom random)
+            throws IOException, TwinSite.Failed {
+        for (TwinHost host : order.subList(0, random.nextInt(1, order.size() + 1))) {
             String id = Long.toHexString(host.status().getHeader().getMemberId());
-            List<Host> cluster = new ArrayList<>(site.except(host));
+            List<TwinHost> cluster = new ArrayList<>(site.except(host));
             host.kill();
             site.observe(host.name + " is down", cluster);
             site.etcdctl(cluster.getFirst(), "member", "remove", id);

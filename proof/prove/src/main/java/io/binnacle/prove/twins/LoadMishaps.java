@@ -1,7 +1,5 @@
 package io.binnacle.prove.twins;
 
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
@@ -27,9 +25,10 @@ final class LoadMishaps {
     private LoadMishaps() {}
 
     /** A follower's disk stalls for longer than a lease lasts whose holder has only that endpoint. */
-    static void stallOne(Site site, List<Host> order, SplittableRandom random) throws IOException, Site.Failed {
-        Host leader = site.leader(order);
-        Host victim = site.except(leader).get(random.nextInt(2));
+    static void stallOne(TwinSite site, List<TwinHost> order, SplittableRandom random)
+            throws IOException, TwinSite.Failed {
+        TwinHost leader = site.leader(order);
+        TwinHost victim = site.except(leader).get(random.nextInt(2));
         var renewal = LeaseKeepAliveRequest.newBuilder().setID(lease(victim, 8)).build();
         OpenCall holder = victim.client.open("/etcdserverpb.Lease/LeaseKeepAlive");
         site.during(1, () -> {}); // etcd renews nothing if the stall catches a commit of its database
@@ -45,24 +44,26 @@ final class LoadMishaps {
     }
 
     /** All disks stall, as on shared storage. No member could serve a watch better than another. */
-    static void stallAll(Site site, List<Host> order, SplittableRandom random) throws IOException, Site.Failed {
-        Host host = order.getFirst();
+    static void stallAll(TwinSite site, List<TwinHost> order, SplittableRandom random)
+            throws IOException, TwinSite.Failed {
+        TwinHost host = order.getFirst();
         OpenCall watch = host.client.open("/etcdserverpb.Watch/Watch");
         watch.send(WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.newBuilder().setKey(Kv.bytes("quiet")))
                 .build()
                 .toByteArray());
         site.observe("the watch begins", watch.receive(Duration.ofSeconds(10)) instanceof Outcome.Message);
-        for (Host each : order) each.delaySyncs(STALL);
+        for (TwinHost each : order) each.delaySyncs(STALL);
         site.write(host, random.nextInt(6, 12));
-        for (Host each : order) each.delaySyncs(Duration.ZERO);
+        for (TwinHost each : order) each.delaySyncs(Duration.ZERO);
         site.observe("the watch is open", watch.receive(Duration.ZERO) instanceof Outcome.Silence);
         watch.cancel();
     }
 
     /** The leader's disk is slow for a while, and nobody renews a lease. */
-    static void slowLeader(Site site, List<Host> order, SplittableRandom random) throws IOException, Site.Failed {
-        Host leader = site.leader(order);
+    static void slowLeader(TwinSite site, List<TwinHost> order, SplittableRandom random)
+            throws IOException, TwinSite.Failed {
+        TwinHost leader = site.leader(order);
         lease(leader, 14);
         site.write(leader, 4);
         leader.delaySyncs(Duration.ofMillis(random.nextInt(100, 200)));
@@ -73,10 +74,10 @@ final class LoadMishaps {
     }
 
     /** The leader dies under writers that wait for the server's own timeout. */
-    static void killLeader(Site site, List<Host> order, SplittableRandom random) throws Site.Failed {
-        Host leader = site.leader(order);
-        List<Host> rest = site.except(leader);
-        Host through = rest.get(random.nextInt(2));
+    static void killLeader(TwinSite site, List<TwinHost> order, SplittableRandom random) throws TwinSite.Failed {
+        TwinHost leader = site.leader(order);
+        List<TwinHost> rest = site.except(leader);
+        TwinHost through = rest.get(random.nextInt(2));
         lease(through, 600);
         site.write(through, 2);
         try (EtcdClient patient = EtcdClient.impatient(through.address(), Duration.ofSeconds(20));
@@ -84,7 +85,7 @@ final class LoadMishaps {
             patient.awaitReads();
             leader.kill();
             for (int writer = 0; writer < PATIENT_WRITERS; writer++) {
-                writers.execute(() -> patient.put(Kv.put("patient", "v").build()));
+                writers.execute(() -> patient.put("patient", "v"));
             }
             site.leader(rest);
             site.observe("under a new leader", rest);
@@ -93,18 +94,18 @@ final class LoadMishaps {
     }
 
     /** The store lives at 85 to 99% of its quota, through a restart, until the operator follows etcd's runbook. */
-    static void fill(Site site, List<Host> order, SplittableRandom random) throws Site.Failed {
-        Host host = order.getFirst();
-        String prefix = Site.PREFIX + "large";
-        long wantedBytes = Host.QUOTA_BYTES / 100L * random.nextInt(85, 100);
+    static void fill(TwinSite site, List<TwinHost> order, SplittableRandom random) throws TwinSite.Failed {
+        TwinHost host = order.getFirst();
+        String prefix = TwinSite.PREFIX + "large";
+        long wantedBytes = TwinHost.QUOTA_BYTES / 100L * random.nextInt(85, 100);
         for (int number = 0;
-                number < Host.QUOTA_BYTES / VALUE_BYTES && host.status().getDbSize() < wantedBytes;
+                number < TwinHost.QUOTA_BYTES / VALUE_BYTES && host.status().getDbSize() < wantedBytes;
                 number++) {
-            host.client.put(Kv.put(prefix + number, "x".repeat(VALUE_BYTES)).build());
+            host.client.put(prefix + number, "x".repeat(VALUE_BYTES));
             Waiting.pause(Duration.ofMillis(15)); // the size is that of the last commit
         }
         site.observe("nearly full", order);
-        order.forEach(Host::start);
+        order.forEach(TwinHost::start);
         site.observe("restarted", order);
         site.write(host, 3);
         site.observe("still nearly full", order);
@@ -118,11 +119,8 @@ final class LoadMishaps {
     }
 
     /** Grants a lease, attaches a key, and returns its id. */
-    private static long lease(Host through, int seconds) {
-        var grant = LeaseGrantRequest.newBuilder().setTTL(seconds).build();
-        long id = EtcdClient.await(
-                        "a lease",
-                        () -> through.client.call("/etcdserverpb.Lease/LeaseGrant", grant, LeaseGrantResponse.parser()))
+    private static long lease(TwinHost through, int seconds) {
+        long id = EtcdClient.await("a lease", () -> through.client.grant(0, seconds))
                 .getID();
         EtcdClient.await(
                 "a put",
@@ -130,9 +128,7 @@ final class LoadMishaps {
         return id;
     }
 
-    private static boolean isLeased(Host host) {
-        return EtcdClient.await("a read", () -> host.client.range(Kv.get(LEASED).build()))
-                        .getCount()
-                > 0;
+    private static boolean isLeased(TwinHost host) {
+        return host.client.awaitGet(LEASED).getCount() > 0;
     }
 }

@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** What a script is composed of. Each begins and ends with three members that serve. */
+/** The steps of a script. Each begins and ends with three members that serve. */
 enum Mishap {
     RESTORE(DataMishaps::restore),
     OLD_MEMBER_RETURNS(DataMishaps::oldMemberReturns),
@@ -21,9 +21,12 @@ enum Mishap {
     DEAD_LEADER(LoadMishaps::killLeader),
     NEARLY_FULL(LoadMishaps::fill);
 
-    /** Both sites get the same order of hosts and the same numbers, so a play must not draw by what it sees. */
+    /**
+     * Both sites get the same order of hosts and the same random numbers. How many numbers a mishap draws must
+     * therefore not depend on what the servers do.
+     */
     interface Play {
-        void on(Site site, List<Host> order, SplittableRandom random) throws IOException, Site.Failed;
+        void on(TwinSite site, List<TwinHost> order, SplittableRandom random) throws IOException, TwinSite.Failed;
     }
 
     @SuppressWarnings("ImmutableEnumChecker") // a reference to a static method has no state
@@ -33,8 +36,8 @@ enum Mishap {
         this.play = play;
     }
 
-    void play(Site site, SplittableRandom random) throws IOException, Site.Failed {
-        List<Host> order = new ArrayList<>(site.hosts);
+    void play(TwinSite site, SplittableRandom random) throws IOException, TwinSite.Failed {
+        List<TwinHost> order = new ArrayList<>(site.hosts);
         Collections.shuffle(order, random);
         play.on(site, order, random);
         site.observe("after " + this, site.hosts);

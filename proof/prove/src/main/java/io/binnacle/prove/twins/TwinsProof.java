@@ -14,13 +14,22 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 
-/** One script, on both sites at the same time, so that both meet the same load on the machine. */
+/**
+ * Runs one script of mishaps on the server and on etcd at the same time, so that both meet the same load on the
+ * machine.
+ *
+ * <ol>
+ *   <li>The seed chooses the mishaps, and the hosts that they hit.
+ *   <li>Each site records, at fixed points, whether it serves, how soon, and which writes it has lost.
+ *   <li>The server fails if it lost a write, or if at some point etcd served and it did not, or much later.
+ * </ol>
+ */
 public record TwinsProof(ServerCommand server, RealEtcd etcd, Path directory, long seed) {
 
-    /** Prints the script and how far etcd came. Returns how the server broke the law, or empty. */
+    /** Prints the script and how far etcd got. Returns where the server did worse than etcd, or empty. */
     public Optional<String> run() {
-        List<Observation> ours;
-        List<Observation> theirs;
+        List<TwinObservation> ours;
+        List<TwinObservation> theirs;
         try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
             var twin = CompletableFuture.supplyAsync(() -> play(etcd.server(), "etcd"), thread);
             ours = play(server, "server");
@@ -30,13 +39,13 @@ public record TwinsProof(ServerCommand server, RealEtcd etcd, Path directory, lo
                 "seed " + seed + " " + script() + ": " + server.name() + " " + end(ours) + "; etcd " + end(theirs));
         if (!theirs.getFirst().isGood()) return Optional.of("etcd did not even start: " + theirs.getFirst());
         return IntStream.range(0, ours.size())
-                .mapToObj(at -> ours.get(at).breach(theirs.stream().skip(at).findFirst()))
+                .mapToObj(at -> ours.get(at).violation(theirs.stream().skip(at).findFirst()))
                 .flatMap(Optional::stream)
                 .findFirst();
     }
 
-    private static String end(List<Observation> observations) {
-        Observation last = observations.getLast();
+    private static String end(List<TwinObservation> observations) {
+        TwinObservation last = observations.getLast();
         return last.isGood()
                 ? "served to the end"
                 : "stopped at " + last.toString().lines().findFirst().orElseThrow();
@@ -51,13 +60,13 @@ public record TwinsProof(ServerCommand server, RealEtcd etcd, Path directory, lo
         return script;
     }
 
-    private List<Observation> play(ServerCommand command, String folder) {
+    private List<TwinObservation> play(ServerCommand command, String folder) {
         SplittableRandom random = new SplittableRandom(~seed);
-        try (Site site = new Site(command, etcd, directory.resolve(folder))) {
+        try (TwinSite site = new TwinSite(command, etcd, directory.resolve(folder))) {
             try {
                 site.found(random.nextInt(4) == 0 ? 1 : 3);
                 for (Mishap mishap : script()) mishap.play(site, random);
-            } catch (Site.Failed recorded) {
+            } catch (TwinSite.Failed recorded) {
                 return site.observations;
             }
             return site.observations;

@@ -1,6 +1,6 @@
 /**
- * Plays one seeded script of mishaps on real etcd and on a server with default settings, and holds that server to the
- * law: wherever etcd serves and loses nothing, it serves too, and no later.
+ * Runs one seeded script of mishaps on real etcd and on a server with default settings. Wherever etcd serves and loses
+ * nothing, that server must serve too, and no later.
  *
  * <p>Entry point: {@code TwinsProof}. Each of the two sites has its own thread. Uses only processes and their ports.
  */

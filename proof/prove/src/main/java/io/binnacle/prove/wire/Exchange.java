@@ -12,7 +12,6 @@ import java.util.Map;
  */
 @SuppressWarnings("ArrayRecordComponent") // only carries bytes; never compared
 public record Exchange(int status, Map<String, String> headers, Map<String, String> trailers, byte[] body) {
-    /** Copies the maps. */
     public Exchange {
         headers = Map.copyOf(headers);
         trailers = Map.copyOf(trailers);

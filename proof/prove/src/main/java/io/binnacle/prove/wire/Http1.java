@@ -1,5 +1,6 @@
 package io.binnacle.prove.wire;
 
+import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -24,6 +25,10 @@ public final class Http1 {
 
     private Http1() {}
 
+    public static Exchange get(int port, String path) throws IOException {
+        return exchange(port, "GET", path, Map.of(), new byte[0]);
+    }
+
     /** Sends a request and reads the complete response. */
     public static Exchange exchange(int port, String method, String path, Map<String, String> headers, byte[] body)
             throws IOException {
@@ -34,7 +39,7 @@ public final class Http1 {
             out.write(head(port, method, path, headers, body.length).getBytes(StandardCharsets.ISO_8859_1));
             out.write(body);
             out.flush();
-            return read(new DataInputStream(socket.getInputStream()), method);
+            return read(new DataInputStream(new BufferedInputStream(socket.getInputStream())), method);
         }
     }
 

@@ -53,7 +53,6 @@ public final class OpenCall {
         return status.getCause() instanceof ClosedChannelException ? Status.Code.UNAVAILABLE : status.getCode();
     }
 
-    /** Sends one message. */
     public void send(byte[] message) {
         call.sendMessage(message);
     }

@@ -8,7 +8,6 @@ public sealed interface Outcome {
 
     /** The end of the call; code 0 is OK. */
     record End(int code, String message) implements Outcome {
-        /** Whether the call succeeded. */
         public boolean ok() {
             return code == 0;
         }

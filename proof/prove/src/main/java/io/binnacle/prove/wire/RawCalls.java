@@ -23,7 +23,8 @@ import java.util.concurrent.TimeUnit;
  * restarted in the meantime.
  */
 public final class RawCalls implements AutoCloseable {
-    private static final MethodDescriptor.Marshaller<byte[]> BYTES = new MethodDescriptor.Marshaller<>() {
+    /** Passes messages on without encoding or decoding them. */
+    public static final MethodDescriptor.Marshaller<byte[]> BYTES = new MethodDescriptor.Marshaller<>() {
         @Override
         public InputStream stream(byte[] value) {
             return new ByteArrayInputStream(value);

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.cases.RunningTool;
 import io.binnacle.prove.client.EtcdClient;
-import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.Waiting;
@@ -95,7 +94,7 @@ final class KubernetesIT {
         long seen = client.awaitReads();
         restore("--to-revision=" + past, "--bump-revision=0", "--mark-compacted=false");
         for (long revision = client.awaitReads(); revision < seen + 100; revision++) {
-            client.put(Kv.put("traffic", "").build()).orThrow();
+            client.put("traffic", "").orThrow();
         }
         create("later", "anew");
 

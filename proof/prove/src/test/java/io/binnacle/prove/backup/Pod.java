@@ -19,13 +19,12 @@ import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.prove.cases.InProcessTool;
 import io.binnacle.prove.cases.RunningTool;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.process.CertificateFolder;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.Waiting;
 import io.binnacle.prove.wire.Http1;
-import io.binnacle.rpc.CertificateMaker;
-import io.binnacle.rpc.CertificateMaker.Subject;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cluster.Cluster;
 import java.io.IOException;
@@ -35,9 +34,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -210,11 +207,8 @@ final class Pod implements AutoCloseable {
 
     /** Writes a certificate for the sidecar and its key, as the files {@code c} and {@code k}. */
     void makeCertificate() throws IOException, GeneralSecurityException {
-        Subject subject = new Subject(
-                "", name, List.of("127.0.0.1", "127.0.0.2"), false, List.of(Subject.SERVER, Subject.CLIENT));
-        Instant now = Instant.now();
-        var made = CertificateMaker.make(
-                subject, "secp256r1", now.minusSeconds(60), now.plusSeconds(86_400), null, new SecureRandom());
+        List<String> hosts = List.of("127.0.0.1", "127.0.0.2");
+        var made = new CertificateFolder(folder).add("own", name, hosts, CertificateFolder.BOTH, null);
         Files.writeString(folder.resolve("c"), made.certificatePem());
         Files.writeString(folder.resolve("k"), made.keyPem());
     }
@@ -233,8 +227,7 @@ final class Pod implements AutoCloseable {
 
     String get(String path) {
         try {
-            return new String(
-                    Http1.exchange(port, "GET", path, Map.of(), new byte[0]).body(), UTF_8);
+            return new String(Http1.get(port, path).body(), UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

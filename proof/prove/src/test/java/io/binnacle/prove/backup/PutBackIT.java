@@ -3,11 +3,6 @@ package io.binnacle.prove.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
-import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
-import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
-import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.kv.KeyValue;
@@ -73,11 +68,7 @@ final class PutBackIT {
             put("/registry/" + kind + "/shop/a", kind);
         }
         put("/registry/namespaces/shop", "namespace");
-        client.call(
-                        "/etcdserverpb.Lease/LeaseGrant",
-                        LeaseGrantRequest.newBuilder().setID(7).setTTL(9000).build(),
-                        LeaseGrantResponse.parser())
-                .orThrow();
+        client.grant(7, 9000).orThrow();
         client.put(Kv.put("/registry/events/shop/e", "event").setLease(7).build())
                 .orThrow();
         Map<String, String> shop = everything();
@@ -86,11 +77,7 @@ final class PutBackIT {
         }
         backUp();
         deleteAll();
-        client.call(
-                        "/etcdserverpb.Lease/LeaseRevoke",
-                        LeaseRevokeRequest.newBuilder().setID(7).build(),
-                        LeaseRevokeResponse.parser())
-                .orThrow();
+        client.revoke(7).orThrow();
         put("/registry/pods/shop/new", "new");
         backUp();
 
@@ -104,14 +91,7 @@ final class PutBackIT {
         assertThat(run(0, line + " --yes")).contains("\"newerKept\":1", "\"written\":5");
         assertThat(run(0, line + " --yes --delete-newer")).contains("\"unchanged\":5", "\"written\":1");
         assertThat(everything()).isEqualTo(shop);
-        LeaseTimeToLiveResponse lease = client.call(
-                        "/etcdserverpb.Lease/LeaseTimeToLive",
-                        LeaseTimeToLiveRequest.newBuilder()
-                                .setID(7)
-                                .setKeys(true)
-                                .build(),
-                        LeaseTimeToLiveResponse.parser())
-                .orThrow();
+        LeaseTimeToLiveResponse lease = client.timeToLive(7).orThrow();
         assertThat(lease.getGrantedTTL()).isEqualTo(9000);
         assertThat(lease.getKeysCount()).isOne();
     }
@@ -240,7 +220,7 @@ final class PutBackIT {
     }
 
     private void put(String key, String value) {
-        client.put(Kv.put(key, value).build()).orThrow();
+        client.put(key, value).orThrow();
     }
 
     private void deleteAll() {

@@ -2,7 +2,6 @@ package io.binnacle.prove.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.AuthUserListRequest;
 import io.binnacle.api.etcdserverpb.AuthUserListResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.base.LongTest;
@@ -131,10 +130,7 @@ final class RestoredClusterIT {
                 var _ = ServerProcess.start(Needs.ourServer(), setups.getLast());
                 EtcdClient theirs = new EtcdClient(setups.getFirst().clientAddress(), "");
                 EtcdClient ours = new EtcdClient(setups.getLast().clientAddress(), "")) {
-            long revision = EtcdClient.await(
-                            "a put", () -> ours.put(Kv.put("new", "").build()))
-                    .getHeader()
-                    .getRevision();
+            long revision = ours.awaitPut("new", "").getHeader().getRevision();
             assertThat(theirs.awaitReads()).isGreaterThan(2_000_000_000L);
             assertThat(theirs.hashKv(revision).orThrow().getHash())
                     .isEqualTo(ours.hashKv(revision).orThrow().getHash());
@@ -171,14 +167,10 @@ final class RestoredClusterIT {
                 EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
             client.awaitReads();
             assertThat(client.everything().getKvsList()).isEqualTo(past.keys().getKvsList());
-            AuthUserListResponse users = client.call(
-                            "/etcdserverpb.Auth/UserList",
-                            AuthUserListRequest.getDefaultInstance(),
-                            AuthUserListResponse.parser())
-                    .orThrow();
+            AuthUserListResponse users = client.users().orThrow();
             assertThat(users.getUsersCount()).isOne();
             check.accept(client);
-            client.put(Kv.put("new", "").build()).orThrow();
+            client.put("new", "").orThrow();
         }
     }
 }

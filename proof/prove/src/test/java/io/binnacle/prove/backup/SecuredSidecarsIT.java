@@ -1,6 +1,5 @@
 package io.binnacle.prove.backup;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.AuthEnableRequest;
@@ -11,10 +10,9 @@ import io.binnacle.base.LongTest;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -135,11 +133,7 @@ class SecuredSidecarsIT {
                 "--oauth2-bearer",
                 token,
                 "https://127.0.0.2:" + pod.port() + "/snapshot/full");
-        try (InputStream said =
-                new ProcessBuilder(curl).redirectErrorStream(true).start().getInputStream()) {
-            return new String(said.readAllBytes(), UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        ToolRun run = ToolRun.of(curl);
+        return run.stdout() + run.stderr();
     }
 }

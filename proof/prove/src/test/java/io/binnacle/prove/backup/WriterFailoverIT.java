@@ -35,10 +35,7 @@ final class WriterFailoverIT {
                                 .endpoint());
                 assertThat(followed).as("a follower").isPositive();
 
-                ToolRun.of(List.of(
-                                "sh",
-                                "-c",
-                                "kill -STOP " + cluster.process(followed).pid()))
+                ToolRun.of("sh", "-c", "kill -STOP " + cluster.process(followed).pid())
                         .output();
                 RandomHistory.Moment last = history.steps(1);
                 writer.await(BackupEvent.Fresh.class, fresh -> fresh.revision() == last.revision());

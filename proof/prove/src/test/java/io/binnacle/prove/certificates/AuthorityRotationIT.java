@@ -103,11 +103,9 @@ final class AuthorityRotationIT {
         for (String name : HOLDERS) {
             for (String age : List.of("old", "new")) {
                 String kind = name.equals("app") ? "client" : "member";
-                ToolRun.of(List.of(script, temp.resolve(age).toString(), kind, name))
-                        .output();
+                ToolRun.of(script, temp.resolve(age).toString(), kind, name).output();
             }
-            ToolRun.of(List.of("cp", "-r", temp + "/old/" + name, temp.toString()))
-                    .output();
+            ToolRun.of("cp", "-r", temp + "/old/" + name, temp.toString()).output();
         }
     }
 

@@ -114,7 +114,7 @@ final class CertificateWatchIT {
         Issued next = root("next", "");
         Path newcomer = holder(next, "").writeTo(temp.resolve("newcomer"));
         Path files = holder(old, "").writeTo(temp.resolve("proxy"));
-        // Only the proxy's own certificate must lack a common name.
+        // The proxy's own certificate must lack a common name, but the CA in its chain may have one.
         Files.writeString(files.resolve("tls.crt"), old.certificate(), StandardOpenOption.APPEND);
         SecureMember member = SecureMember.in(holder(next, "").writeTo(temp.resolve("m")));
         String both = old.certificate() + next.certificate();

@@ -13,19 +13,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Makes keys, certificates and revocation lists with the {@code openssl} command. Not thread-safe. */
-final class OpenSsl {
+public final class OpenSsl {
     static final String P256 = "EC -pkeyopt ec_paramgen_curve:P-256";
     static final String EXPIRED = "-startdate 20200101000000Z -enddate 20210101000000Z";
 
     /** A certificate and its key, as PEM. */
-    record Issued(String certificate, String key) {}
+    public record Issued(String certificate, String key) {}
 
     private final String program = Needs.program("openssl");
     private final Path folder;
     private final Map<String, String> rsaKeys = new HashMap<>();
     private int serial = 0x1000;
 
-    OpenSsl(Path folder) {
+    public OpenSsl(Path folder) {
         this.folder = folder;
     }
 
@@ -42,7 +42,7 @@ final class OpenSsl {
      * @param extensions lines of OpenSSL's configuration, separated by {@code |}
      * @param options further options of {@code openssl ca}
      */
-    Issued issue(String subject, String key, @Nullable Issued issuer, String extensions, String options) {
+    public Issued issue(String subject, String key, @Nullable Issued issuer, String extensions, String options) {
         String request = run("req -new -subj " + subject + " -key " + write("key", key), "");
         write("index", "");
         write("serial", Integer.toHexString(serial++));
@@ -82,7 +82,7 @@ final class OpenSsl {
     }
 
     /** Runs {@code openssl} with words that are separated by spaces. */
-    String run(String line, String input) {
+    public String run(String line, String input) {
         List<String> command = new ArrayList<>(List.of(program));
         command.addAll(List.of(line.strip().split(" +", -1)));
         return ToolRun.of(command, input, Map.of()).output();

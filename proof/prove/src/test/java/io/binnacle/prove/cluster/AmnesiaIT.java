@@ -1,12 +1,13 @@
 package io.binnacle.prove.cluster;
 
+import static io.binnacle.prove.backup.MemberDamage.contents;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.binnacle.base.LongTest;
 import io.binnacle.prove.Needs;
+import io.binnacle.prove.backup.MemberDamage;
 import io.binnacle.prove.client.EtcdClient;
-import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
@@ -14,14 +15,9 @@ import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +37,7 @@ class AmnesiaIT {
     private static final Duration WAIT_MAX = Duration.ofSeconds(60);
     private static final String GROWS_AT_ONCE = "--strict-reconfig-check=false";
     private static final String NO_REPAIR = "--autopilot=off";
+    private static final String CAMPAIGN = "is starting a new election";
     private static final String VALUE = "a value that is written once";
 
     @TempDir
@@ -63,7 +60,7 @@ class AmnesiaIT {
             }
             cluster.lead(0);
             try (SteadyWriters writers = new SteadyWriters(cluster.addresses(), 2, Duration.ofSeconds(1))) {
-                awaitWrites(writers);
+                writers.awaitMore(50, WAIT_MAX);
                 cluster.kill(0);
                 cluster.wipe(0);
 
@@ -76,7 +73,7 @@ class AmnesiaIT {
                 cluster.wipe(0);
                 cluster.join(0, ours, membership.add(1, 0, true));
                 membership.promote(1, 0);
-                awaitWrites(writers);
+                writers.awaitMore(50, WAIT_MAX);
                 writers.stop();
                 assertThat(writers.lost(cluster.client(0))).isEmpty();
             }
@@ -94,7 +91,8 @@ class AmnesiaIT {
             leaveNewestWithTheFirstTwo(cluster, etcd);
 
             cluster.wipe(0);
-            var refused = catchThrowableOfType(StartFailure.class, () -> cluster.join(0, ours, members(cluster)));
+            var refused =
+                    catchThrowableOfType(StartFailure.class, () -> cluster.join(0, ours, cluster.initialCluster()));
             assertThat(refused.lines().toString()).contains("has already been bootstrapped", "binnacle member replace");
 
             cluster.wipe(0);
@@ -109,19 +107,19 @@ class AmnesiaIT {
                 assertThat(cluster.process(2).log().contains("became leader")).isFalse();
 
                 cluster.start(1, etcd);
-                assertThat(read(cluster.client(2), "newest")).isEqualTo(VALUE);
+                assertThat(cluster.client(2).awaitValue("newest")).isEqualTo(VALUE);
             }
         }
     }
 
-    /** Nothing can keep an etcd member from this, but the write survives on the member that has it. */
+    /** An emptied etcd member votes for the member that lags, but the write survives on the member that has it. */
     @Test
     void anEtcdMemberThatReturnsEmptyEndsNoMemberOfOurs() throws Exception {
         ServerCommand etcd = Needs.etcd37().server();
         try (Cluster cluster = found(etcd, ours, ours, List.of())) {
             leaveNewestWithTheFirstTwo(cluster, ours);
             cluster.wipe(0);
-            cluster.join(0, etcd, members(cluster));
+            cluster.join(0, etcd, cluster.initialCluster());
 
             try (ServerProcess holder = ServerProcess.launch(ours, cluster.setup(1))) {
                 Waiting.until(
@@ -142,9 +140,7 @@ class AmnesiaIT {
             damage(cluster);
             cluster.startWith(0, ours, List.of("--corrupt-check-time=1s", NO_REPAIR));
             Membership membership = new Membership(cluster, Needs.etcd37());
-            long id = EtcdClient.await("a status", cluster.client(0)::status)
-                    .getHeader()
-                    .getMemberId();
+            long id = cluster.client(0).awaitHeader().getMemberId();
             membership.moveLeader(cluster.awaitLeader(), 0);
 
             Waiting.until(
@@ -162,7 +158,7 @@ class AmnesiaIT {
             }) {
                 assertThat(membership.ctl(0, read).stderr()).contains("etcdserver: corrupt cluster");
             }
-            assertThat(read(cluster.client(1), "k")).isEqualTo(VALUE);
+            assertThat(cluster.client(1).awaitValue("k")).isEqualTo(VALUE);
         }
     }
 
@@ -184,7 +180,7 @@ class AmnesiaIT {
             if (mixed) return;
             cluster.start(0, ours);
             Waiting.until("the repair", WAIT_MAX, () -> cluster.process(0).log().contains("unfence"));
-            assertThat(read(cluster.client(0), "k")).isEqualTo(VALUE);
+            assertThat(cluster.client(0).awaitValue("k")).isEqualTo(VALUE);
         }
     }
 
@@ -202,8 +198,8 @@ class AmnesiaIT {
             cluster.stop(1);
             cluster.start(1, peer(mixed));
 
-            assertThat(read(cluster.client(1), "k")).isEqualTo(VALUE);
-            assertThat(read(cluster.client(1), "forced")).isEqualTo(VALUE);
+            assertThat(cluster.client(1).awaitValue("k")).isEqualTo(VALUE);
+            assertThat(cluster.client(1).awaitValue("forced")).isEqualTo(VALUE);
         }
     }
 
@@ -227,8 +223,8 @@ class AmnesiaIT {
         Waiting.until(
                 "the write in its database",
                 WAIT_MAX,
-                () -> contents(database(cluster, 1)).contains("newest"));
-        put(cluster.client(1), "after"); // the log's sync takes the commit index along
+                () -> contents(cluster.database(1)).contains("newest"));
+        put(cluster.client(1), "after"); // its sync also stores the commit index of "newest"
         cluster.kill(1);
         cluster.kill(0);
         cluster.launch(2, third);
@@ -236,36 +232,16 @@ class AmnesiaIT {
     }
 
     private static void awaitCampaigns(ServerProcess process, int more) {
-        long before = campaigns(process);
-        Waiting.until(more + " more campaigns", WAIT_MAX, () -> campaigns(process) >= before + more);
-    }
-
-    private static long campaigns(ServerProcess process) {
-        return process.log().lines().stream()
-                .filter(line -> line.contains("is starting a new election"))
-                .count();
+        long before = process.log().count(CAMPAIGN);
+        Waiting.until(more + " more campaigns", WAIT_MAX, () -> process.log().count(CAMPAIGN) >= before + more);
     }
 
     /** Leaves member 0 stopped, with one letter changed in the value of k. */
     private static void damage(Cluster cluster) throws IOException {
         put(cluster.client(0), "k");
         cluster.stop(0);
-        String sound = contents(database(cluster, 0));
-        assertThat(sound.contains(VALUE)).isTrue();
-        Files.writeString(
-                database(cluster, 0), sound.replace(VALUE, "A" + VALUE.substring(1)), StandardCharsets.ISO_8859_1);
-    }
-
-    private static Path database(Cluster cluster, int member) {
-        return cluster.setup(member).dataDir().resolve("member/snap/db");
-    }
-
-    private static String contents(Path file) {
-        try {
-            return Files.readString(file, StandardCharsets.ISO_8859_1);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        assertThat(contents(cluster.database(0)).contains(VALUE)).isTrue();
+        MemberDamage.replaceFirstByte(cluster.database(0), VALUE, 'A');
     }
 
     /** Starts member 0, which must exit with an error, and returns its log. */
@@ -280,27 +256,7 @@ class AmnesiaIT {
         }
     }
 
-    private static String members(Cluster cluster) {
-        return IntStream.range(0, cluster.size())
-                .mapToObj(member -> "m" + member + "=" + cluster.peerUrl(member))
-                .collect(Collectors.joining(","));
-    }
-
-    private static void awaitWrites(SteadyWriters writers) {
-        int before = writers.acknowledged();
-        Waiting.until("50 more writes", WAIT_MAX, () -> writers.acknowledged() >= before + 50);
-    }
-
     private static long put(EtcdClient client, String key) {
-        return EtcdClient.await("a put", () -> client.put(Kv.put(key, VALUE).build()))
-                .getHeader()
-                .getRevision();
-    }
-
-    private static String read(EtcdClient client, String key) {
-        return EtcdClient.await("a read", () -> client.range(Kv.get(key).build()))
-                .getKvs(0)
-                .getValue()
-                .toStringUtf8();
+        return client.awaitPut(key, VALUE).getHeader().getRevision();
     }
 }

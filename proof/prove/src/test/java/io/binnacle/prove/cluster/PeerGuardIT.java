@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.ResponseHeader;
 import io.binnacle.prove.Needs;
-import io.binnacle.prove.client.EtcdClient;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -46,8 +45,7 @@ class PeerGuardIT {
                 HttpClient http = HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
                         .build()) {
-            ResponseHeader ids =
-                    EtcdClient.await("a status", cluster.client(0)::status).getHeader();
+            ResponseHeader ids = cluster.client(0).awaitHeader();
             String url = cluster.peerUrl(0);
             Peer member = new Peer(http, url, ids.getClusterId(), ids.getMemberId());
             Peer foreigner = new Peer(http, url, ids.getClusterId() + 1, ids.getMemberId());

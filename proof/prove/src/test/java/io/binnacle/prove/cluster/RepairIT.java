@@ -1,18 +1,15 @@
 package io.binnacle.prove.cluster;
 
+import static io.binnacle.prove.backup.MemberDamage.contents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.prove.Needs;
-import io.binnacle.prove.client.EtcdClient;
-import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.backup.MemberDamage;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -36,12 +33,11 @@ class RepairIT {
         ServerCommand etcd = Needs.etcd37().server();
         try (Cluster cluster = Cluster.found(temp, List.of(ours, ours, etcd), List.of())) {
             cluster.lead(0);
-            Path database = cluster.setup(0).dataDir().resolve("member/snap/db");
-            EtcdClient.await(
-                    "a put", () -> cluster.client(0).put(Kv.put("k", VALUE).build()));
+            Path database = cluster.database(0);
+            cluster.client(0).awaitPut("k", VALUE);
             Waiting.until(
                     "the value in the file", WAIT_MAX, () -> contents(database).contains(VALUE));
-            flipValue(database);
+            MemberDamage.replaceFirstByte(database, VALUE, FLIPPED.charAt(0));
 
             List<String> sound = cluster.addresses().subList(1, 3);
             try (SteadyWriters writers = new SteadyWriters(sound, 1, Duration.ofSeconds(1))) {
@@ -59,7 +55,7 @@ class RepairIT {
 
             cluster.stop(0);
             cluster.start(0, etcd);
-            assertThat(read(cluster.client(0))).isEqualTo(VALUE);
+            assertThat(cluster.client(0).awaitValue("k")).isEqualTo(VALUE);
             cluster.awaitEqualHashes();
         }
     }
@@ -69,23 +65,9 @@ class RepairIT {
         Waiting.until(
                 "repair " + count,
                 WAIT_MAX,
-                () -> process.exit() != null
-                        || process.log().lines().stream()
-                                        .filter(line -> line.contains("\"action\":\"unfence\""))
-                                        .count()
-                                == count);
+                () -> process.exit() != null || process.log().count("\"action\":\"unfence\"") == count);
         assertThat(process.exit()).as(process.log().tail(20)).isNull();
-        assertThat(read(cluster.client(0))).isEqualTo(VALUE);
-    }
-
-    private static void flipValue(Path database) throws IOException {
-        String text = contents(database);
-        try (RandomAccessFile file = new RandomAccessFile(database.toFile(), "rw")) {
-            for (int at = text.indexOf(VALUE); at >= 0; at = text.indexOf(VALUE, at + 1)) {
-                file.seek(at);
-                file.write(FLIPPED.charAt(0));
-            }
-        }
+        assertThat(cluster.client(0).awaitValue("k")).isEqualTo(VALUE);
     }
 
     /** Gives every page but the meta pages an unknown type. */
@@ -96,20 +78,5 @@ class RepairIT {
                 file.write(0x80);
             }
         }
-    }
-
-    private static String contents(Path file) {
-        try {
-            return Files.readString(file, StandardCharsets.ISO_8859_1);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
-    }
-
-    private static String read(EtcdClient client) {
-        return EtcdClient.await("a read", () -> client.range(Kv.get("k").build()))
-                .getKvs(0)
-                .getValue()
-                .toStringUtf8();
     }
 }

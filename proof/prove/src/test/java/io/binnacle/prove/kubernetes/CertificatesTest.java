@@ -8,7 +8,6 @@ import io.binnacle.prove.process.ToolRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,10 +61,8 @@ final class CertificatesTest {
     }
 
     private ToolRun issue(String... arguments) {
-        List<String> command =
-                new ArrayList<>(List.of(Repository.root() + "/packages/tls/certificates", pki.toString()));
-        command.addAll(List.of(arguments));
-        return ToolRun.of(command);
+        List<String> command = List.of(Repository.root() + "/packages/tls/certificates", pki.toString());
+        return ToolRun.of(command, arguments);
     }
 
     private X509Certificate certificate(String file) throws Exception {

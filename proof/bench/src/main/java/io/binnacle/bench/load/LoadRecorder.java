@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.HdrHistogram.ConcurrentHistogram;
 
 /** Counts responses. Thread-safe. */
-final class Tally {
+final class LoadRecorder {
 
     private static final long LATENCY_NANOS_MAX = 600_000_000_000L;
 

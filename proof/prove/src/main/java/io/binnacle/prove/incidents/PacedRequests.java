@@ -1,7 +1,7 @@
 package io.binnacle.prove.incidents;
 
 import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.Waiting;
@@ -16,11 +16,10 @@ import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 
 /**
- * Fifty requests a second to the members in turn, whatever became of the earlier ones: puts of new keys, and reads of
- * one known value. As a client with all endpoints does, it takes a request elsewhere if a member is unavailable.
- * Thread-safe.
+ * Sends fifty requests a second to the members in turn, without waiting for responses: puts of new keys, and reads of
+ * one known value. Like a client with all endpoints, it tries the next member if one is unavailable. Thread-safe.
  */
-final class Load implements AutoCloseable {
+final class PacedRequests implements AutoCloseable {
     static final String KNOWN_KEY = "/registry/leases/known";
     /** Begins the known value, and occurs nowhere else in a database. */
     static final String MARK = "the known value";
@@ -30,9 +29,9 @@ final class Load implements AutoCloseable {
     private static final String PREFIX = "/registry/leases/load/";
     private static final Duration PERIOD = Duration.ofMillis(20);
     private static final Duration DEADLINE = Duration.ofSeconds(2);
-    private static final Duration CALM = Duration.ofSeconds(2);
-    private static final Duration CALM_PUT_MAX = Duration.ofMillis(200);
-    /** A shorter time without an acknowledged put is no outage. */
+    private static final Duration HEALTHY_FOR = Duration.ofSeconds(2);
+    private static final Duration MEDIAN_PUT_MAX = Duration.ofMillis(200);
+    /** A gap between acknowledged puts counts as an outage if it is longer than this. */
     private static final Duration GAP_MAX = Duration.ofMillis(500);
 
     private static final int UNAVAILABLE = 14;
@@ -54,7 +53,7 @@ final class Load implements AutoCloseable {
     private final Thread pacer;
     private volatile boolean stopping;
 
-    Load(List<String> addresses) {
+    PacedRequests(List<String> addresses) {
         members = addresses.stream()
                 .map(address -> EtcdClient.impatient(address, DEADLINE))
                 .toList();
@@ -77,11 +76,9 @@ final class Load implements AutoCloseable {
         Result result = Result.FAILED;
         for (int tried = 0; tried < members.size(); tried++) {
             EtcdClient member = members.get((number + tried) % members.size());
-            Answer<?> answer = put
-                    ? member.put(Kv.put(PREFIX + number, "v").build())
-                    : member.range(Kv.get(KNOWN_KEY).build());
+            CallResult<?> answer = put ? member.put(PREFIX + number, "v") : member.get(KNOWN_KEY);
             boolean late = System.nanoTime() - sent > DEADLINE.toNanos();
-            if (!(answer instanceof Answer.Failed<?> failed)) {
+            if (!(answer instanceof CallResult.Failed<?> failed)) {
                 result = answer.orThrow() instanceof RangeResponse read && !isRight(read)
                         ? Result.WRONG
                         : late ? Result.LATE : Result.DONE;
@@ -98,26 +95,26 @@ final class Load implements AutoCloseable {
     }
 
     /**
-     * Whether every request succeeded for two seconds, and most puts were quick. Those seconds end a deadline ago, so
-     * that a request that hangs is not overlooked.
+     * Whether every request succeeded for two seconds, and most puts were quick. That window ends one request deadline
+     * before now, so a request that hung in it has already failed.
      *
      * @param sinceNanos what was sent before does not count
      */
-    boolean isCalm(long sinceNanos) {
-        long from = System.nanoTime() - DEADLINE.plus(CALM).toNanos();
+    boolean isHealthy(long sinceNanos) {
+        long from = System.nanoTime() - DEADLINE.plus(HEALTHY_FOR).toNanos();
         if (from - sinceNanos < 0) return false;
         List<Request> recent = since(from);
         long due = recent.stream()
-                .filter(each -> each.sentNanos() - from < CALM.toNanos())
+                .filter(each -> each.sentNanos() - from < HEALTHY_FOR.toNanos())
                 .count();
         long[] puts = recent.stream()
                 .filter(Request::put)
                 .mapToLong(each -> each.endedNanos() - each.sentNanos())
                 .sorted()
                 .toArray();
-        return due >= CALM.dividedBy(PERIOD) * 9 / 10
+        return due >= HEALTHY_FOR.dividedBy(PERIOD) * 9 / 10
                 && recent.stream().allMatch(each -> each.result() == Result.DONE)
-                && puts[puts.length / 2] < CALM_PUT_MAX.toNanos();
+                && puts[puts.length / 2] < MEDIAN_PUT_MAX.toNanos();
     }
 
     private List<Request> since(long nanos) {

@@ -5,12 +5,12 @@ package io.binnacle.prove.client;
  *
  * @param <T> the response message
  */
-public sealed interface Answer<T> {
+public sealed interface CallResult<T> {
     /** The call succeeded. */
-    record Done<T>(T response) implements Answer<T> {}
+    record Done<T>(T response) implements CallResult<T> {}
 
     /** The call failed; {@code code} is the gRPC status code. */
-    record Failed<T>(int code, String message) implements Answer<T> {
+    record Failed<T>(int code, String message) implements CallResult<T> {
         /** Whether the request may still have taken effect: deadline exceeded, cancelled, unavailable or unknown. */
         public boolean unknownOutcome() {
             return code == 1 || code == 2 || code == 4 || code == 14;

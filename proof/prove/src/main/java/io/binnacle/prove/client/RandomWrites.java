@@ -1,27 +1,14 @@
-package io.binnacle.prove.swap;
+package io.binnacle.prove.client;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.api.authpb.Permission;
-import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
-import io.binnacle.api.etcdserverpb.AuthRoleAddResponse;
 import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionResponse;
-import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
-import io.binnacle.api.etcdserverpb.AuthUserAddResponse;
-import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
-import io.binnacle.api.etcdserverpb.AuthUserGrantRoleResponse;
 import io.binnacle.api.etcdserverpb.Compare;
-import io.binnacle.api.etcdserverpb.DefragmentRequest;
-import io.binnacle.api.etcdserverpb.DefragmentResponse;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
-import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
-import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
-import io.binnacle.prove.client.EtcdClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -31,7 +18,7 @@ import java.util.function.LongConsumer;
  * A seeded stream of state-changing requests of all kinds. Lives as long as its history, across servers. Not
  * thread-safe.
  */
-public final class Workload {
+public final class RandomWrites {
     private static final int KEYS = 40;
     private static final int VALUE_BYTES_MAX = 3000;
     private static final int LEASE_SECONDS = 36_000; // longer than any history, so none expires
@@ -44,7 +31,7 @@ public final class Workload {
     private int users;
 
     /** The same seed gives the same requests. */
-    public Workload(long seed) {
+    public RandomWrites(long seed) {
         random = new Random(seed);
     }
 
@@ -71,11 +58,7 @@ public final class Workload {
                 beforeCompaction.accept(compacted);
                 client.compact(compacted, random.nextBoolean()).orThrow();
             } else if (dice < 94) {
-                client.call(
-                                "/etcdserverpb.Maintenance/Defragment",
-                                DefragmentRequest.getDefaultInstance(),
-                                DefragmentResponse.parser())
-                        .orThrow();
+                client.defragment().orThrow();
             } else if (dice < 97 && auth) {
                 authRecords(client);
             }
@@ -127,40 +110,19 @@ public final class Workload {
     private void lease(EtcdClient client) {
         if (leases.size() < 3 || random.nextInt(3) > 0) {
             long id = ++nextLease;
-            LeaseGrantRequest grant = LeaseGrantRequest.newBuilder()
-                    .setID(id)
-                    .setTTL(LEASE_SECONDS)
-                    .build();
-            client.call("/etcdserverpb.Lease/LeaseGrant", grant, LeaseGrantResponse.parser())
-                    .orThrow();
+            client.grant(id, LEASE_SECONDS).orThrow();
             leases.add(id);
         } else {
             long id = leases.remove(random.nextInt(leases.size()));
-            LeaseRevokeRequest revoke =
-                    LeaseRevokeRequest.newBuilder().setID(id).build();
-            revision = client.call("/etcdserverpb.Lease/LeaseRevoke", revoke, LeaseRevokeResponse.parser())
-                    .orThrow()
-                    .getHeader()
-                    .getRevision();
+            revision = client.revoke(id).orThrow().getHeader().getRevision();
         }
     }
 
     private void authRecords(EtcdClient client) {
         String user = "u" + ++users;
         String role = "r" + users;
-        client.call(
-                        "/etcdserverpb.Auth/UserAdd",
-                        AuthUserAddRequest.newBuilder()
-                                .setName(user)
-                                .setPassword("pw" + users)
-                                .build(),
-                        AuthUserAddResponse.parser())
-                .orThrow();
-        client.call(
-                        "/etcdserverpb.Auth/RoleAdd",
-                        AuthRoleAddRequest.newBuilder().setName(role).build(),
-                        AuthRoleAddResponse.parser())
-                .orThrow();
+        client.addUser(user, "pw" + users).orThrow();
+        client.addRole(role).orThrow();
         Permission permission = Permission.newBuilder()
                 .setPermType(Permission.Type.READWRITE)
                 .setKey(key())
@@ -173,13 +135,6 @@ public final class Workload {
                                 .build(),
                         AuthRoleGrantPermissionResponse.parser())
                 .orThrow();
-        client.call(
-                        "/etcdserverpb.Auth/UserGrantRole",
-                        AuthUserGrantRoleRequest.newBuilder()
-                                .setUser(user)
-                                .setRole(role)
-                                .build(),
-                        AuthUserGrantRoleResponse.parser())
-                .orThrow();
+        client.grantRole(user, role).orThrow();
     }
 }

@@ -1,5 +1,6 @@
 package io.binnacle.bench.load;
 
+import io.binnacle.prove.process.Waiting;
 import io.grpc.Status;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -10,22 +11,21 @@ import java.util.function.Supplier;
  * A client that does one thing at a fixed rate, on a thread and a connection of its own, until it is closed. Like a
  * kubelet, it skips the turns that pass while it waits.
  */
-public final class Probe implements AutoCloseable {
+public final class PeriodicClient implements AutoCloseable {
 
-    /** What it does. It fails by throwing. */
+    /** The client's request, which fails by throwing. */
     @FunctionalInterface
     public interface Turn {
-        /** Takes one turn. */
         void take(Connection connection) throws IOException, InterruptedException;
     }
 
     private final Connection connection;
     private final Thread thread;
-    private volatile Tally tally = new Tally();
+    private volatile LoadRecorder tally = new LoadRecorder();
     private volatile boolean closed;
 
     /** Starts immediately. */
-    public Probe(int port, int perSecond, Turn turn) {
+    public PeriodicClient(int port, int perSecond, Turn turn) {
         connection = Connection.paced(port, "");
         long intervalNanos = TimeUnit.SECONDS.toNanos(1) / perSecond;
         thread = Thread.ofPlatform().name("probe").daemon().start(() -> run(turn, intervalNanos));
@@ -33,7 +33,7 @@ public final class Probe implements AutoCloseable {
 
     private void run(Turn turn, long intervalNanos) {
         while (!closed) {
-            Tally current = tally;
+            LoadRecorder current = tally;
             long beganNanos = System.nanoTime();
             try {
                 turn.take(connection);
@@ -49,7 +49,7 @@ public final class Probe implements AutoCloseable {
 
     /** Begins a phase, and returns a function that gives the result of all turns that began in it and have ended. */
     public Supplier<LoadResult> phase() {
-        Tally next = new Tally();
+        LoadRecorder next = new LoadRecorder();
         tally = next;
         return () -> next.result(0);
     }
@@ -58,11 +58,7 @@ public final class Probe implements AutoCloseable {
     public void close() {
         closed = true;
         thread.interrupt();
-        try {
-            thread.join();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        Waiting.join(thread);
         connection.close();
     }
 }

@@ -3,10 +3,10 @@ package io.binnacle.packager;
 import java.io.IOException;
 
 /** Something the user must put right. The message says what and how. */
-final class Refusal extends IOException {
+final class PackagingFailure extends IOException {
     private static final long serialVersionUID = 1;
 
-    Refusal(String message) {
+    PackagingFailure(String message) {
         super(message);
     }
 }

@@ -11,7 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /** The parts of a proof's count that have held, and on which commits. One line per part in a file. Not thread-safe. */
-final class Progress {
+final class ProofProgress {
     private final Path file;
     private final BitSet held = new BitSet();
     private final Set<String> commits = new LinkedHashSet<>();
@@ -19,7 +19,7 @@ final class Progress {
     /** A stretch of the count, starting at offset {@code from}. */
     record Part(int from, int count) {}
 
-    Progress(Path file) throws IOException {
+    ProofProgress(Path file) throws IOException {
         this.file = file;
         if (!Files.exists(file)) return;
         for (String line : Files.readAllLines(file)) {

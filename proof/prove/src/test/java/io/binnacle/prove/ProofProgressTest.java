@@ -2,19 +2,19 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.prove.Progress.Part;
+import io.binnacle.prove.ProofProgress.Part;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class ProgressTest {
+final class ProofProgressTest {
     @Test
     void aLaterRunDoesOnlyWhatHasNotHeld(@TempDir Path temp) throws Exception {
         Path file = temp.resolve("progress");
-        new Progress(file).add(new Part(5, 2), "aaa");
-        new Progress(file).add(new Part(0, 1), "bbb");
+        new ProofProgress(file).add(new Part(5, 2), "aaa");
+        new ProofProgress(file).add(new Part(0, 1), "bbb");
 
-        Progress resumed = new Progress(file);
+        ProofProgress resumed = new ProofProgress(file);
 
         assertThat(resumed.done()).isEqualTo(3);
         assertThat(resumed.commits()).isEqualTo("aaa, bbb");

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  * Clients that read and modify a few keys through every member, whatever happens to it, and record the responses. The
  * final history must be linearizable, so a stale response at any time is detected. Started and stopped by one thread.
  */
-public final class Witnesses implements AutoCloseable {
+public final class HistoryClients implements AutoCloseable {
     private static final int CLIENTS_PER_MEMBER = 2;
     private static final Duration PACE = Duration.ofMillis(10);
 
@@ -28,7 +28,7 @@ public final class Witnesses implements AutoCloseable {
      * Starts the clients against members with an empty store. A request that takes longer than {@code tryMax} has an
      * unknown outcome.
      */
-    Witnesses(List<String> addresses, Duration tryMax) {
+    HistoryClients(List<String> addresses, Duration tryMax) {
         owned = addresses.stream()
                 .map(address -> EtcdClient.impatient(address, tryMax))
                 .toList();
@@ -36,18 +36,18 @@ public final class Witnesses implements AutoCloseable {
         clients.start(CLIENTS_PER_MEMBER * owned.size(), System.nanoTime());
     }
 
-    private Witnesses(RecordingClients clients) {
+    private HistoryClients(RecordingClients clients) {
         this.owned = List.of();
         this.clients = clients;
     }
 
     /** Starts one client per member, on the cluster's own connections, pausing for {@code pace} between requests. */
-    public static Witnesses light(Cluster cluster, Duration pace, long seed) {
+    public static HistoryClients light(Cluster cluster, Duration pace, long seed) {
         List<EtcdClient> members =
                 IntStream.range(0, cluster.size()).mapToObj(cluster::client).toList();
         RecordingClients clients = RecordingClients.ofCluster(members, pace);
         clients.start(members.size(), seed);
-        return new Witnesses(clients);
+        return new HistoryClients(clients);
     }
 
     /** The events that the history is checked against. A proof that compacts must read them first. */
@@ -65,7 +65,6 @@ public final class Witnesses implements AutoCloseable {
         clients.expectRefusal(message, expected);
     }
 
-    /** How many operations they have recorded. */
     public int recorded() {
         return clients.recorded();
     }

@@ -2,19 +2,19 @@ package io.binnacle.prove.twins;
 
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.base.Check;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.SlowSync;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A machine with an address, a disk and a supervisor that restarts its member. Not thread-safe. */
-final class Host implements AutoCloseable {
+final class TwinHost implements AutoCloseable {
     static final int QUOTA_BYTES = 16_000_000;
 
     private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -31,6 +31,7 @@ final class Host implements AutoCloseable {
 
     final String name;
     private final Path directory;
+    private final SlowSync disk;
     private final ServerCommand server;
     private final int clientPort = ServerSetup.freePort();
     private final int peerPort = ServerSetup.freePort();
@@ -39,12 +40,11 @@ final class Host implements AutoCloseable {
     private @Nullable ServerProcess process;
     private long launchedNanos;
 
-    Host(String name, Path directory, ServerCommand server) throws IOException {
+    TwinHost(String name, Path directory, ServerCommand server) throws IOException {
         this.name = name;
         this.directory = Files.createDirectories(directory);
-        this.server = server.under(
-                Repository.root().resolve("proof/interop/slowsync").toString(),
-                directory.resolve("delay").toString());
+        this.disk = new SlowSync(Repository.root(), directory.resolve("delay"));
+        this.server = disk.wrap(server);
     }
 
     String address() {
@@ -64,7 +64,7 @@ final class Host implements AutoCloseable {
         return identity;
     }
 
-    void configure(List<Host> cluster, String token) {
+    void configure(List<TwinHost> cluster, String token) {
         identity = List.of(
                 "--name=" + name,
                 "--initial-advertise-peer-urls=" + peerUrl(),
@@ -105,33 +105,33 @@ final class Host implements AutoCloseable {
 
     void wipe() throws IOException {
         kill();
-        if (Files.exists(data())) Directories.delete(data());
+        Directories.delete(data());
     }
 
     /**
      * Copies the data of the running member at one instant.
      *
-     * @param ofDisk whether it keeps the times of creation, as a disk snapshot does. A hard link stands for that
+     * @param ofDisk whether the guard file keeps its creation time, as in a disk snapshot; a hard link imitates that
      */
     void takeImage(boolean ofDisk) throws IOException {
         String pid = Long.toString(Check.present(process).pid());
         Path image = directory.resolve("image");
-        ToolRun.of(List.of("kill", "-STOP", pid)).output();
+        ToolRun.of("kill", "-STOP", pid).output();
         try {
             Waiting.until(
                     "the member to stop",
                     Duration.ofSeconds(30),
-                    () -> ToolRun.of(List.of("ps", "-Lo", "state=", pid))
+                    () -> ToolRun.of("ps", "-Lo", "state=", pid)
                             .output()
                             .lines()
                             .allMatch("T"::equals));
-            ToolRun.of(List.of("cp", "-a", "--sparse=always", data().toString(), image.toString()))
+            ToolRun.of("cp", "-a", "--sparse=always", data().toString(), image.toString())
                     .output();
             if (ofDisk && Files.deleteIfExists(image.resolve(GUARD))) {
                 Files.createLink(image.resolve(GUARD), data().resolve(GUARD));
             }
         } finally {
-            ToolRun.of(List.of("kill", "-CONT", pid)).output();
+            ToolRun.of("kill", "-CONT", pid).output();
         }
     }
 
@@ -141,8 +141,7 @@ final class Host implements AutoCloseable {
     }
 
     void delaySyncs(Duration delay) throws IOException {
-        Path next = Files.writeString(directory.resolve("next"), Long.toString(delay.toNanos() / 1000));
-        Files.move(next, directory.resolve("delay"), StandardCopyOption.ATOMIC_MOVE);
+        disk.delay(delay, "");
     }
 
     StatusResponse status() {
@@ -150,7 +149,7 @@ final class Host implements AutoCloseable {
     }
 
     boolean leads() {
-        return client.status() instanceof Answer.Done<StatusResponse>(var status)
+        return client.status() instanceof CallResult.Done<StatusResponse>(var status)
                 && status.getLeader() == status.getHeader().getMemberId();
     }
 

@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * What an incident cost on one server.
  *
- * @param endedAfter from the end of the strike; null unless it ended by itself
- * @param flaw what was wrong when the waiting ended, with the members' logs; empty if nothing was
+ * @param endedAfter from the injection of the fault; null unless it ended by itself
+ * @param problem what was wrong when the waiting ended, with the members' logs; empty if nothing was
  * @param cured whether all was well at the end, if need be by hand
- * @param steps by hand
+ * @param steps how many commands the operator ran
  */
-record Outcome(
+record IncidentCost(
         @Nullable Duration endedAfter,
-        String flaw,
+        String problem,
         boolean cured,
         Duration outage,
         long failed,
@@ -46,12 +46,12 @@ record Outcome(
     }
 
     /** How this breaks Binnacle's promise; empty if it keeps it. */
-    String breach(Incident incident) {
+    String violation(Incident incident) {
         if (incident.has(Incident.Trait.BY_HAND)) {
             if (endedAfter != null) return "it ended without a person";
-            return cured ? "" : "its cure failed: " + flaw;
+            return cured ? "" : "its cure failed: " + problem;
         }
-        if (endedAfter == null) return "it did not end by itself: " + flaw;
+        if (endedAfter == null) return "it did not end by itself: " + problem;
         return lost == 0 ? "" : lost + " acknowledged writes are lost";
     }
 }

@@ -11,16 +11,19 @@ import java.util.Optional;
  * @param took how long it was until the last host served
  * @param slack by how much it may be later than its twin, since elections are random and processes must start
  */
-record Observation(String point, String failure, int lost, Duration took, Duration slack) {
+record TwinObservation(String point, String failure, int lost, Duration took, Duration slack) {
 
     boolean isGood() {
         return failure.isEmpty() && lost == 0;
     }
 
-    /** How this breaks the law, given what etcd showed at the same point, if it came so far; empty if it does not. */
-    Optional<String> breach(Optional<Observation> etcd) {
+    /**
+     * Describes how this is worse than etcd's observation at the same point, or returns empty. A lost write counts even
+     * if etcd did not get that far.
+     */
+    Optional<String> violation(Optional<TwinObservation> etcd) {
         if (lost > 0) return Optional.of(toString());
-        return etcd.filter(Observation::isGood)
+        return etcd.filter(TwinObservation::isGood)
                 .filter(twin -> !isGood() || took.compareTo(twin.took.plus(slack)) > 0)
                 .map(twin -> this + ", but on etcd " + twin);
     }

@@ -2,7 +2,7 @@ package io.binnacle.prove.twins;
 
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.prove.client.Answer;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
@@ -18,14 +18,14 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** Three hosts that run one kind of server, their operator, and a client that knows what it wrote. Not thread-safe. */
-final class Site implements AutoCloseable {
+final class TwinSite implements AutoCloseable {
     static final String PREFIX = "/app/";
 
     private static final Duration SERVE_MAX = Duration.ofSeconds(40);
     private static final Duration BETWEEN_WRITES = Duration.ofMillis(100);
     /** Two rounds of an election. */
     private static final Duration SLACK = Duration.ofSeconds(4);
-    /** Also the start of three JVMs, beside other scripts. */
+    /** Allows for an election and for the start of three JVMs, while other scripts run. */
     private static final Duration SLACK_AFTER_START = Duration.ofSeconds(20);
 
     /** The site has failed, so the rest of the script would mean nothing. */
@@ -33,13 +33,13 @@ final class Site implements AutoCloseable {
         private static final long serialVersionUID = 1;
     }
 
-    final List<Host> hosts = new ArrayList<>();
+    final List<TwinHost> hosts = new ArrayList<>();
     /** A fourth machine, which is no member. */
-    final Host spare;
+    final TwinHost spare;
 
-    final List<Observation> observations = new ArrayList<>();
+    final List<TwinObservation> observations = new ArrayList<>();
     /** The acknowledged keys that must survive. A mishap takes out those that it destroys on purpose. */
-    final Set<String> owed = new HashSet<>();
+    final Set<String> mustSurvive = new HashSet<>();
 
     String token = "etcd-cluster";
     private final Path directory;
@@ -47,17 +47,17 @@ final class Site implements AutoCloseable {
     private int writes;
     private long observedNanos = System.nanoTime();
 
-    Site(ServerCommand server, RealEtcd tools, Path directory) throws IOException {
+    TwinSite(ServerCommand server, RealEtcd tools, Path directory) throws IOException {
         this.directory = directory;
         this.tools = tools;
-        for (String name : List.of("m1", "m2", "m3")) hosts.add(new Host(name, directory.resolve(name), server));
-        this.spare = new Host("spare", directory.resolve("spare"), server);
+        for (String name : List.of("m1", "m2", "m3")) hosts.add(new TwinHost(name, directory.resolve(name), server));
+        this.spare = new TwinHost("spare", directory.resolve("spare"), server);
     }
 
     /** Founds the cluster with its first hosts, and adds the others one by one. */
     void found(int founders) throws IOException, Failed {
-        List<Host> first = hosts.subList(0, founders);
-        for (Host host : first) {
+        List<TwinHost> first = hosts.subList(0, founders);
+        for (TwinHost host : first) {
             host.configure(first, token);
             host.start();
         }
@@ -66,8 +66,8 @@ final class Site implements AutoCloseable {
     }
 
     /** Adds the last of these hosts to the cluster of the others. */
-    void join(List<Host> cluster) throws IOException, Failed {
-        Host host = cluster.getLast();
+    void join(List<TwinHost> cluster) throws IOException, Failed {
+        TwinHost host = cluster.getLast();
         host.wipe();
         etcdctl(cluster.getFirst(), "member", "add", host.name, "--peer-urls=" + host.peerUrl());
         host.configure(cluster, token);
@@ -76,14 +76,14 @@ final class Site implements AutoCloseable {
     }
 
     /** Saves a snapshot, and returns the keys that it must hold. */
-    Set<String> save(Host from) throws Failed {
+    Set<String> save(TwinHost from) throws Failed {
         etcdctl(from, "get", PREFIX); // a snapshot is not linearizable
         etcdctl(from, "snapshot", "save", directory.resolve("saved").toString());
-        return Set.copyOf(owed);
+        return Set.copyOf(mustSurvive);
     }
 
-    /** Restores that snapshot on a host, and starts it. */
-    void restore(Host host) throws IOException {
+    /** Restores the snapshot from {@link #save} on a host, and starts its member. */
+    void restore(TwinHost host) throws IOException {
         host.wipe();
         host.configure(hosts, token);
         List<String> line = new ArrayList<>(List.of(
@@ -97,8 +97,10 @@ final class Site implements AutoCloseable {
         host.start();
     }
 
-    /** Repeats a command until it succeeds, since a cluster refuses changes for a while after each. */
-    void etcdctl(Host at, String... words) throws Failed {
+    /**
+     * Repeats a command until it succeeds, since a cluster refuses membership changes that follow each other closely.
+     */
+    void etcdctl(TwinHost at, String... words) throws Failed {
         List<String> line =
                 new ArrayList<>(List.of(tools.ctl(), "--endpoints=" + at.address(), "--command-timeout=20s"));
         line.addAll(List.of(words));
@@ -110,20 +112,20 @@ final class Site implements AutoCloseable {
     }
 
     /** Waits for a leader among these hosts. */
-    Host leader(List<Host> among) throws Failed {
-        List<Host> found = new ArrayList<>();
+    TwinHost leader(List<TwinHost> among) throws Failed {
+        List<TwinHost> found = new ArrayList<>();
         await(
                 "somebody leads",
-                () -> found.addAll(among.stream().filter(Host::leads).toList()));
+                () -> found.addAll(among.stream().filter(TwinHost::leads).toList()));
         return found.getFirst();
     }
 
-    List<Host> except(Host host) {
+    List<TwinHost> except(TwinHost host) {
         return hosts.stream().filter(each -> each != host).toList();
     }
 
     /** Writes through a host for this long. */
-    void write(Host through, int seconds) {
+    void write(TwinHost through, int seconds) {
         during(seconds, () -> put(through));
     }
 
@@ -139,25 +141,25 @@ final class Site implements AutoCloseable {
         for (long end = System.nanoTime() + time.toNanos();
                 System.nanoTime() - end < 0;
                 Waiting.pause(BETWEEN_WRITES)) {
-            hosts.forEach(Host::supervise);
+            hosts.forEach(TwinHost::supervise);
             if (condition.getAsBoolean()) return true;
         }
         return false;
     }
 
     /** Writes a new key, and returns whether that was acknowledged. */
-    boolean put(Host through) {
+    boolean put(TwinHost through) {
         String key = PREFIX + writes++;
-        if (through.client.put(Kv.put(key, "v").build()) instanceof Answer.Done) return owed.add(key);
+        if (through.client.put(key, "v") instanceof CallResult.Done) return mustSurvive.add(key);
         through.client.reconnect();
         return false;
     }
 
-    /** Records when these hosts take writes, and which of the owed keys they lack. */
-    void observe(String point, List<Host> expected) throws Failed {
+    /** Records how soon these hosts accept writes, and how many of the keys that must survive they lack. */
+    void observe(String point, List<TwinHost> expected) throws Failed {
         long began = System.nanoTime();
         Set<String> lost = new HashSet<>();
-        List<Host> waiting = new ArrayList<>(expected);
+        List<TwinHost> waiting = new ArrayList<>(expected);
         within(SERVE_MAX, () -> waiting.removeIf(host -> put(host) && findLost(host, lost)) && waiting.isEmpty());
         boolean started = hosts.stream().anyMatch(host -> host.hasStartedSince(observedNanos));
         observedNanos = System.nanoTime();
@@ -165,7 +167,7 @@ final class Site implements AutoCloseable {
                 ? ""
                 : waiting.getFirst().name + " does not serve\n"
                         + waiting.getFirst().log();
-        record(new Observation(
+        record(new TwinObservation(
                 point,
                 failure,
                 lost.size(),
@@ -177,27 +179,27 @@ final class Site implements AutoCloseable {
     private void await(String claim, BooleanSupplier holds) throws Failed {
         long began = System.nanoTime();
         boolean held = within(SERVE_MAX, holds);
-        record(new Observation(claim, held ? "" : "no", 0, Duration.ofNanos(System.nanoTime() - began), SLACK));
+        record(new TwinObservation(claim, held ? "" : "no", 0, Duration.ofNanos(System.nanoTime() - began), SLACK));
     }
 
     /** Records whether a claim holds. */
     void observe(String claim, boolean holds) throws Failed {
-        record(new Observation(claim, holds ? "" : "no", 0, Duration.ZERO, SLACK));
+        record(new TwinObservation(claim, holds ? "" : "no", 0, Duration.ZERO, SLACK));
     }
 
-    private void record(Observation observation) throws Failed {
+    private void record(TwinObservation observation) throws Failed {
         observations.add(observation);
         if (!observation.isGood()) throw new Failed();
     }
 
     /** Returns false if the host does not answer. */
-    private boolean findLost(Host host, Set<String> lost) {
+    private boolean findLost(TwinHost host, Set<String> lost) {
         RangeRequest all = Kv.get(PREFIX)
                 .setRangeEnd(Kv.bytes(PREFIX + "~"))
                 .setKeysOnly(true)
                 .build();
-        if (!(host.client.range(all) instanceof Answer.Done<RangeResponse>(var read))) return false;
-        Set<String> missing = new HashSet<>(owed);
+        if (!(host.client.range(all) instanceof CallResult.Done<RangeResponse>(var read))) return false;
+        Set<String> missing = new HashSet<>(mustSurvive);
         read.getKvsList().forEach(pair -> missing.remove(pair.getKey().toStringUtf8()));
         lost.addAll(missing);
         return true;
@@ -205,7 +207,7 @@ final class Site implements AutoCloseable {
 
     @Override
     public void close() {
-        hosts.forEach(Host::close);
+        hosts.forEach(TwinHost::close);
         spare.close();
     }
 }

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The files of the repository. */
-final class Checkout {
+final class RepositoryFiles {
 
-    private Checkout() {}
+    private RepositoryFiles() {}
 
     /** Does not enter build output or hidden folders, where tests of other modules may be creating files. */
     static List<Path> files(Path folder) throws IOException {

@@ -1,0 +1,178 @@
+package io.binnacle.bench.process;
+
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.wire.Http1;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntFunction;
+
+/**
+ * A member process and its readings. Its output goes to {@code server.log} next to the data directory, so that the JVM
+ * that generates the load need not read it. Does not outlive this JVM.
+ */
+public final class MeasuredServer implements AutoCloseable {
+
+    /** This flag is set to 8 GiB unless the command has it. */
+    public static final String QUOTA = "--quota-backend-bytes";
+
+    private static final long START_SECONDS_MAX = 120;
+    private static final Duration STOP_MAX = Duration.ofMinutes(1);
+    private static final long POLL_NANOS = 2_000_000;
+
+    private final Path log;
+    private final ServerProcess process;
+    private final long startNanos;
+    private final Thread endWithUs;
+    private long servingNanos;
+
+    private MeasuredServer(ServerCommand command, ServerSetup setup) throws IOException {
+        log = Files.createDirectories(setup.dataDir().resolveSibling("")).resolve("server.log");
+        startNanos = System.nanoTime();
+        try {
+            process = ServerProcess.launch(command, setup, ProcessBuilder.Redirect.appendTo(log.toFile()));
+        } catch (UncheckedIOException failed) {
+            throw new IOException(failed.getMessage(), failed);
+        }
+        endWithUs = new Thread(process.handle()::destroyForcibly);
+        Runtime.getRuntime().addShutdownHook(endWithUs);
+    }
+
+    /**
+     * Starts a server and waits until it serves.
+     *
+     * @param command the program and leading arguments of an etcd-compatible server
+     * @param directory receives {@code data} and {@code server.log}; may hold {@code data} from an earlier run
+     * @throws IOException if it does not serve within two minutes
+     */
+    public static MeasuredServer start(List<String> command, Path directory) throws IOException {
+        return start(_ -> command, List.of(directory), false).getFirst();
+    }
+
+    /** The data directory of a server started in this directory. */
+    public static Path dataOf(Path directory) {
+        return directory.resolve("data");
+    }
+
+    /**
+     * Starts a cluster with one member per directory and waits until all are serving.
+     *
+     * @param commands the command of each member, by its position
+     * @param tls whether peers use automatic TLS, and each member also has an encrypted client port
+     */
+    public static List<MeasuredServer> start(IntFunction<List<String>> commands, List<Path> directories, boolean tls)
+            throws IOException {
+        List<ServerSetup> setups = ServerSetup.cluster(
+                member -> dataOf(directories.get(member)),
+                Collections.nCopies(directories.size(), ServerSetup.LOOPBACK),
+                tls ? List.of("--auto-tls", "--peer-auto-tls") : List.of());
+        List<MeasuredServer> members = new ArrayList<>();
+        try {
+            for (ServerSetup setup : setups) {
+                List<String> command = commands.apply(members.size());
+                List<String> flags = new ArrayList<>(setup.flags());
+                if (!command.contains(QUOTA)) flags.add(QUOTA + "=" + (8L << 30));
+                if (tls) flags.add("--listen-client-urls=http://" + setup.clientAddress() + ",https://127.0.0.1:0");
+                members.add(new MeasuredServer(new ServerCommand("measured", "", command), setup.withFlags(flags)));
+            }
+            for (MeasuredServer member : members) member.awaitServing();
+            return members;
+        } catch (IOException failed) {
+            members.forEach(MeasuredServer::close);
+            throw failed;
+        }
+    }
+
+    /**
+     * Restarts the member on the same directory and ports, and waits until it serves. Call after closing this process.
+     */
+    public MeasuredServer again() throws IOException {
+        MeasuredServer next = new MeasuredServer(process.command(), process.setup());
+        try {
+            next.awaitServing();
+            return next;
+        } catch (IOException failed) {
+            next.close();
+            throw failed;
+        }
+    }
+
+    private void awaitServing() throws IOException {
+        while (System.nanoTime() - startNanos < TimeUnit.SECONDS.toNanos(START_SECONDS_MAX)) {
+            if (process.exit() != null) break;
+            try {
+                if (isHealthy()) {
+                    servingNanos = System.nanoTime() - startNanos;
+                    return;
+                }
+            } catch (IOException notYet) {
+                if (process.exit() != null) break;
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        throw new IOException("the server is not serving; tail of " + log + ":\n" + tail());
+    }
+
+    private String tail() throws IOException {
+        List<String> lines = Files.readAllLines(log);
+        return String.join("\n", lines.subList(Math.max(0, lines.size() - 15), lines.size()));
+    }
+
+    /**
+     * The time from process start to the first successful response from {@code /health}, which performs a linearizable
+     * read.
+     */
+    public long servingNanos() {
+        return servingNanos;
+    }
+
+    /** Asks {@code /health}, on a new connection. */
+    public boolean isHealthy() throws IOException {
+        return Http1.get(clientPort(), "/health").status() == 200;
+    }
+
+    public int clientPort() {
+        return process.setup().clientPort();
+    }
+
+    /** Scrapes {@code /metrics}. */
+    public Metrics metrics() throws IOException {
+        return Metrics.scrape(clientPort());
+    }
+
+    /** Reads the process's current statistics from Linux. */
+    public ProcReading reading() throws IOException {
+        return ProcReading.of(process.pid());
+    }
+
+    /** Reads the CPU time of the process's threads. */
+    public ThreadTimes threadTimes() throws IOException {
+        return new ThreadTimes(process.pid());
+    }
+
+    /** Sends SIGKILL. The caller must still close this. */
+    public void kill() {
+        process.handle().destroyForcibly();
+    }
+
+    public MemoryWatch watchMemory() {
+        return new MemoryWatch(process.pid());
+    }
+
+    /** Asks the process to stop, and kills it after a minute. */
+    @Override
+    public void close() {
+        process.handle().destroy();
+        if (process.awaitExit(STOP_MAX) == null) process.kill();
+        Runtime.getRuntime().removeShutdownHook(endWithUs);
+    }
+}
