@@ -7,6 +7,7 @@ export const BROWSING: Claims = {
     const page = await ui.open("/");
     await shows(page.locator(".verdict"), "healthy");
     await shows(card(page, "Members"), new RegExp(`m1\\s*leader\\s*healthy.*${server} 3\\.7`));
+    await shows(card(page, "Members"), "Mean disk sync");
     await shows(card(page, "Requests"), /Reads\s*\d/);
   },
 

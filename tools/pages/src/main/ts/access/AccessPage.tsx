@@ -1,4 +1,4 @@
-import type { Access } from "../api/contract";
+import type { Role } from "../api/contract";
 import { useApi } from "../api/useApi";
 import { moment } from "../app/router";
 import { Await } from "../ui/Await";
@@ -7,8 +7,6 @@ import { Card } from "../ui/Card";
 import { Notice } from "../ui/Notice";
 import { Page } from "../ui/Page";
 import { Table } from "../ui/Table";
-
-type Role = Access["roles"][number];
 
 const RIGHTS = { read: "read", write: "write", readwrite: "read and write" };
 

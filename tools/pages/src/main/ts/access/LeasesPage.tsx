@@ -1,4 +1,4 @@
-import type { Leases } from "../api/contract";
+import type { Lease } from "../api/contract";
 import { useApi } from "../api/useApi";
 import { useLive } from "../app/about";
 import { link, moment, param } from "../app/router";
@@ -9,8 +9,6 @@ import { KeyName } from "../ui/KeyName";
 import { Meter } from "../ui/Meter";
 import { Page } from "../ui/Page";
 import { Table } from "../ui/Table";
-
-type Lease = Leases["leases"][number];
 
 const KEYS_UNFOLDED_MAX = 2;
 

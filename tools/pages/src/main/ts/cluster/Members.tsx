@@ -45,7 +45,7 @@ export function Members({ status, syncMillis }: { status: Status; syncMillis: Cl
           { title: "Endpoint", cell: ({ endpoint }) => <code>{endpoint}</code> },
           { title: "Version", cell: ({ server, version }) => SERVERS[server ?? "unknown"] + (version || UNKNOWN) },
           { title: "Lag", look: "figure", cell: ({ lag }) => count(lag) },
-          { title: "Disk sync p99", look: "figure", cell: ({ id }) => millis(syncMillis[id ?? ""]) },
+          { title: "Mean disk sync", look: "figure", cell: ({ id }) => millis(syncMillis[id ?? ""]) },
           { title: "Space", look: "figure", cell: (member) => <Used member={member} /> },
         ]}
       />

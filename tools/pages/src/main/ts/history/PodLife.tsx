@@ -1,4 +1,4 @@
-import type { Key, Life } from "../api/contract";
+import type { Key, Life, Step } from "../api/contract";
 import { useApi } from "../api/useApi";
 import { useLive } from "../app/about";
 import { changed, link, moment } from "../app/router";
@@ -8,8 +8,6 @@ import { Badge, type Tone } from "../ui/Badge";
 import { Card } from "../ui/Card";
 import { duration, secondsBetween } from "../ui/format";
 import { When } from "../ui/When";
-
-type Step = Life["steps"][number];
 
 const TONES: Record<Step["type"], Tone> = {
   created: "info",

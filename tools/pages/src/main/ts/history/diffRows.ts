@@ -1,6 +1,4 @@
-import type { Diff } from "../api/contract";
-
-type Hunk = Diff["hunks"][number];
+import type { Hunk } from "../api/contract";
 
 export interface Row {
   op: Hunk["lines"][number]["op"];

@@ -1,9 +1,7 @@
-import type { Comparison, Counts } from "../api/contract";
+import type { Counts, Group } from "../api/contract";
 import { changed, param } from "../app/router";
 import { count } from "../ui/format";
 import { Table } from "../ui/Table";
-
-type Group = Comparison["groups"][number];
 
 const FIGURES = [
   { name: "added", sign: "+", tone: "good" },

@@ -1,4 +1,4 @@
-import type { Load } from "../api/contract";
+import type { Load, Traffic } from "../api/contract";
 import { useApi } from "../api/useApi";
 import { Await } from "../ui/Await";
 import { Card } from "../ui/Card";
@@ -8,7 +8,6 @@ import { Meter } from "../ui/Meter";
 import { Notice } from "../ui/Notice";
 import { type Column, Table } from "../ui/Table";
 
-type Traffic = NonNullable<Load["members"][number]["traffic"]>;
 type Rows<List extends "clients" | "reads" | "watchers"> = (Traffic[List][number] & { member: string })[];
 
 const ROWS_MAX = 12;

@@ -1,10 +1,8 @@
-import type { Heat } from "../api/contract";
+import type { Column, Heat } from "../api/contract";
 import { changed, link } from "../app/router";
 import { clock, count, plural } from "../ui/format";
 import { KeyName } from "../ui/KeyName";
 import { Scroller } from "../ui/Scroller";
-
-type Column = Heat["columns"][number];
 
 /** Writes by prefix and time. A cell leads to its changes; the row's name and sum say as much without a mouse. */
 export function HeatMap({ heat: { axis, columns, rows } }: { heat: Heat }) {

@@ -78,8 +78,8 @@ final class ConsoleCommand {
         }
         try (Demo invented = demo ? Demo.start(call, log) : null;
                 Source source = invented == null ? SourceFlags.open(call) : invented.source();
-                Routes routes = new Routes(source, demo, writable, flags.given("encryption-config"), call);
-                Site site = Site.start(address, key, routes.table(), log)) {
+                Routes routes = new Routes(source, demo, writable, flags.given("encryption-config"), log);
+                Site site = new Site(address, key, routes.table(), log)) {
             source.follow();
             call.out().line(site.url()).flush();
             call.err()

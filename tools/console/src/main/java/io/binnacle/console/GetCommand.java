@@ -11,9 +11,9 @@ import io.binnacle.command.FlagType;
 import io.binnacle.command.FlagValues;
 import io.binnacle.command.Invocation;
 import io.binnacle.console.source.Keys;
-import io.binnacle.console.source.Moment;
 import io.binnacle.console.source.Preparing;
 import io.binnacle.console.source.Problem;
+import io.binnacle.console.source.RevisionView;
 import io.binnacle.console.source.Source;
 import io.binnacle.kubernetes.Decoded;
 import io.binnacle.kubernetes.Format;
@@ -87,12 +87,12 @@ final class GetCommand {
         long revision = source.revision(at);
         while (true) {
             try {
-                Moment moment = source.at(revision);
+                RevisionView moment = source.at(revision);
                 KeyValue pair = moment.get(key);
                 if (pair != null) return pair;
                 throw Problem.missing("there is no key " + Keys.text(key) + " at revision " + revision);
             } catch (Preparing _) {
-                // it has waited a while, and the work goes on
+                // the restore is still running, and the next attempt waits for it again
             }
         }
     }

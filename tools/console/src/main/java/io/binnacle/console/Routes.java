@@ -2,26 +2,24 @@ package io.binnacle.console;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Release;
-import io.binnacle.base.json.JsonWriter;
-import io.binnacle.command.Invocation;
-import io.binnacle.console.api.Heat;
-import io.binnacle.console.api.Leases;
-import io.binnacle.console.api.Pairs;
-import io.binnacle.console.api.Search;
-import io.binnacle.console.api.TimeTravel;
-import io.binnacle.console.api.Tree;
-import io.binnacle.console.api.Undo;
-import io.binnacle.console.api.Usage;
-import io.binnacle.console.api.Users;
-import io.binnacle.console.cluster.Observer;
-import io.binnacle.console.cluster.Overview;
-import io.binnacle.console.cluster.Traffic;
-import io.binnacle.console.kubernetes.Comparison;
-import io.binnacle.console.kubernetes.KeyDiff;
-import io.binnacle.console.kubernetes.KeyHistory;
-import io.binnacle.console.kubernetes.PodLife;
+import io.binnacle.console.api.AccessRoute;
+import io.binnacle.console.api.HeatRoute;
+import io.binnacle.console.api.KeyRoutes;
+import io.binnacle.console.api.LeasesRoute;
+import io.binnacle.console.api.SearchRoute;
+import io.binnacle.console.api.TimelineRoutes;
+import io.binnacle.console.api.TreeRoute;
+import io.binnacle.console.api.UndoRoutes;
+import io.binnacle.console.api.UsageRoute;
+import io.binnacle.console.cluster.ClusterMonitor;
+import io.binnacle.console.cluster.ClusterRoute;
+import io.binnacle.console.cluster.LoadRoute;
+import io.binnacle.console.contract.Contract;
+import io.binnacle.console.kubernetes.CompareRoute;
+import io.binnacle.console.kubernetes.DiffRoute;
+import io.binnacle.console.kubernetes.HistoryRoute;
+import io.binnacle.console.kubernetes.PodLifeRoute;
 import io.binnacle.console.source.Backups;
-import io.binnacle.console.source.Keys;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.web.Route;
@@ -31,57 +29,54 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The one list of what the pages can ask. {@code api.ts} of the pages describes each route. */
+/** The one list of what the pages can ask. {@code routes.ts} of the pages describes each route. */
 final class Routes implements Closeable {
     private final Source source;
     private final boolean writable;
-    private final String about;
+    private final Contract.About about;
     private final Log log;
-    private final Observer observer;
-    private final Undo undo;
+    private final ClusterMonitor monitor;
+    private final UndoRoutes undo;
 
-    Routes(Source source, boolean demo, boolean writable, boolean decrypts, Invocation call) {
+    Routes(Source source, boolean demo, boolean writable, boolean decrypts, Log log) {
         this.source = source;
         this.writable = writable;
         Backups backups = source.backups();
-        about = new JsonWriter(new StringBuilder())
-                .open('{')
-                .field("version", Release.running())
-                .field("source", demo ? "demo" : source.connection() == null ? "snapshot" : "cluster")
-                .field("name", source.name())
-                .field("backups", backups == null ? null : backups.location())
-                .field("writable", writable)
-                .field("decrypts", decrypts)
-                .field("kubernetesPrefix", Keys.text(Bytes.utf8(source.decoder().prefix())))
-                .close('}')
-                .toString();
-        log = Log.of(call);
-        observer = new Observer(source, call.console(), log);
-        undo = new Undo(source, log);
+        about = new Contract.About(
+                Release.running().toString(),
+                demo ? "demo" : source.connection() == null ? "snapshot" : "cluster",
+                source.name(),
+                backups == null ? null : backups.location(),
+                writable,
+                decrypts,
+                Bytes.utf8(source.decoder().prefix()));
+        this.log = log;
+        monitor = new ClusterMonitor(source, log);
+        undo = new UndoRoutes(source, log);
     }
 
     Map<String, Route> table() {
-        Pairs pairs = new Pairs(source, log);
-        TimeTravel travel = new TimeTravel(source);
+        KeyRoutes pairs = new KeyRoutes(source, log);
+        TimelineRoutes travel = new TimelineRoutes(source);
         Map<String, Route> routes = new HashMap<>();
         routes.put("GET /api/about", Route.json(_ -> about));
-        routes.put("GET /api/cluster", Route.json(new Overview(source, observer)));
-        routes.put("GET /api/series", Route.json(_ -> observer.series()));
-        routes.put("GET /api/load", Route.json(new Traffic(observer)));
-        routes.put("GET /api/tree", Route.json(new Tree(source)));
+        routes.put("GET /api/cluster", Route.json(new ClusterRoute(source, monitor)));
+        routes.put("GET /api/series", Route.json(_ -> monitor.series()));
+        routes.put("GET /api/load", Route.json(new LoadRoute(monitor)));
+        routes.put("GET /api/tree", Route.json(new TreeRoute(source)));
         routes.put("GET /api/key", Route.json(pairs::get));
-        routes.put("GET /api/search", new Search(source));
+        routes.put("GET /api/search", new SearchRoute(source));
         routes.put("GET /api/changes", Route.json(travel::changes));
-        routes.put("GET /api/leases", Route.json(new Leases(source)));
-        routes.put("GET /api/access", Route.json(new Users(source)));
-        routes.put("GET /api/history", Route.json(new KeyHistory(source)::answer));
-        routes.put("GET /api/diff", Route.json(new KeyDiff(source)::answer));
-        routes.put("GET /api/life", Route.json(new PodLife(source)::answer));
-        routes.put("GET /api/compare", Route.json(new Comparison(source)::answer));
+        routes.put("GET /api/leases", Route.json(new LeasesRoute(source)));
+        routes.put("GET /api/access", Route.json(new AccessRoute(source)));
+        routes.put("GET /api/history", Route.json(new HistoryRoute(source)::answer));
+        routes.put("GET /api/diff", Route.json(new DiffRoute(source)::answer));
+        routes.put("GET /api/life", Route.json(new PodLifeRoute(source)::answer));
+        routes.put("GET /api/compare", Route.json(new CompareRoute(source)::answer));
         routes.put("GET /api/timeline", Route.json(travel::timeline));
         routes.put("GET /api/moment", Route.json(travel::moment));
-        routes.put("GET /api/usage", Route.json(new Usage(source)));
-        routes.put("GET /api/heat", Route.json(new Heat(source)));
+        routes.put("GET /api/usage", Route.json(new UsageRoute(source)));
+        routes.put("GET /api/heat", Route.json(new HeatRoute(source)));
         routes.put("POST /api/undo/plan", Route.json(undo::plan));
         routes.put("POST /api/undo/apply", writing(undo::apply));
         routes.put("POST /api/put", writing(pairs::put));
@@ -98,7 +93,7 @@ final class Routes implements Closeable {
 
     @Override
     public void close() throws IOException {
-        observer.close();
+        monitor.close();
         undo.close();
     }
 }

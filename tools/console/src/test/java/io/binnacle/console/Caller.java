@@ -22,7 +22,6 @@ public class Caller implements AutoCloseable {
 
     /** A response. */
     public record Answer(int status, String text) {
-        /** Its document. */
         public JsonNode json() {
             return parse(text);
         }

@@ -48,15 +48,19 @@ class SafetyTest {
 
     /** Sends what a browser would, with headers that the JDK's client does not let us choose. */
     private static String send(String request, String body, String... headers) throws IOException {
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress(
-                    InetAddress.getLoopbackAddress(),
-                    URI.create(console.origin()).getPort()));
-            socket.setSoTimeout(60_000);
+        try (Socket socket = connect()) {
             String head = request + " HTTP/1.1\r\nConnection: close\r\nContent-Length: " + body.length() + "\r\n";
             socket.getOutputStream().write((head + String.join("\r\n", headers) + "\r\n\r\n" + body).getBytes(UTF_8));
             return new String(socket.getInputStream().readAllBytes(), UTF_8);
         }
+    }
+
+    private static Socket connect() throws IOException {
+        Socket socket = new Socket(Proxy.NO_PROXY);
+        socket.connect(new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), URI.create(console.origin()).getPort()));
+        socket.setSoTimeout(60_000);
+        return socket;
     }
 
     private static String host() {
@@ -131,6 +135,19 @@ class SafetyTest {
     void aPathNamesNoFileButThoseOfThePages() throws IOException {
         for (String path : List.of("/../Main.class", "/%2e%2e/Main.class", "/" + snapshot, "/..%2fweb/Site.class")) {
             assertThat(send("GET " + path, "", host())).doesNotContain("java/lang", "authRevision");
+        }
+    }
+
+    @Test
+    void aCallerWithoutASessionCannotMakeItHoldALargeBody() throws IOException {
+        assertThat(console.post("/api/session", Map.of("token", "x".repeat(1024)))
+                        .text())
+                .contains("more than 1024 bytes");
+        try (Socket socket = connect()) {
+            String head = "POST /api/put HTTP/1.1\r\n" + host() + "\r\nContent-Length: 1000000\r\n\r\n";
+            socket.getOutputStream().write(head.getBytes(UTF_8));
+            assertThat(new String(socket.getInputStream().readNBytes(12), UTF_8))
+                    .isEqualTo("HTTP/1.1 401");
         }
     }
 

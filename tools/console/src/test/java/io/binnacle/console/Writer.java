@@ -10,12 +10,9 @@ import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.kv.Range;
 import io.binnacle.base.Bytes;
-import io.binnacle.client.etcd.ClientConfig;
-import io.binnacle.client.etcd.Credentials;
 import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
-import io.binnacle.client.etcd.TlsSettings;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.console.source.Connection;
 import io.binnacle.console.source.Problem;
@@ -37,17 +34,11 @@ public final class Writer implements AutoCloseable {
 
     /** Connects as nobody. */
     public Writer(String endpoint) {
-        this(endpoint, Credentials.NOBODY);
-    }
-
-    /** Connects as a user. */
-    public Writer(String endpoint, Credentials who) {
-        TlsSettings plain = new TlsSettings(false, "", "", "", false);
-        ClientConfig config =
-                new ClientConfig(List.of(endpoint), plain, who, NANOS, NANOS, NANOS, 0, 0, ClientConfig::thread);
         try {
-            connection = new Connection(
-                    config, RunningConsole.console(new ByteArrayOutputStream(), new ByteArrayOutputStream()), NANOS);
+            connection = Connection.plain(
+                    List.of(endpoint),
+                    RunningConsole.console(new ByteArrayOutputStream(), new ByteArrayOutputStream()),
+                    NANOS);
         } catch (CommandFailure failure) {
             throw new AssertionError(failure);
         }
@@ -58,7 +49,6 @@ public final class Writer implements AutoCloseable {
         return connection;
     }
 
-    /** Makes any call. */
     public <Q extends MessageLite, R extends MessageLite> R call(Method<Q, R> method, Q request) {
         try {
             return connection.call(method, request);

@@ -21,7 +21,7 @@ import javax.security.auth.x500.X500Principal;
 
 /** Collects the certificates of a survey, each once, with all its holders. Not thread-safe. */
 final class Certificates {
-    /** The keys have no holders. */
+    /** The holders of each certificate. The map's keys list none, so that equal certificates share an entry. */
     private final Map<Certificate, Set<String>> holders = new LinkedHashMap<>();
 
     private final Set<X500Principal> issuers = new HashSet<>();

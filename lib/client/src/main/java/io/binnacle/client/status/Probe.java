@@ -41,8 +41,6 @@ final class Probe implements AutoCloseable {
     /** An alarm among the errors of a status, which needs no quorum. The spacing varies, and an id of 0 is left out. */
     private static final Pattern ALARM = Pattern.compile("(?:memberID: *(\\d+) +)?alarm: *(\\w+) *");
 
-    private static final Pattern DIAL_ERROR = Pattern.compile(
-            "latest balancer error: connection error: desc = \"(?:transport: (?:Error while dialing: )?)?(.*)\"");
     private static final String TIMED_OUT = "timed out";
     private static final long CONNECT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
     private static final Set<Code> REFUSALS =
@@ -59,7 +57,7 @@ final class Probe implements AutoCloseable {
     private @Nullable MemberListResponse list;
     private boolean committed;
     private boolean mute;
-    /** A process that asks to rejoin tells this, though it has no id. */
+    /** What a starting process waits for. One that asks to rejoin reports this before it has a member id. */
     private String waitsFor = "";
 
     private @Nullable RpcFailure failure;
@@ -91,7 +89,7 @@ final class Probe implements AutoCloseable {
             committed = true;
         } catch (RpcFailure failed) {
             failure = failed;
-            if (scrape == null && DIAL_ERROR.matcher(failed.description()).matches()) {
+            if (scrape == null && CallFailures.isDialError(failed)) {
                 readMetricsOfShedding(Math.min(reachNanos, left(deadline)));
             }
             mute = memberId() == 0
@@ -245,12 +243,11 @@ final class Probe implements AutoCloseable {
         return committed || learner() ? State.HEALTHY : State.LEADERLESS; // it has found a leader only since
     }
 
-    /** Why it told no more, and what to try; empty if it told all. */
+    /** Why the probe failed, and what to try; empty if it succeeded. */
     String error() {
         if (failure == null) return "";
         if (!waitsFor.isEmpty()) return waitsFor;
-        Matcher dial = DIAL_ERROR.matcher(failure.description());
-        if (dial.matches()) return dial.group(1) + "; " + failure.hint();
+        if (CallFailures.isDialError(failure)) return CallFailures.cause(failure) + "; " + failure.hint();
         if (failure.code() == Code.DEADLINE_EXCEEDED) return TIMED_OUT;
         if (!failure.is("etcdserver: user name is empty")) return failure.text();
         return config.credentials().login()

@@ -28,8 +28,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Gathers a cluster's status in three rounds, each with all its members at once: the given endpoints, the other members
- * that these list, and everybody's figures again, so that the lag compares one moment. Not thread-safe.
+ * Gathers a cluster's status in three rounds, each with all its members at once. Not thread-safe.
+ *
+ * <ol>
+ *   <li>Ask the given endpoints.
+ *   <li>Ask the other members that these list.
+ *   <li>Read everybody's figures again, so that the lag compares one moment.
+ * </ol>
  */
 final class Survey implements AutoCloseable {
     private static final long REFRESH_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
@@ -114,7 +119,7 @@ final class Survey implements AutoCloseable {
                 .toList();
     }
 
-    /** That of the first endpoint that names one. */
+    /** The cluster id of the first endpoint that reported one, or 0. */
     private long clusterId() {
         return probes.values().stream()
                 .mapToLong(Probe::clusterId)
@@ -232,7 +237,10 @@ final class Survey implements AutoCloseable {
         return gaps;
     }
 
-    /** Two clusters that list the same address were one. Otherwise the endpoint is a slip. */
+    /**
+     * Reports an endpoint of another cluster. If both clusters list the same peer URL and both commit, one cluster has
+     * split. Otherwise the endpoint is probably mistyped.
+     */
     private Finding foreign(Probe probe, List<MemberStatus> members) {
         String text = probe.endpoint() + " is not of this cluster: " + stranger(probe);
         boolean related = probe.members().stream()
@@ -245,7 +253,7 @@ final class Survey implements AutoCloseable {
                 : new Finding(Verdict.UNKNOWN, "endpoint", text + ". Check --endpoints");
     }
 
-    /** One such endpoint may be a member that is merely cut off from the others. */
+    /** Reports ports that accept and never answer. A single one may merely be cut off, so it is not critical. */
     private Finding unstarted() {
         String mute = given.stream().filter(Probe::isMute).map(Probe::endpoint).collect(Collectors.joining(", "));
         return new Finding(

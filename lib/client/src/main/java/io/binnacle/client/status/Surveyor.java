@@ -124,7 +124,8 @@ public record Surveyor(ClientConfig config, Transports transports, Console conso
         return Client.open(config.at(List.of(endpoint)), transport(endpoint), (method, attempt, failure, peer) -> {});
     }
 
-    ChannelSettings transport(String endpoint) throws CommandFailure {
+    /** How to reach one member. Each call reads the TLS files again. */
+    public ChannelSettings transport(String endpoint) throws CommandFailure {
         return transports.of(config.at(List.of(endpoint)), console);
     }
 

@@ -18,7 +18,7 @@ final class Largest<T> {
         kept = new PriorityQueue<>(order);
     }
 
-    /** Returns what no longer has a place, if anything. Among equals the first stay. */
+    /** Adds an element, and returns the one that is evicted, if any. Among equals, the earlier ones stay. */
     @Nullable
     T add(T one) {
         if (kept.size() == countMax && order.compare(one, kept.element()) <= 0) return one;

@@ -1,7 +1,7 @@
 package io.binnacle.console.cluster;
 
-import io.binnacle.base.json.JsonWriter;
 import io.binnacle.client.status.Scrape;
+import io.binnacle.console.contract.Contract;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -23,8 +23,9 @@ final class Rates {
     /** Counters that are further apart say nothing about now. */
     private static final double GAP_SECONDS_MAX = 30;
 
-    private static final List<String> COLUMNS =
-            List.of("time", "reads", "writes", "failures", "requestP50", "requestP99", "syncP99");
+    /** A point has a number for each component of {@link Contract.Series}, in that order. */
+    private static final int COLUMNS = 7;
+
     private static final String CALLS = "grpc_server_handled_total";
     private static final Set<String> READS = Set.of("Range", "RangeStream");
     private static final Set<String> WRITES = Set.of("Put", "DeleteRange", "Txn", "LeaseGrant", "LeaseRevoke");
@@ -50,7 +51,7 @@ final class Rates {
             point.add(quantileMillis(requests, 0.99));
             point.add(quantileMillis(growth(pages, "etcd_disk_wal_fsync_duration_seconds_bucket", "le"), 0.99));
         }
-        while (point.size() < COLUMNS.size()) point.add(null);
+        while (point.size() < COLUMNS) point.add(null);
         if (seconds <= 0) points.clear(); // the clock has stepped back
         points.add(point);
         if (points.size() > POINTS_MAX) points.remove();
@@ -58,7 +59,7 @@ final class Rates {
         previousTime = time;
     }
 
-    /** By label, over all members. One that has restarted in between counts for nothing. */
+    /** A counter's increase by label, summed over the members that have not restarted since the last scrape. */
     private Map<String, Double> growth(Map<Long, Scrape> pages, String name, String label) {
         Map<String, Double> growth = new HashMap<>();
         pages.forEach((member, page) -> {
@@ -98,13 +99,13 @@ final class Rates {
         return 1e3 * low;
     }
 
-    synchronized String json() {
-        JsonWriter json = new JsonWriter(new StringBuilder()).open('{');
-        for (int column = 0; column < COLUMNS.size(); column++) {
-            json.name(COLUMNS.get(column)).open('[');
-            for (List<@Nullable Number> point : points) json.value(point.get(column));
-            json.close(']');
-        }
-        return json.close('}').toString();
+    synchronized Contract.Series series() {
+        return new Contract.Series(column(0), column(1), column(2), column(3), column(4), column(5), column(6));
+    }
+
+    private List<@Nullable Number> column(int index) {
+        List<@Nullable Number> column = new ArrayList<>();
+        for (List<@Nullable Number> point : points) column.add(point.get(index));
+        return column;
     }
 }

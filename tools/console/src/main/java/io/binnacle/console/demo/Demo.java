@@ -3,9 +3,6 @@ package io.binnacle.console.demo;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.format.Codec;
 import io.binnacle.base.Threads;
-import io.binnacle.client.etcd.ClientConfig;
-import io.binnacle.client.etcd.Credentials;
-import io.binnacle.client.etcd.TlsSettings;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Console;
 import io.binnacle.command.Invocation;
@@ -77,17 +74,7 @@ public final class Demo implements Closeable {
     }
 
     private Connection connect() throws CommandFailure {
-        ClientConfig config = new ClientConfig(
-                endpoints(),
-                new TlsSettings(false, "", "", "", false),
-                Credentials.NOBODY,
-                CALL_NANOS,
-                CALL_NANOS,
-                CALL_NANOS,
-                0,
-                0,
-                ClientConfig::thread);
-        return new Connection(config, console, CALL_NANOS);
+        return Connection.plain(endpoints(), console, CALL_NANOS);
     }
 
     /** The cluster and its backups, for the caller to close. */

@@ -26,7 +26,7 @@ final class DemoCluster {
     /** Enough for a rollout of three pods. */
     private static final int SETTLING_STEPS = 20;
 
-    private final Registry registry;
+    private final DemoApiServer registry;
     private final Random random = new Random(1);
     /** The first is the one that is rolled out and scaled. */
     private final List<Deployment> deployments = new ArrayList<>();
@@ -35,19 +35,19 @@ final class DemoCluster {
     private int version;
 
     DemoCluster(Connection connection) {
-        registry = new Registry(connection);
+        registry = new DemoApiServer(connection);
     }
 
     /** Writes the cluster and a first past, which ends with the deletion of the namespace {@code staging}. */
     void seed() throws IOException {
         controlPlane();
         for (String namespace : List.of("shop", "payments", "staging")) addNamespace(namespace);
-        deploy("shop", new Release("web", "2.0.0", false), 3);
-        deploy("shop", new Release("catalog", "1.14.2", false), 2);
-        deploy("shop", new Release("recommender", "0.9.1", true), 1);
-        deploy("payments", new Release("ledger", "4.2.0", false), 2);
-        deploy("staging", new Release("web", "2.1.0-rc.1", false), 2);
-        deploy("staging", new Release("catalog", "1.15.0-rc.2", false), 1);
+        deploy("shop", new AppVersion("web", "2.0.0", false), 3);
+        deploy("shop", new AppVersion("catalog", "1.14.2", false), 2);
+        deploy("shop", new AppVersion("recommender", "0.9.1", true), 1);
+        deploy("payments", new AppVersion("ledger", "4.2.0", false), 2);
+        deploy("staging", new AppVersion("web", "2.1.0-rc.1", false), 2);
+        deploy("staging", new AppVersion("catalog", "1.15.0-rc.2", false), 1);
         priceList();
         registry.create(NOISY, "example.com/v1 Inventory", "helm", "{'spec':{'warehouse':'north','syncSeconds':0.5}}");
         registry.put("/config/checkout/currency", Bytes.utf8("EUR"), 0);
@@ -73,7 +73,7 @@ final class DemoCluster {
         if (steps % 90 == 60) deployments.getFirst().scale(steps % 180 == 60 ? 5 : 3);
         if (steps % 300 == 30) {
             addNamespace(PREVIEW);
-            deploy(PREVIEW, new Release("web", "pull-" + steps, false), 2);
+            deploy(PREVIEW, new AppVersion("web", "pull-" + steps, false), 2);
         }
         if (steps % 300 == 150) deleteNamespace(PREVIEW);
     }
@@ -122,19 +122,19 @@ final class DemoCluster {
     /** As Kubernetes does it: marked, emptied, removed. */
     private void deleteNamespace(String name) throws IOException {
         deployments.removeIf(deployment -> deployment.namespace().equals(name));
-        String mark =
-                "{'metadata':{'deletionTimestamp':'%s'},'status':{'phase':'Terminating'}}".formatted(Registry.now());
+        String mark = "{'metadata':{'deletionTimestamp':'%s'},'status':{'phase':'Terminating'}}"
+                .formatted(DemoApiServer.now());
         registry.patch("namespaces/" + name, "", mark);
         registry.empty(name);
         registry.delete("namespaces/" + name);
     }
 
-    private void deploy(String namespace, Release release, int replicas) throws IOException {
+    private void deploy(String namespace, AppVersion release, int replicas) throws IOException {
         deployments.add(new Deployment(registry, random, namespace, release, replicas));
     }
 
     private void rollOut() throws IOException {
-        deployments.getFirst().rollOut(new Release("web", "2.0." + ++version, false));
+        deployments.getFirst().rollOut(new AppVersion("web", "2.0." + ++version, false));
     }
 
     private void settle() throws IOException {

@@ -12,17 +12,18 @@ final class Deployment {
     private static final String NAME_LETTERS = "bcdfghjklmnpqrstvwxz2456789";
     private static final int RELEASES_MAX = 3;
 
-    private final Registry registry;
+    private final DemoApiServer registry;
     private final Random random;
     private final String namespace;
     private final String path;
     /** The last is the current one. */
-    private final List<Release> releases = new ArrayList<>();
+    private final List<AppVersion> releases = new ArrayList<>();
 
-    private final List<Pod> pods = new ArrayList<>();
+    private final List<DemoPod> pods = new ArrayList<>();
     private int replicas;
 
-    Deployment(Registry registry, Random random, String namespace, Release release, int replicas) throws IOException {
+    Deployment(DemoApiServer registry, Random random, String namespace, AppVersion release, int replicas)
+            throws IOException {
         this.registry = registry;
         this.random = random;
         this.namespace = namespace;
@@ -45,7 +46,7 @@ final class Deployment {
         return namespace;
     }
 
-    void rollOut(Release release) throws IOException {
+    void rollOut(AppVersion release) throws IOException {
         registry.patch(path, "argocd-controller", "{'spec':{%s}}".formatted(release.template()));
         addSet(release);
         if (releases.size() > RELEASES_MAX) registry.delete(set(releases.removeFirst()));
@@ -58,30 +59,30 @@ final class Deployment {
 
     /** Starts at most one pod more than is wanted, and stops the oldest once there are enough without it. */
     void step() throws IOException {
-        for (Pod pod : pods) pod.step();
-        pods.removeIf(Pod::isDeleted);
-        List<Pod> staying = pods.stream().filter(pod -> !pod.isLeaving()).toList();
+        for (DemoPod pod : pods) pod.step();
+        pods.removeIf(DemoPod::isDeleted);
+        List<DemoPod> staying = pods.stream().filter(pod -> !pod.isLeaving()).toList();
         if (count(releases.getLast()) < replicas && staying.size() <= replicas) {
             addPod(releases.getLast());
         } else if (staying.size() > replicas && staying.getLast().isReady()) {
             staying.getFirst().mark();
         }
-        for (Release release : releases) {
+        for (AppVersion release : releases) {
             registry.patch(set(release), CONTROLLERS, "{'spec':{'replicas':%s}}".formatted(count(release)));
         }
-        long ready = pods.stream().filter(Pod::isReady).count();
+        long ready = pods.stream().filter(DemoPod::isReady).count();
         registry.patch(path, CONTROLLERS, """
             {'status':{'replicas':%s,'updatedReplicas':%s,'readyReplicas':%s}}\
             """.formatted(pods.size(), count(releases.getLast()), ready));
     }
 
-    private long count(Release release) {
+    private long count(AppVersion release) {
         return pods.stream()
                 .filter(pod -> !pod.isLeaving() && pod.release().equals(release))
                 .count();
     }
 
-    private void addSet(Release release) throws IOException {
+    private void addSet(AppVersion release) throws IOException {
         registry.create(set(release), "apps/v1 ReplicaSet", CONTROLLERS, """
             {%s,'spec':{'replicas':0,%s}}\
             """.formatted(
@@ -90,22 +91,22 @@ final class Deployment {
         registry.event(path, CONTROLLERS, "Normal", "ScalingReplicaSet", "Scaled up replica set " + release.set());
     }
 
-    private void addPod(Release release) throws IOException {
+    private void addPod(AppVersion release) throws IOException {
         StringBuilder name = new StringBuilder("pods/" + namespace + "/" + release.set() + "-");
         random.ints(5, 0, NAME_LETTERS.length()).forEach(at -> name.append(NAME_LETTERS.charAt(at)));
         registry.create(
                 name.toString(), "v1 Pod", CONTROLLERS, """
                     {%s,'spec':%s,'status':{'phase':'Pending'}}\
                     """.formatted(ownedBy(set(release), release), release.spec()));
-        pods.add(new Pod(registry, name.toString(), release, random.nextInt(1000)));
+        pods.add(new DemoPod(registry, name.toString(), release, random.nextInt(1000)));
     }
 
-    private String ownedBy(String owner, Release release) {
+    private String ownedBy(String owner, AppVersion release) {
         return "'metadata':{'labels':{'app':'%s'},'ownerReferences':[{%s,'controller':true}]}"
                 .formatted(release.name(), registry.reference(owner));
     }
 
-    private String set(Release release) {
+    private String set(AppVersion release) {
         return "replicasets/" + namespace + "/" + release.set();
     }
 }

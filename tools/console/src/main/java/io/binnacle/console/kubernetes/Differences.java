@@ -1,14 +1,17 @@
 package io.binnacle.console.kubernetes;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.json.JsonWriter;
 import io.binnacle.base.text.RawText;
+import io.binnacle.console.contract.Contract;
 import io.binnacle.console.source.Keys;
+import io.binnacle.console.source.RevisionView;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.KubernetesKey;
+import io.binnacle.toolkit.restore.Difference.Kind;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -19,26 +22,14 @@ final class Differences {
     private static final int NAME_BYTES_MAX = 256;
     private static final Group REST = new Group("", "(all others)");
 
-    enum Kind {
-        ADDED,
-        CHANGED,
-        REMOVED;
-
-        String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-    }
-
     private record Group(String namespace, String kind) {}
-
-    private record Listed(Group group, Kind kind) {}
 
     private final Decoder decoder;
     private final Group chosen;
     private final Map<Kind, Long> total = new EnumMap<>(Kind.class);
     private final Map<Group, Map<Kind, Long>> groups =
             new TreeMap<>(Comparator.comparing(Group::namespace).thenComparing(Group::kind));
-    private final TreeMap<Bytes, Listed> keys = new TreeMap<>();
+    private final TreeMap<Bytes, Contract.ComparedKey> keys = new TreeMap<>();
     private boolean more;
 
     /** An empty namespace or kind chooses any. */
@@ -54,7 +45,7 @@ final class Differences {
         groups.computeIfAbsent(group, _ -> new EnumMap<>(Kind.class)).merge(kind, 1L, Long::sum);
         if (!chosen.namespace().isEmpty() && !chosen.namespace().equals(group.namespace())) return;
         if (!chosen.kind().isEmpty() && !chosen.kind().equals(group.kind())) return;
-        keys.put(key, new Listed(group, kind));
+        keys.put(key, new Contract.ComparedKey(group.namespace(), group.kind(), key, kind));
         if (keys.size() > KEYS_MAX) {
             keys.pollLastEntry();
             more = true;
@@ -72,24 +63,14 @@ final class Differences {
         return Keys.text(part.slice(0, Math.min(part.length(), NAME_BYTES_MAX)));
     }
 
-    /** Writes the fields of a comparison, but for its moments. */
-    void write(JsonWriter json) {
-        counts(total, json).name("groups").open('[');
-        groups.forEach((group, counts) -> counts(counts, open(group, json)).close('}'));
-        json.close(']').name("keys").open('[');
-        keys.forEach((key, listed) -> open(listed.group(), json)
-                .field("key", Keys.text(key))
-                .field("change", listed.kind().word())
-                .close('}'));
-        json.close(']').field("more", more);
+    Contract.Comparison between(RevisionView from, RevisionView to) {
+        List<Contract.Group> rows = new ArrayList<>();
+        groups.forEach(
+                (group, counts) -> rows.add(new Contract.Group(group.namespace(), group.kind(), counts(counts))));
+        return new Contract.Comparison(from.shown(), to.shown(), counts(total), rows, List.copyOf(keys.values()), more);
     }
 
-    private static JsonWriter open(Group group, JsonWriter json) {
-        return json.open('{').field("namespace", group.namespace()).field("kind", group.kind());
-    }
-
-    private static JsonWriter counts(Map<Kind, Long> counts, JsonWriter json) {
-        for (Kind kind : Kind.values()) json.field(kind.word(), counts.getOrDefault(kind, 0L));
-        return json;
+    private static Contract.Counts counts(Map<Kind, Long> counts) {
+        return new Contract.Counts(kind -> counts.getOrDefault(kind, 0L));
     }
 }

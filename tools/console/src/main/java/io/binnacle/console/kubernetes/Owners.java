@@ -2,9 +2,8 @@ package io.binnacle.console.kubernetes;
 
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.json.JsonWriter;
+import io.binnacle.console.contract.Contract;
 import io.binnacle.console.source.Change;
-import io.binnacle.console.source.Keys;
 import io.binnacle.console.source.Source;
 import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.kubernetes.Metadata;
@@ -23,22 +22,24 @@ record Owners(Source source, long written, long at) {
     /** References may form a cycle. */
     private static final int OWNERS_MAX = 8;
 
-    /** Writes them as an array, the nearest first. */
-    void write(Metadata owned, JsonWriter json) throws IOException {
+    /** The owners of an object and their owners, the nearest first. */
+    List<Contract.Owner> of(Metadata owned) throws IOException {
         List<Metadata.Owner> owners = new ArrayList<>(owned.owners());
-        json.open('[');
+        List<Contract.Owner> chain = new ArrayList<>();
         for (int i = 0; i < Math.min(owners.size(), OWNERS_MAX); i++) {
             Metadata.Owner owner = owners.get(i);
             KeyValue found = find(owner, owned.namespace());
-            json.open('{').field("kind", owner.kind()).field("name", owner.name());
-            json.field("key", found == null ? null : Keys.text(found.key())).close('}');
+            chain.add(new Contract.Owner(
+                    owner.kind(),
+                    owner.name(),
+                    found == null ? null : found.key().compact()));
             if (found == null) continue;
             metadata(found).owners().stream()
                     .limit(OWNERS_MAX)
                     .filter(above -> !owners.contains(above))
                     .forEach(owners::add);
         }
-        json.close(']');
+        return chain;
     }
 
     private @Nullable KeyValue find(Metadata.Owner owner, String namespace) throws IOException {

@@ -1,7 +1,7 @@
 /**
- * The answers that need Kubernetes' meaning: {@link io.binnacle.console.kubernetes.KeyHistory},
- * {@link io.binnacle.console.kubernetes.KeyDiff}, {@link io.binnacle.console.kubernetes.PodLife} and
- * {@link io.binnacle.console.kubernetes.Comparison}. Each runs on its request's thread, and only reads its source.
+ * The answers that need Kubernetes' meaning: {@link io.binnacle.console.kubernetes.HistoryRoute},
+ * {@link io.binnacle.console.kubernetes.DiffRoute}, {@link io.binnacle.console.kubernetes.PodLifeRoute} and
+ * {@link io.binnacle.console.kubernetes.CompareRoute}. Each runs on its request's thread, and only reads its source.
  */
 @NullMarked
 package io.binnacle.console.kubernetes;

@@ -52,13 +52,13 @@ public final class Backups implements Closeable {
     private final Path scratch;
     private final Decoder decoder;
     private final Log log;
-    private final Journal journal = new Journal();
+    private final EditJournal journal = new EditJournal();
     private final Jobs<Replay> replays = new Jobs<>(REPLAYS_MAX, this::dispose);
-    private final Progress progress = new Progress("Reading the backups");
+    private final ProgressMeter progress = new ProgressMeter("Reading the backups");
     private volatile @Nullable Holdings holdings;
     private volatile boolean reading = true;
 
-    /** The timeline that the journal is of; null if it is not whole. */
+    /** The timeline whose changes the journal holds; null if the journal must be read again. */
     private Fact.@Nullable Began journaled;
 
     Backups(Archive archive, Path scratch, Decoder decoder, Log log) {
@@ -68,7 +68,6 @@ public final class Backups implements Closeable {
         this.log = log;
     }
 
-    /** Where they are. */
     public String location() {
         return archive.location();
     }
@@ -78,17 +77,17 @@ public final class Backups implements Closeable {
         return holdings;
     }
 
-    Journal journal() {
+    EditJournal journal() {
         return journal;
     }
 
     /** Null once the changes have been read for the first time. */
     @Nullable
-    Progress reading() {
+    ProgressMeter reading() {
         return reading ? progress : null;
     }
 
-    /** Asks the store what it holds of a cluster, or with 0 of the newest. */
+    /** Reads the catalog. The backups must be of the given cluster, unless its id is 0. */
     Holdings look(long clusterId) {
         Holdings found;
         try {
@@ -147,7 +146,7 @@ public final class Backups implements Closeable {
             long usual = Past.log(archive, timeline, scratch)
                     .span(null, new Target.Latest())
                     .first();
-            journal.restart(Math.max(usual - 1, last - Journal.EDITS_MAX));
+            journal.restart(Math.max(usual - 1, last - EditJournal.EDITS_MAX));
         }
         long first = journal.last() + 1;
         read(timeline, first, last, _ -> true, change -> {
@@ -201,7 +200,7 @@ public final class Backups implements Closeable {
         return replays.await(revision, what, nanos, told -> replay(timeline, revision, told)).store;
     }
 
-    private Replay replay(Timeline timeline, long revision, Progress told) throws IOException {
+    private Replay replay(Timeline timeline, long revision, ProgressMeter told) throws IOException {
         Plan plan = plan(timeline, new Target.Revision(revision));
         for (Timeline.Span span : timeline.spans(_ -> true)) {
             if (revision < span.from().last() || revision >= span.to().last()) continue;

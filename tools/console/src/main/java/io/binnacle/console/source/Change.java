@@ -3,7 +3,6 @@ package io.binnacle.console.source;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.history.Entry;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.json.JsonWriter;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -15,27 +14,20 @@ import org.jspecify.annotations.Nullable;
  */
 public record Change(
         Entry.Kind kind, KeyValue pair, @Nullable Instant time) {
-    /** The revision that made it. */
     public long revision() {
         return pair.modRevision();
     }
 
-    /** The key. */
     public Bytes key() {
         return pair.key();
     }
 
-    /** Whether it deleted the key. */
     public boolean deleted() {
         return kind == Entry.Kind.DELETED;
     }
 
-    /** Writes the fields of a change. */
-    public JsonWriter fields(JsonWriter json) {
-        return edit(null).fields(json);
-    }
-
-    Edit edit(@Nullable Stat before) {
+    /** The change without its value. */
+    public Edit edit(@Nullable Stat before) {
         Stat after = deleted() ? Stat.absent(key()) : Stat.of(pair);
         return new Edit(revision(), kind, after, before, time == null ? 0 : time.toEpochMilli());
     }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /** A running cluster, as one member has it. All reads of keys are serializable, so they need no quorum. */
 final class ClusterStore implements Store {
     private final Connection connection;
-    private final Pace pace = new Pace();
+    private final ScanThrottle pace = new ScanThrottle();
     private volatile long knownOldest = 1;
 
     ClusterStore(Connection connection) {
@@ -84,7 +84,7 @@ final class ClusterStore implements Store {
         return header().getRevision();
     }
 
-    /** No call tells the compact revision, so it is found by trying. */
+    /** No call returns the compact revision, so it is found by binary search. */
     @Override
     public long oldest() throws Problem {
         long low = knownOldest;

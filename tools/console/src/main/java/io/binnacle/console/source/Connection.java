@@ -3,13 +3,16 @@ package io.binnacle.console.source;
 import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
-import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.Code;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.ClientConfig;
+import io.binnacle.client.etcd.Credentials;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.client.etcd.TlsSettings;
+import io.binnacle.client.status.CallFailures;
+import io.binnacle.client.status.Surveyor;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Console;
 import io.binnacle.etcdctl.ConnectionFlags;
@@ -17,7 +20,6 @@ import io.binnacle.toolkit.cli.Log;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,18 +28,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Connection implements AutoCloseable {
     private static final int RESPONSE_BYTES_MAX = 32 << 20;
+    private static final long SURVEY_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
     private static final long TOKEN_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
-    private static final Pattern DIAL_ERROR = Pattern.compile(
-            "latest balancer error: connection error: desc = \"(?:transport: )?(?:Error while dialing: )?(.*)\"");
 
     private final ClientConfig config;
-    private final Console console;
+    private final Surveyor surveyor;
     private final long callNanos;
     private final ReentrantLock dialing = new ReentrantLock();
     private volatile @Nullable Client client;
     private volatile long loginNanos = System.nanoTime();
 
-    /** The one to dial next. */
+    /** The index of the endpoint to dial next. */
     private volatile int endpoint;
 
     /** Checks the TLS files, and does not connect yet. */
@@ -52,12 +53,24 @@ public final class Connection implements AutoCloseable {
                 given.sendBytesMax(),
                 given.receiveBytesMax() > 0 ? given.receiveBytesMax() : RESPONSE_BYTES_MAX,
                 given.threads());
-        this.console = console;
+        surveyor = new Surveyor(config, ConnectionFlags::transport, console, Math.min(callNanos, SURVEY_NANOS_MAX));
         this.callNanos = callNanos;
         var _ = ConnectionFlags.transport(config, console);
     }
 
-    /** The settings. */
+    /** A connection without TLS or a login, with one timeout for everything. */
+    public static Connection plain(List<String> endpoints, Console console, long nanos) throws CommandFailure {
+        TlsSettings none = new TlsSettings(false, "", "", "", false);
+        var config =
+                new ClientConfig(endpoints, none, Credentials.NOBODY, nanos, nanos, nanos, 0, 0, ClientConfig::thread);
+        return new Connection(config, console, nanos);
+    }
+
+    /** Reaches single members. It follows the user's timeout, so that a slow cluster does not look like a lost one. */
+    public Surveyor surveyor() {
+        return surveyor;
+    }
+
     public ClientConfig config() {
         return config;
     }
@@ -72,15 +85,6 @@ public final class Connection implements AutoCloseable {
         return String.join(",", config.endpoints());
     }
 
-    /** How to reach some members of the cluster. */
-    public ChannelSettings transport(List<String> endpoints) throws Problem {
-        try {
-            return ConnectionFlags.transport(config.at(endpoints), console);
-        } catch (CommandFailure unusable) {
-            throw new Problem(Problem.Kind.UNAVAILABLE, Log.describe(unusable));
-        }
-    }
-
     /** Makes a call. One that is safe to repeat is tried once more if its member is lost. */
     public <Q extends MessageLite, R extends MessageLite> R call(Method<Q, R> method, Q request) throws Problem {
         try {
@@ -90,7 +94,7 @@ public final class Connection implements AutoCloseable {
         }
     }
 
-    /** The same for a caller that knows what some failures mean. */
+    /** Like {@link #call}, but leaves the failure for the caller to interpret. */
     <Q extends MessageLite, R extends MessageLite> R attempt(Method<Q, R> method, Q request)
             throws RpcFailure, Problem {
         for (boolean again = method.repeatable(); ; again = false) {
@@ -99,7 +103,7 @@ public final class Connection implements AutoCloseable {
                 used.reach(callNanos); // a call would wait for the member to return
                 return used.unary(method, request, callNanos);
             } catch (InterruptedException _) {
-                throw Pace.interrupted();
+                throw ScanThrottle.interrupted();
             } catch (RpcFailure failure) {
                 if (!isLoss(method, failure)) throw failure;
                 leave(used);
@@ -108,7 +112,10 @@ public final class Connection implements AutoCloseable {
         }
     }
 
-    /** Without a quorum, other calls than reads of keys fail or take long at every member. */
+    /**
+     * Whether a failure means that another member should be tried. A timeout counts only for a read of keys, because
+     * without a quorum the other calls time out at every member.
+     */
     private static boolean isLoss(Method<?, ?> method, RpcFailure failure) {
         if (failure.is("etcdserver: rpc not supported for learner")) return true;
         if (failure.code() == Code.DEADLINE_EXCEEDED) return method.equals(Rpc.range());
@@ -116,7 +123,7 @@ public final class Connection implements AutoCloseable {
                 && !failure.description().startsWith("etcdserver: ");
     }
 
-    /** The client of the current member, or of the next one that answers. It stays this object's. */
+    /** The client of the current member, or of the next one that answers. The caller must not close it. */
     public Client client() throws Problem {
         Client current = client;
         if (current != null) return current;
@@ -133,7 +140,7 @@ public final class Connection implements AutoCloseable {
                 dialing.unlock();
             }
         } catch (InterruptedException _) {
-            throw Pace.interrupted();
+            throw ScanThrottle.interrupted();
         }
     }
 
@@ -164,7 +171,12 @@ public final class Connection implements AutoCloseable {
     }
 
     private Client dial(String url) throws Problem, RpcFailure, InterruptedException {
-        Client dialed = Client.open(config.at(List.of(url)), transport(List.of(url)), (_, _, _, _) -> {});
+        Client dialed;
+        try {
+            dialed = surveyor.open(url);
+        } catch (CommandFailure unusable) {
+            throw new Problem(Problem.Kind.UNAVAILABLE, Log.describe(unusable));
+        }
         boolean ready = false;
         try {
             dialed.reach(config.dialNanos());
@@ -208,7 +220,7 @@ public final class Connection implements AutoCloseable {
         if (said.endsWith("required revision has been compacted")) {
             return new Problem(Problem.Kind.GONE, "the cluster has just compacted that moment: choose it again");
         }
-        if (said.endsWith("permission denied") || said.endsWith("user name is empty")) {
+        if (CallFailures.isDenied(failure)) {
             return new Problem(
                     Problem.Kind.FORBIDDEN,
                     said + ": start the console with --user or --cert of a user with the root role");
@@ -216,9 +228,7 @@ public final class Connection implements AutoCloseable {
         if (failure.code() == Code.INVALID_ARGUMENT) return Problem.invalid(said);
         String hint = failure.hint();
         if (hint.isEmpty() && failure.code() == Code.DEADLINE_EXCEEDED) hint = "the cluster may have no quorum";
-        return new Problem(
-                Problem.Kind.UNAVAILABLE,
-                name() + ": " + DIAL_ERROR.matcher(said).replaceFirst("$1") + (hint.isEmpty() ? "" : ": " + hint));
+        return new Problem(Problem.Kind.UNAVAILABLE, CallFailures.explain(config.endpoints(), failure, hint));
     }
 
     @Override

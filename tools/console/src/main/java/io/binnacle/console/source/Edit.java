@@ -2,9 +2,7 @@ package io.binnacle.console.source;
 
 import io.binnacle.archive.history.Entry;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.json.JsonWriter;
 import java.time.Instant;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +17,6 @@ public record Edit(
         Stat after,
         @Nullable Stat before,
         long timeMillis) {
-    /** The key. */
     public Bytes key() {
         return after.key();
     }
@@ -27,14 +24,5 @@ public record Edit(
     /** When it was made, if that is known. */
     public @Nullable Instant time() {
         return timeMillis == 0 ? null : Instant.ofEpochMilli(timeMillis);
-    }
-
-    /** Writes the fields of a change. */
-    public JsonWriter fields(JsonWriter json) {
-        return json.field("revision", revision)
-                .field("time", time())
-                .field("key", Keys.text(key()))
-                .field("kind", kind.name().toLowerCase(Locale.ROOT))
-                .field("bytes", after.bytes());
     }
 }

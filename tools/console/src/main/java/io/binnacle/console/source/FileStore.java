@@ -77,7 +77,7 @@ final class FileStore implements Store {
     }
 
     /** Feeds a mirror with all records, oldest first. */
-    void mirror(Mirror mirror, Changes changes) throws IOException {
+    void mirror(IndexMirror mirror, ChangeClassifier changes) throws IOException {
         mirror.restart(newest(), oldest());
         database.changes(1, newest(), (delete, pair) -> {
             if (pair.key().isEmpty()) return; // the record that bumps a revision

@@ -12,9 +12,9 @@ final class IndexBuilder {
 
     private final NavigableMap<Bytes, Stat> pending = new TreeMap<>();
     private long pendingBytes;
-    private KeyIndex index;
+    private PackedIndex index;
 
-    IndexBuilder(KeyIndex index) {
+    IndexBuilder(PackedIndex index) {
         this.index = index;
     }
 
@@ -30,7 +30,7 @@ final class IndexBuilder {
         return stat == null ? Stat.absent(key) : stat;
     }
 
-    KeyIndex build() throws Problem {
+    PackedIndex build() throws Problem {
         index = index.with(pending);
         pending.clear();
         pendingBytes = 0;

@@ -15,13 +15,13 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Results that take long to make, by revision. The one that was not asked for longest gives way. Thread-safe. */
+/** Computes slow results in the background, and caches the most recently used by revision. Thread-safe. */
 final class Jobs<T> implements AutoCloseable {
     interface Work<T> {
-        T run(Progress progress) throws IOException;
+        T run(ProgressMeter progress) throws IOException;
     }
 
-    private record Job<T>(Progress progress, CompletableFuture<T> result) {}
+    private record Job<T>(ProgressMeter progress, CompletableFuture<T> result) {}
 
     private final int countMax;
     private final Consumer<T> dispose;
@@ -33,7 +33,7 @@ final class Jobs<T> implements AutoCloseable {
         this.dispose = dispose;
     }
 
-    /** A finished result that serves. */
+    /** A finished result that matches, or null. */
     synchronized @Nullable T find(Predicate<T> serves) {
         for (Map.Entry<Long, Job<T>> entry : jobs.entrySet()) {
             Job<T> job = entry.getValue();
@@ -53,7 +53,7 @@ final class Jobs<T> implements AutoCloseable {
         } catch (TimeoutException | CancellationException _) {
             throw new Preparing(job.progress);
         } catch (InterruptedException _) {
-            throw Pace.interrupted();
+            throw ScanThrottle.interrupted();
         } catch (ExecutionException failed) {
             synchronized (this) {
                 jobs.remove(revision, job);
@@ -67,7 +67,7 @@ final class Jobs<T> implements AutoCloseable {
         Job<T> job = jobs.get(revision);
         if (job == null) {
             if (jobs.size() == countMax) drop(jobs.pollFirstEntry().getValue());
-            Job<T> started = new Job<>(new Progress(what), new CompletableFuture<>());
+            Job<T> started = new Job<>(new ProgressMeter(what), new CompletableFuture<>());
             threads.execute(() -> run(started, work));
             job = started;
         }

@@ -1,21 +1,20 @@
 package io.binnacle.console.source;
 
-import io.binnacle.base.json.JsonObject;
+import io.binnacle.console.source.ProgressMeter.Progress;
 import java.io.IOException;
 
 /** The answer needs work that goes on in the background. Asking again waits for more of it. */
 public final class Preparing extends IOException {
     private static final long serialVersionUID = 1;
 
-    private final transient JsonObject progress;
+    private final transient Progress progress;
 
-    Preparing(Progress progress) {
-        super(progress.what());
-        this.progress = progress.json();
+    Preparing(ProgressMeter progress) {
+        super(progress.read().what());
+        this.progress = progress.read();
     }
 
-    /** How far the work has come. */
-    public JsonObject progress() {
+    public Progress progress() {
         return progress;
     }
 }

@@ -1,9 +1,7 @@
 package io.binnacle.console.source;
 
-import io.binnacle.base.json.JsonObject;
 import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
-import java.util.Locale;
 
 /** Why a request cannot be answered, in words that say what to do. They never quote a value. */
 public final class Problem extends IOException {
@@ -25,18 +23,15 @@ public final class Problem extends IOException {
 
     private final Kind kind;
 
-    /** A problem of any kind. */
     public Problem(Kind kind, String message) {
         super(message);
         this.kind = kind;
     }
 
-    /** The request makes no sense. */
     public static Problem invalid(String message) {
         return new Problem(Kind.INVALID, message);
     }
 
-    /** What was asked for does not exist. */
     public static Problem missing(String message) {
         return new Problem(Kind.MISSING, message);
     }
@@ -46,15 +41,7 @@ public final class Problem extends IOException {
         return failure instanceof Problem problem ? problem : new Problem(Kind.UNAVAILABLE, Log.describe(failure));
     }
 
-    /** Its kind. */
     public Kind kind() {
         return kind;
-    }
-
-    /** The fields of a failure. */
-    public JsonObject json() {
-        return new JsonObject()
-                .put("error", Log.describe(this))
-                .put("code", kind.name().toLowerCase(Locale.ROOT));
     }
 }

@@ -30,7 +30,7 @@ final class Scan {
     private static final long PAGE_BYTES = 1 << 20;
 
     private final Connection connection;
-    private final Pace pace;
+    private final ScanThrottle pace;
     private final @Nullable Bytes end;
     private final Predicate<Bytes> keys;
     private final Deque<Bytes> listed = new ArrayDeque<>();
@@ -44,7 +44,7 @@ final class Scan {
     private long keysRead;
     private long keysTotal;
 
-    Scan(Connection connection, Pace pace, KeyRange range, Predicate<Bytes> keys) {
+    Scan(Connection connection, ScanThrottle pace, KeyRange range, Predicate<Bytes> keys) {
         this.connection = connection;
         this.pace = pace;
         this.keys = keys;
@@ -61,7 +61,7 @@ final class Scan {
         return position == null || key.compareTo(position) < 0;
     }
 
-    void tell(Progress progress) {
+    void tell(ProgressMeter progress) {
         progress.set(keysRead, Math.max(keysRead, keysTotal));
     }
 
@@ -104,7 +104,7 @@ final class Scan {
         return pairs.stream().filter(pair -> keys.test(pair.key())).toList();
     }
 
-    /** Null if the answer is too large, and one with fewer keys need not be. */
+    /** Returns null if the response is too large, so that the caller asks for fewer keys. */
     private @Nullable RangeResponse send(RangeRequest.Builder request) throws IOException {
         return pace.run(() -> {
                     try {

@@ -6,7 +6,7 @@ import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.history.Times;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Threads;
-import io.binnacle.base.json.JsonObject;
+import io.binnacle.console.source.ProgressMeter.Progress;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.restore.Database;
@@ -45,11 +45,11 @@ public final class Source implements Closeable {
     private final Store store;
     private final String name;
     private final @Nullable Backups backups;
-    private final Changes changes;
+    private final ChangeClassifier changes;
     private final Scratch scratch;
     private final Log log;
-    private final Mirror mirror = new Mirror();
-    private final Jobs<KeyIndex> indexes = new Jobs<>(INDEXES_MAX, _ -> {});
+    private final IndexMirror mirror = new IndexMirror();
+    private final Jobs<PackedIndex> indexes = new Jobs<>(INDEXES_MAX, _ -> {});
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
 
     private Source(Store store, String name, @Nullable Archive archive, Decoder decoder, Scratch scratch, Log log) {
@@ -57,7 +57,7 @@ public final class Source implements Closeable {
         this.name = name;
         this.scratch = scratch;
         this.log = log;
-        changes = new Changes(decoder);
+        changes = new ChangeClassifier(decoder);
         backups = archive == null ? null : new Backups(archive, scratch.path(), decoder, log);
     }
 
@@ -79,7 +79,7 @@ public final class Source implements Closeable {
     public void follow() {
         start("mirror", () -> {
             switch (store) {
-                case ClusterStore cluster -> new Follower(cluster, mirror, changes, indexes::clear).run();
+                case ClusterStore cluster -> new MirrorFeed(cluster, mirror, changes, indexes::clear).run();
                 case FileStore file -> file.mirror(mirror, changes);
             }
         });
@@ -130,7 +130,6 @@ public final class Source implements Closeable {
         return name;
     }
 
-    /** Decodes its values. */
     public Decoder decoder() {
         return changes.decoder();
     }
@@ -164,7 +163,7 @@ public final class Source implements Closeable {
         return store instanceof FileStore ? Origin.SNAPSHOT : Origin.CLUSTER;
     }
 
-    /** The store's own revisions; null if it does not answer, and the backups may. */
+    /** The revisions that the store holds; null if it does not answer but there are backups to show. */
     private @Nullable Span held() throws IOException {
         try {
             return new Span(store.oldest(), store.newest(), origin());
@@ -185,7 +184,7 @@ public final class Source implements Closeable {
         return known == null ? null : known.timeline();
     }
 
-    /** What can be shown, in order; never nothing. */
+    /** The ranges of revisions that can be shown, in order; never empty. */
     public List<Span> spans() throws IOException {
         Span held = held();
         Backups.Holdings known = holdings();
@@ -200,11 +199,6 @@ public final class Source implements Closeable {
         if (held != null) spans.add(held);
         if (spans.isEmpty()) throw new Problem(Problem.Kind.UNAVAILABLE, "neither " + name + " nor a backup answers");
         return spans;
-    }
-
-    /** The oldest revision that can be shown. */
-    public long first() throws IOException {
-        return spans().getFirst().first();
     }
 
     /** The newest revision that can be shown. */
@@ -238,12 +232,12 @@ public final class Source implements Closeable {
     }
 
     /** The moment that a text names, as for {@link #revision}. */
-    public Moment at(String moment) throws IOException {
+    public RevisionView at(String moment) throws IOException {
         return moment.isEmpty() ? inStore(store.newest()) : at(revision(moment));
     }
 
     /** The moment after a revision, from the store or else from the backups. */
-    public Moment at(long revision) throws IOException {
+    public RevisionView at(long revision) throws IOException {
         Span held = held();
         if (held != null && revision > held.last()) {
             throw Problem.invalid("revision " + revision + " lies ahead: the newest is " + held.last());
@@ -258,20 +252,20 @@ public final class Source implements Closeable {
                             + (known == null ? "for earlier ones, name the store of backups" : known.fault()));
         }
         FileStore past = backups.store(timeline, revision, WAIT_NANOS);
-        return new Moment(past, Origin.BACKUP, revision, time(revision), nanos -> scanned(past, revision, nanos));
+        return new RevisionView(past, Origin.BACKUP, revision, time(revision), nanos -> scanned(past, revision, nanos));
     }
 
-    private Moment inStore(long revision) {
-        return new Moment(store, origin(), revision, time(revision), nanos -> {
-            KeyIndex index = threads.isEmpty() && nanos > 0 ? null : mirror.at(revision, nanos);
+    private RevisionView inStore(long revision) {
+        return new RevisionView(store, origin(), revision, time(revision), nanos -> {
+            PackedIndex index = threads.isEmpty() && nanos > 0 ? null : mirror.at(revision, nanos);
             return index == null ? scanned(store, revision, nanos) : index;
         });
     }
 
-    /** An index that the mirror cannot give. */
-    private KeyIndex scanned(Store from, long revision, long nanos) throws IOException {
+    /** Builds an index by reading all keys, for a revision that the mirror does not reach. */
+    private PackedIndex scanned(Store from, long revision, long nanos) throws IOException {
         return indexes.await(revision, "Reading the keys of revision " + revision, nanos, progress -> {
-            IndexBuilder index = new IndexBuilder(KeyIndex.EMPTY);
+            IndexBuilder index = new IndexBuilder(PackedIndex.EMPTY);
             try (OrderedPairs pairs = from.pairs(revision, KeyRange.ALL, _ -> true)) {
                 long count = 0;
                 for (KeyValue pair; (pair = pairs.next()) != null; progress.set(++count, 0)) index.put(Stat.of(pair));
@@ -288,9 +282,9 @@ public final class Source implements Closeable {
     }
 
     /** Null once the latest changes have been read; else how far that has come. */
-    public @Nullable JsonObject reading(long last) throws IOException {
-        Progress ofBackups = backups == null ? null : backups.reading();
-        if (ofBackups != null) return ofBackups.json();
+    public @Nullable Progress reading(long last) throws IOException {
+        ProgressMeter ofBackups = backups == null ? null : backups.reading();
+        if (ofBackups != null) return ofBackups.read();
         try {
             mirror.awaitJournal(last, WAIT_NANOS / 4);
             return null;
@@ -326,9 +320,9 @@ public final class Source implements Closeable {
         return editsSoFar(first, last);
     }
 
-    /** The same without waiting. Where both have a change, the backups know its time. */
+    /** Like {@link #edits}, without waiting. The backups' journal is preferred, because it has the times. */
     public List<Edit> editsSoFar(long first, long last) {
-        Journal own = mirror.journal();
+        EditJournal own = mirror.journal();
         long ownLast = Math.min(last, own.last());
         if (backups == null) return own.between(first, ownLast);
         long start = backups.journal().start();
@@ -401,10 +395,10 @@ public final class Source implements Closeable {
         try (Scratch _ = scratch;
                 Store _ = store;
                 Backups _ = backups;
-                Jobs<KeyIndex> _ = indexes) {
+                Jobs<PackedIndex> _ = indexes) {
             for (Thread thread : threads) thread.join(Duration.ofNanos(5 * WAIT_NANOS));
         } catch (InterruptedException _) {
-            throw Pace.interrupted();
+            throw ScanThrottle.interrupted();
         }
     }
 }

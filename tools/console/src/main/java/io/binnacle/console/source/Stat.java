@@ -20,7 +20,6 @@ public record Stat(Bytes key, int bytes, long modRevision, long version, long le
         return new Stat(key.compact(), 0, 0, 0, 0);
     }
 
-    /** Whether the key exists. */
     public boolean exists() {
         return version > 0;
     }

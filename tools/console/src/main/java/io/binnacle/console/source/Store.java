@@ -1,5 +1,6 @@
 package io.binnacle.console.source;
 
+import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
 import io.binnacle.mvcc.index.KeyRange;
@@ -7,11 +8,21 @@ import io.binnacle.restore.OrderedPairs;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Keys with their history since the last compaction. Thread-safe. */
-sealed interface Store extends Closeable permits ClusterStore, FileStore {
+public sealed interface Store extends Closeable permits ClusterStore, FileStore {
+    /** The times of a lease. The remaining time is null in a file, where no time passes. */
+    record Lease(long grantedSeconds, @Nullable Long remainingSeconds) {}
+
+    /** Whether authentication is on, the roles of each user and the permissions of each role, but no passwords. */
+    record Access(boolean enabled, Map<String, List<String>> users, Map<String, List<Permission>> roles) {
+        /** The most users, and the most roles, that are read. */
+        static final int NAMES_MAX = 2_000;
+    }
+
     /** The oldest revision that can be read. */
     long oldest() throws IOException;
 

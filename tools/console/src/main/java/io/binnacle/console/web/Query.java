@@ -21,7 +21,6 @@ public final class Query {
         this.values = values;
     }
 
-    /** Reads the query of a URL. */
     static Query ofUrl(@Nullable String encoded) throws Problem {
         Map<String, String> values = new HashMap<>();
         try {

@@ -1,18 +1,19 @@
 package io.binnacle.console.web;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import io.binnacle.base.Threads;
-import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.url.IpLiterals;
+import io.binnacle.console.contract.Contract;
 import io.binnacle.console.source.Preparing;
 import io.binnacle.console.source.Problem;
+import io.binnacle.console.web.Route.Reply;
 import io.binnacle.tls.CertifiedKey;
 import io.binnacle.tls.HostNames;
 import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.web.Request;
+import io.binnacle.toolkit.web.Response;
 import io.binnacle.toolkit.web.Tls;
+import io.binnacle.toolkit.web.WebExchange;
 import io.binnacle.toolkit.web.WebServer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,8 +23,6 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -32,7 +31,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP server: the files of the pages for everybody, and the routes for those who have a session. */
+/**
+ * Serves the files of the pages to everybody, and the routes to those who have a session. For each request:
+ *
+ * <ol>
+ *   <li>Check the {@code Host} header. A request for a file needs no more.
+ *   <li>Check that the request comes from the console's own pages.
+ *   <li>Exchange the token for a session, or else check the session.
+ *   <li>Wait for a free slot, and only then read the body and run the route.
+ * </ol>
+ */
 public final class Site implements AutoCloseable {
     private static final String PAGES = "/io/binnacle/console/pages/";
     private static final Pattern FILE = Pattern.compile("/([\\w-]+\\.(js|css|svg|png|woff2))");
@@ -47,7 +55,6 @@ public final class Site implements AutoCloseable {
                     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; font-src 'self';"
                             + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
                             + " require-trusted-types-for 'script'",
-            "X-Content-Type-Options", "nosniff",
             "Referrer-Policy", "same-origin",
             "Cache-Control", "no-store",
             "Cross-Origin-Opener-Policy", "same-origin",
@@ -55,43 +62,33 @@ public final class Site implements AutoCloseable {
     private static final int BODY_BYTES_MAX = 4 << 20;
     private static final int TOKEN_BYTES_MAX = 1 << 10;
 
-    /** Each may hold a few values and their text, so this bounds the memory of requests. */
+    /** A running request may hold a few values and their text, so this limit bounds the memory of all. */
     private static final int REQUESTS_MAX = 8;
 
     private static final int QUEUE_SECONDS_MAX = 10;
 
-    private final HttpServer server;
+    private final WebServer server;
+    private final InetAddress address;
     private final @Nullable Supplier<CertifiedKey> key;
     private final Map<String, Route> routes;
     private final Log log;
-    private final Gate gate;
-    private final ExecutorService threads;
+    private final RequestGuard gate;
     private final Semaphore requests = new Semaphore(REQUESTS_MAX, true);
 
-    private Site(HttpServer server, @Nullable Supplier<CertifiedKey> key, Map<String, Route> routes, Log log) {
-        this.server = server;
+    /** Starts serving routes such as {@code GET /api/tree}, over TLS if there is a key. */
+    public Site(InetSocketAddress address, @Nullable Supplier<CertifiedKey> key, Map<String, Route> routes, Log log)
+            throws IOException {
+        this.address = address.getAddress();
         this.key = key;
         this.routes = Map.copyOf(routes);
         this.log = log;
-        gate = new Gate(key);
-        threads = Executors.newThreadPerTaskExecutor(
-                Threads.virtual("http", log::error).factory());
+        gate = new RequestGuard(key);
+        server = WebServer.dispatching(address, key == null ? null : new Tls(key, List.of()), log, this::serve);
     }
 
-    /** Starts serving routes such as {@code GET /api/tree}, over TLS if there is a key. */
-    public static Site start(
-            InetSocketAddress address, @Nullable Supplier<CertifiedKey> key, Map<String, Route> routes, Log log)
-            throws IOException {
-        Site site = new Site(WebServer.bind(address, key == null ? null : new Tls(key, List.of())), key, routes, log);
-        site.server.setExecutor(site.threads);
-        site.server.createContext("/", site::serve);
-        site.server.start();
-        return site;
-    }
-
-    /** Where to begin. The token is in the fragment, which a browser sends to nobody. */
+    /** The URL that signs a browser in. The token is in the fragment, which a browser sends to nobody. */
     public String url() {
-        InetAddress address = server.getAddress().getAddress();
+
         String host = address.isAnyLocalAddress() ? "localhost" : IpLiterals.format(address);
         if (key != null && !HostNames.covers(key.get().chain().getFirst(), host)) {
             X509Certificate certificate = key.get().chain().getFirst();
@@ -101,44 +98,42 @@ public final class Site implements AutoCloseable {
                     .orElse(host);
         }
         return (key == null ? "http://" : "https://") + (host.contains(":") ? "[" + host + "]" : host) + ":"
-                + server.getAddress().getPort() + "/#token=" + gate.token();
+                + server.port() + "/#token=" + gate.token();
     }
 
-    private void serve(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            HEADERS.forEach(exchange.getResponseHeaders()::set);
-            Response response = new Response(exchange);
-            String path = Objects.requireNonNullElse(exchange.getRequestURI().getRawPath(), "");
-            try {
-                gate.checkHost(exchange.getRequestHeaders());
-                if (path.startsWith("/api/")) {
-                    call(exchange, exchange.getRequestMethod() + " " + path, response);
-                } else {
-                    file(exchange, path, response);
-                }
-            } catch (Preparing preparing) {
-                response.json(
-                        202,
-                        new JsonObject().put("preparing", preparing.progress()).toString());
-            } catch (IOException failure) {
-                response.fail(Problem.of(failure));
-            } catch (RuntimeException bug) { // the JDK would drop the connection without a word
-                log.error("failed to serve " + path, bug);
-                response.fail(new Problem(Problem.Kind.INTERNAL, "the console failed: its output has the details"));
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
+    private void serve(WebExchange exchange) throws IOException {
+        HEADERS.forEach(exchange::setHeader);
+        Request head = exchange.head();
+        String path = Objects.requireNonNullElse(head.target().getRawPath(), "");
+        Reply reply = new Reply(exchange);
+        try {
+            gate.checkHost(head);
+            if (path.startsWith("/api/")) {
+                call(exchange, head, reply);
+            } else {
+                exchange.send(file(head, path));
             }
+        } catch (Preparing preparing) {
+            reply.send(202, new Contract.Preparing(preparing.progress()));
+        } catch (IOException failure) {
+            reply.fail(Problem.of(failure));
+        } catch (RuntimeException bug) { // the JDK would drop the connection without a word
+            log.error("failed to serve " + path, bug);
+            reply.fail(new Problem(Problem.Kind.INTERNAL, "the console failed: its output has the details"));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         }
     }
 
-    private void call(HttpExchange exchange, String name, Response response) throws IOException, InterruptedException {
-        gate.checkOrigin(exchange.getRequestHeaders());
+    private void call(WebExchange exchange, Request head, Reply reply) throws IOException, InterruptedException {
+        gate.checkOrigin(head);
+        String name = head.method() + " " + head.target().getRawPath();
         if (name.equals("POST /api/session")) {
             String session = gate.open(body(exchange, TOKEN_BYTES_MAX).text("token"));
-            response.whole(new JsonObject().put("session", session).toString());
+            reply.send(200, new Contract.Session(session));
             return;
         }
-        gate.checkSession(exchange.getRequestHeaders());
+        gate.checkSession(head);
         Route route = routes.get(name);
         if (route == null) throw Problem.missing("there is no such route");
         if (!requests.tryAcquire(QUEUE_SECONDS_MAX, TimeUnit.SECONDS)) {
@@ -148,40 +143,36 @@ public final class Site implements AutoCloseable {
             route.serve(
                     name.startsWith("POST")
                             ? body(exchange, BODY_BYTES_MAX)
-                            : Query.ofUrl(exchange.getRequestURI().getRawQuery()),
-                    response);
+                            : Query.ofUrl(head.target().getRawQuery()),
+                    reply);
         } finally {
             requests.release();
         }
     }
 
-    private static Query body(HttpExchange exchange, int bytesMax) throws IOException {
-        String type = exchange.getRequestHeaders().getFirst("Content-Type");
-        if (type == null || !type.startsWith("application/json")) throw Problem.invalid("send application/json");
-        byte[] body = exchange.getRequestBody().readNBytes(bytesMax + 1);
-        if (body.length > bytesMax) throw Problem.invalid("the request has more than " + bytesMax + " bytes");
-        return Query.ofJson(Bytes.of(body));
+    private static Query body(WebExchange exchange, int bytesMax) throws IOException {
+        String type = exchange.head().header("Content-Type");
+        if (!type.startsWith("application/json")) throw Problem.invalid("send application/json");
+        Request request = exchange.read(bytesMax);
+        if (request == null) throw Problem.invalid("the request has more than " + bytesMax + " bytes");
+        return Query.ofJson(request.body());
     }
 
     /** A path that names no file is a view, which the pages tell apart by themselves. */
-    private static void file(HttpExchange exchange, String path, Response response) throws IOException {
-        if (!exchange.getRequestMethod().equals("GET")) throw Problem.missing("there is no such route");
+    private static Response file(Request request, String path) throws IOException {
+        if (!request.method().equals("GET")) throw Problem.missing("there is no such route");
         Matcher file = FILE.matcher(path);
         boolean named = file.matches();
         try (InputStream in = Site.class.getResourceAsStream(PAGES + (named ? file.group(1) : "index.html"))) {
             if (in == null) throw Problem.missing(named ? "there is no such file" : "this build has no pages");
-            response.send(
-                    200,
-                    named ? Check.present(TYPES.get(file.group(2))) : "text/html; charset=utf-8",
-                    in.readAllBytes());
+            String type = named ? Check.present(TYPES.get(file.group(2))) : "text/html; charset=utf-8";
+            return new Response(200, Map.of("Content-Type", type), Bytes.of(in.readAllBytes()));
         }
     }
 
     /** Closes all connections and interrupts the requests. */
     @Override
     public void close() {
-        server.stop(0);
-        threads.shutdownNow();
-        threads.close();
+        server.closeAndWait();
     }
 }

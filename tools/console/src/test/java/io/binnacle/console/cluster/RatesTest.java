@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Check;
 import io.binnacle.client.status.Scrape;
+import io.binnacle.console.contract.ContractJson;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ class RatesTest {
         rates.add(Instant.ofEpochSecond(102), page(1100, 14, 500, 600));
         rates.add(Instant.ofEpochSecond(104), page(3, 0, 3, 3));
         rates.add(Instant.ofEpochSecond(106), Map.of());
-        assertThat(rates.json())
+        assertThat(ContractJson.of(rates.series()))
                 .contains(
                         "\"reads\":[null,2.0,0.0,null]",
                         "\"writes\":[null,50.0,0.0,null]",

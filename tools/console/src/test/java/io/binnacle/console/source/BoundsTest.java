@@ -23,20 +23,20 @@ import org.junit.jupiter.api.Test;
 class BoundsTest {
     @Test
     void theJournalDropsItsOldestRevisionsWhole() {
-        Journal journal = new Journal();
+        EditJournal journal = new EditJournal();
         journal.restart(1);
         Stat gone = Stat.absent(Bytes.utf8("key"));
-        for (int at = 0; at < 3 * Journal.EDITS_MAX; at++) {
+        for (int at = 0; at < 3 * EditJournal.EDITS_MAX; at++) {
             journal.add(new Edit(2 + at / 7, Entry.Kind.DELETED, gone, null, 0));
         }
         List<Edit> kept = journal.between(1, Long.MAX_VALUE);
-        assertThat(kept.size()).isBetween(Journal.EDITS_MAX * 3 / 4, Journal.EDITS_MAX);
+        assertThat(kept.size()).isBetween(EditJournal.EDITS_MAX * 3 / 4, EditJournal.EDITS_MAX);
         assertThat(journal.between(1, journal.start() + 1)).hasSize(7);
     }
 
     @Test
     void scansTogetherRestAsLongAsTheirRequestsTake() throws Exception {
-        Pace pace = new Pace();
+        ScanThrottle pace = new ScanThrottle();
         List<Long> times = new CopyOnWriteArrayList<>();
         Callable<Boolean> scan = () -> pace.run(() -> {
             long began = System.nanoTime();

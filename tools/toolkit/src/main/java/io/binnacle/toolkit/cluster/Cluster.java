@@ -5,9 +5,9 @@ import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.client.status.CallFailures;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 
 /**
  * The cluster to back up.
@@ -27,9 +27,6 @@ public record Cluster(
         long snapshotNanos,
         long defragNanos) {
     private static final long KEEPALIVE_NANOS = TimeUnit.SECONDS.toNanos(10);
-    /** What gRPC wraps around the reason why a connection failed. */
-    private static final Pattern WRAPPING = Pattern.compile(
-            "latest balancer error: connection error: desc = \"(?:transport: )?(?:Error while dialing: )?(.*)\"");
 
     /** Connects to {@link #endpoints}. */
     public Client connect() throws RpcFailure {
@@ -71,11 +68,9 @@ public record Cluster(
 
     /** The same for a call to any endpoints. */
     public static String explain(List<String> endpoints, RpcFailure failure) {
-        boolean denied = failure.description().endsWith("permission denied")
-                || failure.description().endsWith("user name is empty");
-        String hint = denied ? "log in as a user with the root role (--etcd-username or --cert)" : failure.hint();
-        return "etcd at " + String.join(",", endpoints) + ": "
-                + WRAPPING.matcher(failure.description()).replaceFirst("$1")
-                + (hint.isEmpty() ? "" : ": " + hint);
+        String hint = CallFailures.isDenied(failure)
+                ? "log in as a user with the root role (--etcd-username or --cert)"
+                : failure.hint();
+        return "etcd at " + CallFailures.explain(endpoints, failure, hint);
     }
 }

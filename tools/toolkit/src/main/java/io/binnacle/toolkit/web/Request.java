@@ -11,7 +11,7 @@ import java.net.http.HttpHeaders;
 import java.util.Objects;
 
 /**
- * A request that has been read in full.
+ * An HTTP request.
  *
  * @param method such as GET
  * @param target the path and query

@@ -12,22 +12,18 @@ import java.util.Map;
  * @param body the content
  */
 public record Response(int status, Map<String, String> headers, Bytes body) {
-    /** Copies the headers. */
     public Response {
         headers = Map.copyOf(headers);
     }
 
-    /** A status alone. */
     public static Response empty(int status) {
         return new Response(status, Map.of(), Bytes.EMPTY);
     }
 
-    /** Plain text. */
     public static Response text(int status, String text) {
         return of(status, "text/plain; charset=utf-8", text);
     }
 
-    /** A JSON document. */
     public static Response json(String json) {
         return of(200, "application/json", json);
     }

@@ -27,7 +27,6 @@ public record Tls(@Nullable Supplier<CertifiedKey> own, List<X509Certificate> au
     /** A client without a certificate that trusts the system's authorities. */
     public static final Tls SYSTEM = new Tls(null, List.of());
 
-    /** Copies the list. */
     public Tls {
         authorities = List.copyOf(authorities);
     }

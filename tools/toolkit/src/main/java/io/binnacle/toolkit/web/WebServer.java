@@ -1,12 +1,9 @@
 package io.binnacle.toolkit.web;
 
-import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
-import io.binnacle.base.Bytes;
 import io.binnacle.base.Threads;
 import io.binnacle.base.text.GoQuote;
 import io.binnacle.command.CommandFailure;
@@ -14,22 +11,26 @@ import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.Options;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.http.HttpHeaders;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
-/** Serves a table of paths over HTTP or HTTPS. A path that ends in a slash also serves what lies below it. */
+/** The JDK's HTTP or HTTPS server, with limits and with a virtual thread for each request. */
 public final class WebServer implements AutoCloseable {
     /** Serves one path, on any number of threads at once. */
     @FunctionalInterface
     public interface Handler {
         /** Responds to a request. An {@link IOException} is logged and becomes an empty response with status 500. */
         Response handle(Request request) throws IOException, InterruptedException;
+    }
+
+    /** Serves all paths, for a program that does its own routing or streams its responses. */
+    @FunctionalInterface
+    public interface Dispatcher {
+        void serve(WebExchange exchange) throws IOException;
     }
 
     private static final int BODY_BYTES_MAX = 16 << 10;
@@ -48,13 +49,9 @@ public final class WebServer implements AutoCloseable {
 
     private final HttpServer server;
     private final ExecutorService threads;
-    private final Map<String, Handler> paths;
-    private final Log log;
 
-    private WebServer(HttpServer server, Map<String, Handler> paths, Log log) {
+    private WebServer(HttpServer server, Log log) {
         this.server = server;
-        this.paths = Map.copyOf(paths);
-        this.log = log;
         this.threads = Executors.newThreadPerTaskExecutor(
                 Threads.virtual("http", log::error).factory());
     }
@@ -79,20 +76,25 @@ public final class WebServer implements AutoCloseable {
         return start(address, null, paths, log);
     }
 
-    /** Starts serving, over TLS if that is given. */
+    /** Starts serving a table of paths. A path that ends in a slash also serves what lies below it. */
     public static WebServer start(InetSocketAddress address, @Nullable Tls tls, Map<String, Handler> paths, Log log)
             throws IOException {
-        HttpServer server = bind(address, tls);
-        WebServer web = new WebServer(server, paths, log);
-        server.setExecutor(web.threads);
-        server.createContext("/", web::serve);
-        server.start();
+        Map<String, Handler> table = Map.copyOf(paths);
+        WebServer web = dispatching(address, tls, log, exchange -> {
+            if (tls != null) {
+                exchange.setHeader("Strict-Transport-Security", "max-age=31536000");
+                exchange.setHeader("Content-Security-Policy", "default-src 'self'");
+            }
+            Request request = exchange.read(BODY_BYTES_MAX);
+            exchange.send(request == null ? Response.empty(413) : respond(request, table, log));
+        });
         log.info("Serving " + (tls == null ? "HTTP" : "HTTPS") + " on " + address.getHostString() + ":" + web.port());
         return web;
     }
 
-    /** A server of the JDK with our limits, which listens but has not been started. */
-    public static HttpServer bind(InetSocketAddress address, @Nullable Tls tls) throws IOException {
+    /** Starts passing every request to a dispatcher, over TLS if that is given. */
+    public static WebServer dispatching(InetSocketAddress address, @Nullable Tls tls, Log log, Dispatcher dispatcher)
+            throws IOException {
         HttpServer server = tls == null ? HttpServer.create() : secure(tls);
         try {
             server.bind(address, 0);
@@ -102,7 +104,15 @@ public final class WebServer implements AutoCloseable {
                     "cannot listen on " + address.getHostString() + ":" + address.getPort() + ": " + Log.describe(e),
                     e);
         }
-        return server;
+        WebServer web = new WebServer(server, log);
+        server.setExecutor(web.threads);
+        server.createContext("/", exchange -> {
+            try (exchange) {
+                dispatcher.serve(new WebExchange(exchange));
+            }
+        });
+        server.start();
+        return web;
     }
 
     private static HttpsServer secure(Tls tls) throws IOException {
@@ -119,35 +129,11 @@ public final class WebServer implements AutoCloseable {
         return server;
     }
 
-    /** The port that the server listens on. */
     public int port() {
         return server.getAddress().getPort();
     }
 
-    private void serve(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            byte[] body = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX + 1);
-            Request request = new Request(
-                    exchange.getRequestMethod(),
-                    exchange.getRequestURI(),
-                    HttpHeaders.of(exchange.getRequestHeaders(), (_, _) -> true),
-                    Bytes.of(body),
-                    exchange.getRemoteAddress().getAddress(),
-                    exchange.getLocalAddress(),
-                    exchange instanceof HttpsExchange secure && certified(secure));
-            send(exchange, body.length > BODY_BYTES_MAX ? Response.empty(413) : respond(request));
-        }
-    }
-
-    private static boolean certified(HttpsExchange exchange) {
-        try {
-            return exchange.getSSLSession().getPeerCertificates().length > 0;
-        } catch (SSLPeerUnverifiedException _) {
-            return false;
-        }
-    }
-
-    private Response respond(Request request) {
+    private static Response respond(Request request, Map<String, Handler> paths, Log log) {
         String path = request.target().normalize().getRawPath();
         if (!path.equals(request.target().getRawPath()) && paths.containsKey(path)) {
             String query = request.target().getRawQuery();
@@ -167,25 +153,16 @@ public final class WebServer implements AutoCloseable {
         }
     }
 
-    private static void send(HttpExchange exchange, Response response) throws IOException {
-        var headers = exchange.getResponseHeaders();
-        response.headers().forEach(headers::set);
-        headers.set("X-Content-Type-Options", "nosniff");
-        if (exchange instanceof HttpsExchange) {
-            headers.set("Strict-Transport-Security", "max-age=31536000");
-            headers.set("Content-Security-Policy", "default-src 'self'");
-        }
-        int length = response.body().length();
-        headers.set("Content-Length", Integer.toString(length));
-        boolean withBody = length > 0 && !exchange.getRequestMethod().equals("HEAD");
-        exchange.sendResponseHeaders(response.status(), withBody ? length : -1);
-        if (withBody) exchange.getResponseBody().write(response.body().toByteArray());
-    }
-
     /** Closes all connections and interrupts the handlers. */
     @Override
     public void close() {
         server.stop(0);
         threads.shutdownNow();
+    }
+
+    /** Closes the server, and waits until its handlers have returned. */
+    public void closeAndWait() {
+        close();
+        threads.close();
     }
 }

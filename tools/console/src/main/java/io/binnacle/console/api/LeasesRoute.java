@@ -1,0 +1,65 @@
+package io.binnacle.console.api;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.console.contract.Contract;
+import io.binnacle.console.source.RevisionView;
+import io.binnacle.console.source.Source;
+import io.binnacle.console.source.Stat;
+import io.binnacle.console.source.Store.Lease;
+import io.binnacle.console.web.Query;
+import io.binnacle.console.web.Route;
+import io.binnacle.mvcc.index.KeyRange;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The leases of a moment, with their keys. In the past, only those that have keys are known. */
+public record LeasesRoute(Source source) implements Route.Answer {
+    private static final int SHOWN_MAX = 500;
+    private static final int COUNTED_MAX = 100_000;
+    private static final int KEYS_MAX = 20;
+
+    private static final class Held {
+        private final List<Bytes> keys = new ArrayList<>();
+        private long count;
+    }
+
+    @Override
+    public Contract.Leases answer(Query query) throws IOException {
+        boolean present = query.text("at").isEmpty();
+        RevisionView moment = source.at(query.text("at"));
+        Map<Long, Held> shown = new TreeMap<>(Long::compareUnsigned);
+        Set<Long> others = new HashSet<>();
+        for (Iterator<Stat> keys = moment.keys(KeyRange.ALL); keys.hasNext(); ) {
+            Stat stat = keys.next();
+            Held held = stat.lease() == 0 ? null : note(stat.lease(), shown, others);
+            if (held != null && held.count++ < KEYS_MAX) held.keys.add(stat.key());
+        }
+        List<Long> ids = present ? moment.store().leaseIds() : List.of();
+        ids.forEach(id -> note(id, shown, others));
+        List<Contract.Lease> leases = new ArrayList<>();
+        for (Map.Entry<Long, Held> entry : shown.entrySet()) {
+            Lease lease = moment.store().lease(entry.getKey());
+            leases.add(new Contract.Lease(
+                    Long.toHexString(entry.getKey()),
+                    lease == null ? null : lease.grantedSeconds(),
+                    lease == null || !present ? null : lease.remainingSeconds(),
+                    entry.getValue().count,
+                    entry.getValue().keys));
+        }
+        return new Contract.Leases(moment.shown(), Math.max(ids.size(), shown.size() + others.size()), leases);
+    }
+
+    /** Null for a lease that is only counted. */
+    private static @Nullable Held note(long id, Map<Long, Held> shown, Set<Long> others) {
+        Held held = shown.size() < SHOWN_MAX ? shown.computeIfAbsent(id, _ -> new Held()) : shown.get(id);
+        if (held == null && others.size() < COUNTED_MAX) others.add(id);
+        return held;
+    }
+}

@@ -1,0 +1,166 @@
+package io.binnacle.console.cluster;
+
+import io.binnacle.base.Threads;
+import io.binnacle.client.ChannelSettings;
+import io.binnacle.client.HttpPage;
+import io.binnacle.client.diagnosis.ClusterStatus;
+import io.binnacle.client.diagnosis.MemberStatus;
+import io.binnacle.client.status.Scrape;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.console.contract.Contract;
+import io.binnacle.console.source.Connection;
+import io.binnacle.console.source.Problem;
+import io.binnacle.console.source.Source;
+import io.binnacle.toolkit.cli.Log;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Polls the members, but only while a page is asking, because each survey adds entries to their Raft log. */
+public final class ClusterMonitor implements AutoCloseable {
+    private static final Duration STATUS_PERIOD = Duration.ofSeconds(5);
+    private static final Duration METRICS_PERIOD = Duration.ofSeconds(2);
+    private static final long INTEREST_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long FIRST_STATUS_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+
+    /** Five minutes of statuses, over which the database's growth is measured. */
+    private static final int STATUSES_MAX = 60;
+
+    /** A status, and the oldest that is kept if that is another one. */
+    record Statuses(ClusterStatus latest, @Nullable ClusterStatus earlier) {}
+
+    private interface Poll {
+        void run(Connection connection) throws InterruptedException;
+    }
+
+    private final Source source;
+    private final Log log;
+    private final Rates rates = new Rates();
+    private final Deque<ClusterStatus> statuses = new ArrayDeque<>();
+    private final List<Thread> threads = new ArrayList<>();
+    private long askedNanos;
+    private @Nullable String fault;
+
+    /** Starts nothing yet. */
+    public ClusterMonitor(Source source, Log log) {
+        this.source = source;
+        this.log = log;
+    }
+
+    Connection connection() throws Problem {
+        Connection connection = source.connection();
+        if (connection == null) throw new Problem(Problem.Kind.UNSUPPORTED, "a snapshot has no running members");
+        return connection;
+    }
+
+    private synchronized void noteInterest() throws Problem {
+        Connection connection = connection();
+        if (!isWanted()) statuses.clear(); // they are out of date
+        askedNanos = System.nanoTime();
+        notifyAll();
+        if (!threads.isEmpty()) return;
+        start("status", STATUS_PERIOD, connection, this::survey);
+        start("metrics", METRICS_PERIOD, connection, this::scrape);
+    }
+
+    private boolean isWanted() {
+        return System.nanoTime() - askedNanos < INTEREST_NANOS;
+    }
+
+    private void start(String name, Duration period, Connection connection, Poll poll) {
+        threads.add(Threads.platform(name, this::failed).daemon().start(() -> {
+            try {
+                while (true) {
+                    synchronized (this) {
+                        while (!isWanted()) wait();
+                    }
+                    poll.run(connection);
+                    Thread.sleep(period);
+                }
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        }));
+    }
+
+    private synchronized void failed(String message, Throwable bug) {
+        log.error(message, bug);
+        fault = message + ": the console's output has the details";
+        notifyAll();
+    }
+
+    /** The latest status, after waiting for the first. */
+    synchronized Statuses statuses() throws Problem {
+        noteInterest();
+        long deadline = System.nanoTime() + FIRST_STATUS_NANOS_MAX;
+        try {
+            while (statuses.isEmpty() && fault == null && System.nanoTime() < deadline) {
+                TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        if (fault != null || statuses.isEmpty()) {
+            throw new Problem(Problem.Kind.UNAVAILABLE, fault == null ? "no member has answered yet" : fault);
+        }
+        return new Statuses(statuses.getLast(), statuses.size() > 1 ? statuses.getFirst() : null);
+    }
+
+    /** The requests and their latency over time. */
+    public Contract.Series series() throws Problem {
+        noteInterest();
+        return rates.series();
+    }
+
+    private void survey(Connection connection) throws InterruptedException {
+        ClusterStatus status = null;
+        String unusable = null;
+        try {
+            status = connection.surveyor().status();
+        } catch (CommandFailure files) {
+            unusable = Log.describe(files);
+        }
+        synchronized (this) {
+            fault = unusable;
+            if (status != null) statuses.add(status);
+            if (statuses.size() > STATUSES_MAX) statuses.remove();
+            notifyAll();
+        }
+    }
+
+    private void scrape(Connection connection) throws InterruptedException {
+        List<MemberStatus> members;
+        synchronized (this) {
+            while (statuses.isEmpty()) wait();
+            members = statuses.getLast().members();
+        }
+        Map<Long, Scrape> pages = new HashMap<>();
+        for (MemberStatus member : members) {
+            Scrape page = member.sample() == null ? null : metrics(connection, member);
+            if (page != null) pages.put(member.id(), page);
+        }
+        rates.add(Instant.now(), pages);
+    }
+
+    private static @Nullable Scrape metrics(Connection connection, MemberStatus member) throws InterruptedException {
+        try {
+            ChannelSettings transport = connection.surveyor().transport(member.endpoint());
+            return Scrape.of(HttpPage.get(transport, "/metrics", METRICS_PERIOD.toNanos() / 2));
+        } catch (IOException | CommandFailure _) {
+            return null; // the chart shows the others, and the status says what is wrong with this one
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        threads.forEach(Thread::interrupt);
+    }
+}

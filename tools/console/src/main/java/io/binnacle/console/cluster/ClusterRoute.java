@@ -1,0 +1,146 @@
+package io.binnacle.console.cluster;
+
+import io.binnacle.api.status.AutopilotStatus;
+import io.binnacle.api.status.Space;
+import io.binnacle.archive.catalog.Timeline;
+import io.binnacle.client.diagnosis.Backup;
+import io.binnacle.client.diagnosis.Checkup;
+import io.binnacle.client.diagnosis.ClusterStatus;
+import io.binnacle.client.diagnosis.MemberStatus;
+import io.binnacle.client.diagnosis.Sample;
+import io.binnacle.client.diagnosis.Trend;
+import io.binnacle.client.diagnosis.Verdict;
+import io.binnacle.client.status.StatusJson;
+import io.binnacle.console.contract.Contract;
+import io.binnacle.console.contract.Contract.Action;
+import io.binnacle.console.contract.Contract.LastBackup;
+import io.binnacle.console.source.Backups;
+import io.binnacle.console.source.Source;
+import io.binnacle.console.web.Query;
+import io.binnacle.console.web.Route;
+import io.binnacle.restore.DatabaseFacts;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Is the cluster well: {@code binnacle doctor}'s checkup, and one sentence on it. */
+public record ClusterRoute(Source source, ClusterMonitor monitor) implements Route.Answer {
+    private static final int ACTIONS_MAX = 50;
+
+    @Override
+    public Contract.Cluster answer(Query query) throws IOException {
+        Backups backups = source.backups();
+        Backups.Holdings holdings = backups == null ? null : backups.holdings();
+        DatabaseFacts file = source.facts();
+        LastBackup last = backups == null ? null : lastBackup(holdings);
+        if (file != null) return snapshot(file, last);
+        ClusterMonitor.Statuses statuses = monitor.statuses();
+        Backup backup = backups == null || holdings == null ? null : backup(backups, holdings);
+        return cluster(new Checkup(statuses.latest(), statuses.earlier(), prefixes(statuses.latest()), backup), last);
+    }
+
+    private static LastBackup lastBackup(Backups.@Nullable Holdings holdings) {
+        Timeline timeline = holdings == null ? null : holdings.timeline();
+        return new LastBackup(
+                timeline == null ? null : timeline.last(),
+                timeline == null ? null : timeline.lastSign(),
+                holdings == null || holdings.fault().isEmpty() ? null : holdings.fault());
+    }
+
+    private static Backup backup(Backups backups, Backups.Holdings holdings) {
+        Timeline timeline = holdings.timeline();
+        Duration age = timeline == null ? null : Duration.between(timeline.lastSign(), Instant.now());
+        return new Backup(backups.location(), age, holdings.fault());
+    }
+
+    private static List<Space.Prefix> prefixes(ClusterStatus status) {
+        return samples(status)
+                .map(sample -> sample.space().prefixes())
+                .max(Comparator.comparingInt(List::size))
+                .orElse(List.of());
+    }
+
+    private static Stream<Sample> samples(ClusterStatus status) {
+        return status.members().stream().flatMap(member -> Stream.ofNullable(member.sample()));
+    }
+
+    private static Contract.Cluster snapshot(DatabaseFacts file, @Nullable LastBackup backup) {
+        String sentence = "This is a file that ends at revision " + file.revision() + ". No member is running.";
+        var facts = new Contract.SnapshotFile(file.sizeBytes(), file.revision(), Math.max(0, file.compactRevision()));
+        return new Contract.Cluster(
+                Verdict.HEALTHY, sentence, null, facts, List.of(), null, Map.of(), List.of(), backup);
+    }
+
+    private static Contract.Cluster cluster(Checkup checkup, @Nullable LastBackup backup) {
+        ClusterStatus status = checkup.status();
+        Map<String, Double> syncMillis = new LinkedHashMap<>();
+        for (MemberStatus member : status.members()) {
+            checkup.syncSeconds(member)
+                    .ifPresent(seconds -> syncMillis.put(Long.toHexString(member.id()), 1e3 * seconds));
+        }
+        return new Contract.Cluster(
+                checkup.verdict(),
+                sentence(checkup),
+                StatusJson.of(status, status.findings()),
+                null,
+                checkup.findings().stream()
+                        .map(finding -> new Contract.Finding(finding.verdict(), finding.text(), finding.cure()))
+                        .toList(),
+                space(checkup),
+                syncMillis,
+                actions(status),
+                backup);
+    }
+
+    private static String sentence(Checkup checkup) {
+        ClusterStatus status = checkup.status();
+        int spare = status.tolerance().orElse(0);
+        String tolerance =
+                spare == 0 ? "no member may fail" : spare == 1 ? "one member may fail" : spare + " members may fail";
+        return switch (checkup.verdict()) {
+            case HEALTHY ->
+                status.voters() == 1 ? "The member is healthy." : "The cluster is healthy, and " + tolerance + ".";
+            case DEGRADED -> "The cluster serves, but needs attention: " + worst(checkup);
+            case UNKNOWN -> "The console cannot tell whether the cluster serves: " + worst(checkup);
+            case CRITICAL -> "The cluster is in trouble: " + worst(checkup);
+        };
+    }
+
+    /** The first sentence of the worst finding. */
+    private static String worst(Checkup checkup) {
+        return checkup.findings().getFirst().text().split("\\. ", 2)[0] + ".";
+    }
+
+    private static Contract.@Nullable Space space(Checkup checkup) {
+        Sample fullest = checkup.fullest().map(MemberStatus::sample).orElse(null);
+        if (fullest == null) return null;
+        Optional<Trend> trend = checkup.trend();
+        return new Contract.Space(
+                fullest.chargedBytes(),
+                fullest.quotaBytes() == 0 ? null : fullest.quotaBytes(),
+                trend.map(Trend::bytesPerHour).orElse(null),
+                trend.map(Trend::untilFull).map(checkup.status().time()::plus).orElse(null));
+    }
+
+    private static List<Action> actions(ClusterStatus status) {
+        List<Action> actions = new ArrayList<>();
+        for (MemberStatus member : status.members()) {
+            Sample sample = member.sample();
+            AutopilotStatus autopilot = sample == null ? null : sample.autopilot();
+            if (autopilot == null) continue;
+            for (AutopilotStatus.Taken taken : autopilot.actions()) {
+                actions.add(new Action(taken.time(), member.label(), taken.action(), taken.reason()));
+            }
+        }
+        actions.sort(Comparator.comparing(Action::time));
+        return actions.reversed().subList(0, Math.min(actions.size(), ACTIONS_MAX));
+    }
+}

@@ -1,0 +1,49 @@
+package io.binnacle.console.kubernetes;
+
+import io.binnacle.api.kv.KeyValue;
+import io.binnacle.base.Bytes;
+import io.binnacle.console.contract.Contract;
+import io.binnacle.console.source.Problem;
+import io.binnacle.console.source.Source;
+import io.binnacle.console.web.Query;
+import io.binnacle.kubernetes.Decoded;
+import io.binnacle.kubernetes.Diff;
+import io.binnacle.kubernetes.View;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The lines in which a key differs between two moments. */
+public record DiffRoute(Source source) {
+
+    /** Takes {@code key}, {@code from}, {@code to}, {@code reveal} and {@code managedFields}. */
+    public Contract.Diff answer(Query query) throws IOException {
+        Bytes key = query.key("key");
+        if (query.text("from").isEmpty()) throw Problem.invalid("give \"from\": the revision or time to compare with");
+        KeyValue from = source.at(query.text("from")).get(key);
+        KeyValue to = source.at(query.text("to")).get(key);
+        Decoded before = decode(from, query.flag("reveal"));
+        Decoded after = decode(to, query.flag("reveal"));
+        Diff diff = Diff.of(before, after, new View(View.Syntax.YAML, query.flag("managedFields")));
+        return new Contract.Diff(
+                key,
+                from == null ? null : from.modRevision(),
+                to == null ? null : to.modRevision(),
+                (before != null && before.isMasked()) || (after != null && after.isMasked()),
+                diff.truncated(),
+                diff.hunks().stream().map(DiffRoute::describe).toList());
+    }
+
+    private static Contract.Hunk describe(Diff.Hunk hunk) {
+        List<Contract.Line> lines = hunk.lines().stream()
+                .map(line -> new Contract.Line(line.sign(), line.text()))
+                .toList();
+        return new Contract.Hunk(hunk.beforeStart(), hunk.afterStart(), lines);
+    }
+
+    private @Nullable Decoded decode(@Nullable KeyValue pair, boolean reveal) {
+        if (pair == null) return null;
+        Decoded decoded = source.decoder().decode(pair);
+        return reveal ? decoded.revealed() : decoded;
+    }
+}

@@ -1,0 +1,44 @@
+package io.binnacle.console.source;
+
+import io.binnacle.api.kv.KeyValue;
+import io.binnacle.archive.history.Entry;
+import io.binnacle.archive.history.ObjectMeta;
+import io.binnacle.kubernetes.Decoded;
+import io.binnacle.kubernetes.Decoder;
+import io.binnacle.kubernetes.KubernetesKey;
+import java.time.DateTimeException;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** Tells what a put or deletion did, and when. Thread-safe. */
+record ChangeClassifier(Decoder decoder) {
+    /** A change that has just arrived. */
+    Change ofPresent(boolean delete, KeyValue pair) {
+        return new Change(kind(delete, pair), pair, Instant.now());
+    }
+
+    /** A store keeps no times, but Kubernetes renews its leases every few seconds and writes the time into them. */
+    Change ofPast(boolean delete, KeyValue pair) {
+        KubernetesKey object = decoder.key(pair.key());
+        boolean renewal =
+                !delete && pair.version() > 1 && object != null && object.kind().equals("leases");
+        return new Change(kind(delete, pair), pair, renewal ? renewed(pair) : null);
+    }
+
+    private Entry.Kind kind(boolean delete, KeyValue pair) {
+        if (delete) return Entry.Kind.DELETED;
+        if (decoder.key(pair.key()) != null && ObjectMeta.isTerminating(pair.value())) return Entry.Kind.TERMINATING;
+        return pair.version() == 1 ? Entry.Kind.CREATED : Entry.Kind.UPDATED;
+    }
+
+    private @Nullable Instant renewed(KeyValue lease) {
+        Decoded decoded = decoder.decode(lease);
+        try {
+            Instant time =
+                    Instant.parse(decoded.tree().get("spec").get("renewTime").text());
+            return Instant.ofEpochMilli(time.toEpochMilli());
+        } catch (DateTimeException | ArithmeticException _) {
+            return null; // any client may have written any bytes
+        }
+    }
+}

@@ -1,0 +1,196 @@
+package io.binnacle.console.source;
+
+import io.binnacle.api.etcdserverpb.ResponseHeader;
+import io.binnacle.api.etcdserverpb.StatusRequest;
+import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.api.etcdserverpb.WatchCreateRequest;
+import io.binnacle.api.etcdserverpb.WatchRequest;
+import io.binnacle.api.etcdserverpb.WatchResponse;
+import io.binnacle.api.kv.KeyValue;
+import io.binnacle.api.mvccpb.Event;
+import io.binnacle.client.Code;
+import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.KeyRanges;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.mvcc.index.KeyRange;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps an {@link IndexMirror} up to date with a cluster, on one thread.
+ *
+ * <ol>
+ *   <li>Start over if the mirror is incomplete, or if the cluster is another one, has gone back or has compacted
+ *       revisions that the mirror lacks.
+ *   <li>Watch all keys from the end of the journal, asking for previous values.
+ *   <li>Between batches of events, scan one page of keys. Each page is read at the revision that the watch has reached,
+ *       so a compaction cannot overtake even a long scan.
+ *   <li>Once the scan is done and the watch has caught up, watch without previous values. Check every few seconds that
+ *       the member has a leader.
+ * </ol>
+ */
+final class MirrorFeed {
+    /** Bounds the watch's start in the past: for each thousand revisions that etcd sends, it reads all later ones. */
+    private static final long PAST_REVISIONS_MAX = 20_000;
+
+    private static final long PAST_BYTES_MAX = 128 << 20;
+    private static final int RESPONSES_PER_TURN_MAX = 256;
+    private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final ClusterStore store;
+    private final Connection connection;
+    private final IndexMirror mirror;
+    private final ChangeClassifier changes;
+    private final Runnable restarted;
+
+    private Scan scan;
+    private long clusterId;
+
+    /** The newest revision when the scan began. */
+    private long began;
+
+    /** Whether the mirror has only a part of a revision, or nothing yet. */
+    private boolean torn = true;
+
+    /** {@code restarted} is run whenever the history that was seen may no longer be the cluster's. */
+    MirrorFeed(ClusterStore store, IndexMirror mirror, ChangeClassifier changes, Runnable restarted) {
+        this.store = store;
+        this.mirror = mirror;
+        this.changes = changes;
+        this.restarted = restarted;
+        connection = store.connection();
+        scan = store.scan(KeyRange.ALL, _ -> true);
+    }
+
+    /** Runs until the thread is interrupted, or the keys prove too many. */
+    void run() throws InterruptedException {
+        while (!Thread.interrupted()) {
+            try {
+                follow();
+            } catch (IOException failure) {
+                Problem problem = Problem.of(failure);
+                mirror.stall(problem);
+                if (problem.kind() == Problem.Kind.UNSUPPORTED) {
+                    mirror.restart(0, 0);
+                    return;
+                }
+                Thread.sleep(RETRY);
+            }
+        }
+    }
+
+    /** Whether the watch must bring previous values, because the index cannot tell them yet. */
+    private boolean catchingUp() {
+        return !scan.done() || mirror.journal().last() < began;
+    }
+
+    private void follow() throws IOException, InterruptedException {
+        ResponseHeader header = store.header();
+        if (torn
+                || header.getClusterId() != clusterId
+                || header.getRevision() < mirror.revision()
+                || !store.holds(mirror.journal().last())) {
+            restart(header);
+        }
+        boolean withPrevious = catchingUp();
+        Client client = connection.client();
+        try (var watch = client.stream(Rpc.watch(), false, connection.callNanos(), Client.FOREVER)) {
+            watch.send(WatchRequest.newBuilder()
+                    .setCreateRequest(WatchCreateRequest.newBuilder()
+                            .setKey(KeyRanges.ZERO)
+                            .setRangeEnd(KeyRanges.ZERO)
+                            .setStartRevision(mirror.journal().last() + 1)
+                            .setPrevKv(withPrevious)
+                            .setFragment(true))
+                    .build());
+            mirror.stall(null);
+            for (long checked = System.nanoTime(); torn || catchingUp() == withPrevious; ) {
+                turn(watch, withPrevious);
+                if (withPrevious || System.nanoTime() - checked < CHECK_NANOS) continue;
+                checkLeader(client);
+                checked = System.nanoTime();
+            }
+        } catch (RpcFailure failure) {
+            connection.leave(client);
+            throw connection.problem(failure);
+        }
+    }
+
+    private void restart(ResponseHeader header) throws Problem {
+        long retained = Math.max(0, header.getRevision() - store.oldest());
+        StatusResponse status = status();
+        double share = status == null ? 1 : (double) PAST_BYTES_MAX / Math.max(PAST_BYTES_MAX, status.getDbSizeInUse());
+        clusterId = header.getClusterId();
+        began = header.getRevision();
+        scan = store.scan(KeyRange.ALL, _ -> true);
+        mirror.restart(began, began - Math.min(PAST_REVISIONS_MAX, (long) (retained * share)));
+        torn = false;
+        restarted.run();
+    }
+
+    /** Null if the user may not ask. */
+    private @Nullable StatusResponse status() throws Problem {
+        try {
+            return connection.call(Rpc.status(), StatusRequest.getDefaultInstance());
+        } catch (Problem problem) {
+            if (problem.kind() == Problem.Kind.FORBIDDEN) return null;
+            throw problem;
+        }
+    }
+
+    /** A member that is cut off answers with old keys for ever. */
+    private void checkLeader(Client client) throws Problem, InterruptedException {
+        StatusResponse status = status();
+        if (status == null || status.getLeader() != 0) {
+            mirror.stall(null);
+            return;
+        }
+        mirror.stall(
+                new Problem(Problem.Kind.UNAVAILABLE, "the member has no leader, so what it shows may be out of date"));
+        connection.seekLeader(client);
+    }
+
+    private void turn(Client.Stream<WatchRequest, WatchResponse> watch, boolean withPrevious)
+            throws IOException, RpcFailure, InterruptedException {
+        long waitNanos = scan.done() || torn ? RETRY.toNanos() : 0;
+        for (int count = 0; count < RESPONSES_PER_TURN_MAX && watch.await(count == 0 ? waitNanos : 0); count++) {
+            WatchResponse response = watch.next();
+            if (response == null || response.getCanceled()) {
+                String reason = response == null ? "" : response.getCancelReason();
+                throw new RpcFailure(Code.UNAVAILABLE, reason.isEmpty() ? "the member ended the watch" : reason);
+            }
+            take(response, withPrevious);
+        }
+        if (scan.done() || torn) return;
+        List<KeyValue> page = scan.next(mirror.revision());
+        torn = true;
+        mirror.load(page);
+        torn = false;
+        scan.tell(mirror.progress());
+        if (scan.done()) mirror.complete();
+    }
+
+    private void take(WatchResponse response, boolean withPrevious) throws Problem {
+        if (response.getEventsCount() == 0) return;
+        torn = true;
+        for (Event event : response.getEventsList()) {
+            KeyValue pair = ClusterStore.pair(event.getKv());
+            if (pair.key().isEmpty()) continue; // the record that bumps a revision
+            boolean delete = event.getType() == Event.EventType.DELETE;
+            boolean present = pair.modRevision() > began;
+            Stat before = Stat.absent(pair.key());
+            if (event.hasPrevKv()) before = Stat.of(ClusterStore.pair(event.getPrevKv()));
+            if (!withPrevious && pair.version() != 1) before = mirror.stat(pair.key());
+            Change change = present ? changes.ofPresent(delete, pair) : changes.ofPast(delete, pair);
+            mirror.add(change.edit(before), present && scan.passed(pair.key()));
+        }
+        torn = response.getFragment();
+        long last = response.getEventsList().getLast().getKv().getModRevision();
+        mirror.reached(torn ? last - 1 : last);
+    }
+}
