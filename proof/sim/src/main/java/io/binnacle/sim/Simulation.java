@@ -8,11 +8,11 @@ import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.raft.Message;
+import io.binnacle.sim.check.AutopilotCheck;
 import io.binnacle.sim.check.FinalChecks;
 import io.binnacle.sim.check.Invariants;
 import io.binnacle.sim.check.KvHistory;
 import io.binnacle.sim.check.Loyalty;
-import io.binnacle.sim.check.Restraint;
 import io.binnacle.sim.check.StateCheck;
 import io.binnacle.sim.check.WireInvariants;
 import io.binnacle.sim.client.ClientKind;
@@ -76,10 +76,10 @@ final class Simulation implements Cluster, LifeWatcher {
     private final WireInvariants wire = new WireInvariants();
     private final StateCheck states = new StateCheck();
     private final Loyalty loyalty = new Loyalty();
-    private final Restraint restraint;
+    private final AutopilotCheck autopilotCheck;
     private final AutopilotSettings autopilot;
     private final Workload workload;
-    private final Retention retention;
+    private final RetentionCheck retention;
     private @Nullable Host leader;
     private int leaderChanges;
     private int hostsMade;
@@ -104,9 +104,10 @@ final class Simulation implements Cluster, LifeWatcher {
         this.workload = new Workload(world, leavers);
         if (workload.fillsUp()) setups.quotaBytes(QUOTA_BYTES);
         this.faults = new Faults(world, this, net);
-        this.restraint = new Restraint(faults.counts().keySet(), workload.fillsUp());
+        this.autopilotCheck = new AutopilotCheck(faults.counts().keySet(), workload.fillsUp());
         this.autopilot = new AutopilotSettings(Seeds.mode(seed), PATIENCE_NANOS);
-        this.retention = new Retention(world, workload.records(), workload.fillsUp() && autopilot.mode() == Mode.FULL);
+        this.retention =
+                new RetentionCheck(world, workload.records(), workload.fillsUp() && autopilot.mode() == Mode.FULL);
     }
 
     /** Runs the simulation. Any violation is returned in the report. */
@@ -457,7 +458,7 @@ final class Simulation implements Cluster, LifeWatcher {
     public void turned(Life life) {
         retention.look(life);
         if (!endToEnd) {
-            restraint.look(life);
+            autopilotCheck.look(life);
             states.look(life);
         }
         if (life.member().autopilot().count(Action.DISARM) > 0)

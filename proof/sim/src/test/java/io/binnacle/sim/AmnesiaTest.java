@@ -3,8 +3,6 @@ package io.binnacle.sim;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
-import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
 import io.binnacle.base.Seed;
 import io.binnacle.io.Disk;
 import io.binnacle.io.sim.SimDisk;
@@ -16,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,12 +34,7 @@ class AmnesiaTest {
         script.run(5 * SECOND);
     }
 
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
-
-    /** The first gets its old ids back, and the second gets those of a new cluster. */
+    /** Host a derives its old member and cluster ids again, while host b derives those of a new cluster. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void aWipedMemberWhoseFlagsNameOnlyItselfStopsBeforeItLeadsAndStaysDown(int number) throws IOException {
@@ -54,7 +46,7 @@ class AmnesiaTest {
         startAlone(wiped);
         var member = script.member(wiped);
 
-        assertThat(end(wiped)).contains("calls it as a peer", "binnacle member replace " + id);
+        assertThat(script.end(wiped)).contains("calls it as a peer", "binnacle member replace " + id);
         assertThat(member.raft().leaderChanges()).isZero();
         assertThat(value(c)).isEqualTo("old");
         script.isolate(wiped, true);
@@ -77,7 +69,7 @@ class AmnesiaTest {
 
         script.isolate(wiped, false);
 
-        assertThat(end(wiped)).contains("What it has accepted alone is not in that cluster");
+        assertThat(script.end(wiped)).contains("What it has accepted alone is not in that cluster");
         assertThat(value(c)).isEqualTo("old");
     }
 
@@ -93,7 +85,7 @@ class AmnesiaTest {
         startAlone(a);
         var member = script.member(a);
 
-        assertThat(end(a)).contains("calls it as a peer");
+        assertThat(script.end(a)).contains("calls it as a peer");
         assertThat(member.raft().leaderChanges()).isZero();
     }
 
@@ -119,7 +111,7 @@ class AmnesiaTest {
 
         script.start(b, Script.naming(script.hosts), true);
 
-        assertThat(end(b)).contains("has already been bootstrapped", "binnacle member replace");
+        assertThat(script.end(b)).contains("has already been bootstrapped", "binnacle member replace");
         assertThat(b.disk().exists(Path.of("/d/data"))).isFalse();
         assertNothingLost();
     }
@@ -323,12 +315,8 @@ class AmnesiaTest {
     void aRemovedMemberRefusesToBeForcedBeforeItWritesAnything() {
         long id = script.member(c).id();
         script.lead(a);
-        script.must(
-                c,
-                "Cluster/MemberRemove",
-                MemberRemoveRequest.newBuilder().setID(id).build(),
-                MemberRemoveResponse.parser());
-        end(c);
+        script.api.removeMember(c, id);
+        script.end(c);
 
         script.force(c);
 
@@ -368,15 +356,10 @@ class AmnesiaTest {
         script.start(host, Script.naming(List.of(host)), false);
     }
 
-    private String end(Host host) {
-        script.until("host " + host.number() + " stops", () -> script.deaths.containsKey(host));
-        return String.valueOf(script.deaths.get(host));
-    }
-
     private String value(Host host) {
         script.until(
                 "host " + host.number() + " serves",
                 () -> script.member(host).health().isReady());
-        return script.get(host, "k").getKvs(0).getValue().toStringUtf8();
+        return script.api.value(host, "k");
     }
 }

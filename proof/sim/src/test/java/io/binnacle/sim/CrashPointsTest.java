@@ -2,13 +2,10 @@ package io.binnacle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,11 +17,6 @@ class CrashPointsTest {
     private static final int PUTS_MAX = 40;
     private static final String VALUE = "x".repeat(8_000);
 
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
-
     @Test
     void writesToASegmentThatTheLastProcessBeganSurvive() throws IOException {
         int crashes = 0;
@@ -32,12 +24,8 @@ class CrashPointsTest {
             Script script = new Script(seed, 1, 10_000);
             Host host = script.leader();
             dieAfterRename(host, "/wal/", seed % 2);
-            PutRequest put = PutRequest.newBuilder()
-                    .setKey(Script.utf8("k"))
-                    .setValue(Script.utf8(VALUE))
-                    .build();
             for (int puts = 0; puts < PUTS_MAX && host.life() != null; puts++) {
-                script.ask(host, "KV/Put", put, PutResponse.parser());
+                script.api.tryPut(host, "k", VALUE);
             }
             if (host.life() != null) continue; // it drew large segments
             crashes++;

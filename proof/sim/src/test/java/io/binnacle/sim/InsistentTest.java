@@ -6,18 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.sim.client.Insistent;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Violation;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Members that can reach a quorum must respond, and a member that cannot must not. */
 class InsistentTest {
 
     private static final long SILENCE_NANOS_MAX = 5 * Script.SECOND;
-
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
 
     private static Insistent asking(Script script, Host host) {
         Insistent client = new Insistent(script.world, host, script.link(9, host));

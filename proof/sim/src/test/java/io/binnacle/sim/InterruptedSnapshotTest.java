@@ -7,17 +7,11 @@ import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member is killed while it records a received snapshot, and the power fails during its next start. */
 class InterruptedSnapshotTest {
-
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
 
     private static boolean syncsLog(DiskOperation operation) {
         return operation.kind() == DiskOperation.Kind.SYNC

@@ -1,43 +1,32 @@
 package io.binnacle.sim;
 
+import static io.binnacle.sim.ApiCalls.putOf;
+import static io.binnacle.sim.ApiCalls.rangeOf;
+import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.MessageLite;
+import io.binnacle.api.authpb.UserAddOptions;
 import io.binnacle.api.etcdserverpb.AuthEnableRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
 import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
 import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.binnacle.api.etcdserverpb.DefragmentRequest;
 import io.binnacle.api.etcdserverpb.DefragmentResponse;
-import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
-import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
-import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
-import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
-import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
-import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
-import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.kv.RaftRequest.Kind;
-import io.binnacle.base.Bytes;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
-import io.binnacle.member.apply.Identity;
-import io.binnacle.member.apply.Outcome;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -45,13 +34,6 @@ import org.junit.jupiter.api.Test;
  * must not happen here. Watchers are tested separately.
  */
 class KnownInconsistenciesTest {
-
-    private static final long SECOND = Script.SECOND;
-
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
 
     /** Cuts a host's power just before the n-th matching disk operation. */
     private static void failPower(Host host, int after, Predicate<DiskOperation> concerned) {
@@ -94,35 +76,21 @@ class KnownInconsistenciesTest {
         for (int seed = 1; seed <= 15; seed++) {
             Script script = new Script(seed, 1, 10_000);
             Host host = script.hosts.getFirst();
-            PutRequest request = PutRequest.newBuilder()
-                    .setKey(Script.utf8("k"))
-                    .setValue(Script.utf8("v" + seed))
-                    .build();
-            Script.Pending<PutResponse> pending =
-                    script.send(host, "KV/Put", request, PutResponse.parser(), 5 * SECOND);
+            var pending = script.api.sendPut(host, "k", "v" + seed, 5 * SECOND);
             while (pending.answer == null) script.run(20_000);
 
             host.kill(true);
             script.start(host);
 
             script.awaitReady();
-            assertThat(script.get(host, "k").getKvs(0).getValue().toStringUtf8())
-                    .isEqualTo("v" + seed);
+            assertThat(script.api.value(host, "k")).isEqualTo("v" + seed);
         }
     }
 
-    private static void propose(Script script, Host host, Kind kind, MessageLite request, Identity who) {
-        Outcome[] outcome = new Outcome[1];
-        script.member(host).proposals().propose(kind, Bytes.of(request.toByteArray()), who, got -> outcome[0] = got);
-        script.until(kind + " is done", () -> outcome[0] != null);
-        assertThat(outcome[0]).isInstanceOf(Outcome.Done.class);
-    }
-
-    private static AuthUserAddRequest user(String name) {
+    private static AuthUserAddRequest.Builder user(String name) {
         return AuthUserAddRequest.newBuilder()
                 .setName(name)
-                .setOptions(io.binnacle.api.authpb.UserAddOptions.newBuilder().setNoPassword(true))
-                .build();
+                .setOptions(UserAddOptions.newBuilder().setNoPassword(true));
     }
 
     /**
@@ -132,43 +100,20 @@ class KnownInconsistenciesTest {
     @Test
     void membersThatStartAgainOrTakeASnapshotHaveTheUsersAndTheirRevisionOfTheOthers() throws Exception {
         Script script = new Script(2, 3, 40);
-        propose(
-                script,
-                script.leader(),
-                Kind.AUTH_ROLE_ADD,
-                AuthRoleAddRequest.newBuilder().setName("root").build(),
-                Identity.NONE);
-        propose(script, script.leader(), Kind.AUTH_USER_ADD, user("root"), Identity.NONE);
+        script.core.commit(Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("root"));
+        script.core.commit(Kind.AUTH_USER_ADD, user("root"));
         restart(script, script.follower());
-        propose(
-                script,
-                script.leader(),
+        script.core.commit(
                 Kind.AUTH_USER_GRANT_ROLE,
-                AuthUserGrantRoleRequest.newBuilder()
-                        .setUser("root")
-                        .setRole("root")
-                        .build(),
-                Identity.NONE);
-        propose(script, script.leader(), Kind.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance(), Identity.NONE);
+                AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root"));
+        script.core.commit(Kind.AUTH_ENABLE, AuthEnableRequest.newBuilder());
         restart(script, script.leader());
         Host away = script.follower();
         script.isolate(away, true);
-        Host leader = script.leaderOtherThan(away);
+        script.leaderOtherThan(away);
         for (int at = 0; at < 120; at++) {
-            Identity root = new Identity(
-                    "root", script.member(leader).published().auth().revision());
-            if (at % 10 == 0) propose(script, leader, Kind.AUTH_USER_ADD, user("u" + at), root);
-            PutRequest put = PutRequest.newBuilder()
-                    .setKey(Script.utf8("k" + at % 7))
-                    .setValue(Script.utf8("v"))
-                    .build();
-            propose(
-                    script,
-                    leader,
-                    Kind.PUT,
-                    put,
-                    new Identity(
-                            "root", script.member(leader).published().auth().revision()));
+            if (at % 10 == 0) script.core.commit(Kind.AUTH_USER_ADD, user("u" + at));
+            script.core.commit(Kind.PUT, putOf("k" + at % 7, "v").toBuilder());
         }
         script.isolate(away, false);
         script.until("the snapshot has come", () -> script.net.snapshots() > 0);
@@ -217,11 +162,7 @@ class KnownInconsistenciesTest {
     void theRevisionDoesNotGoDownThoughACompactionRemovesTheNewestDeletion() throws Exception {
         Script script = new Script(4, 3, 10_000);
         script.puts(script.leader(), "k", 5);
-        DeleteRangeRequest delete =
-                DeleteRangeRequest.newBuilder().setKey(Script.utf8("k")).build();
-        long revision = script.must(script.leader(), "KV/DeleteRange", delete, DeleteRangeResponse.parser())
-                .getHeader()
-                .getRevision();
+        long revision = script.api.delete(script.leader(), "k", "");
         script.compact(script.leader(), revision);
         script.run(2 * SECOND); // lets all members finish removing and commit
         for (Host host : script.hosts) host.kill(true);
@@ -267,15 +208,9 @@ class KnownInconsistenciesTest {
         script.puts(script.leader(), "k", 10);
         long revision = script.put(script.leader(), "k", "last");
         script.compact(script.leader(), revision - 2);
-        RangeRequest old = RangeRequest.newBuilder()
-                .setKey(Script.utf8("k"))
-                .setRevision(revision - 5)
-                .build();
+        RangeRequest old = rangeOf("k", "").setRevision(revision - 5).build();
         RangeRequest future = old.toBuilder().setRevision(revision + 50).build();
-        PutRequest put = PutRequest.newBuilder()
-                .setKey(Script.utf8("written"))
-                .setValue(Script.utf8("v"))
-                .build();
+        PutRequest put = putOf("written", "v");
         for (RangeRequest range : new RangeRequest[] {old, future}) {
             for (Host host : script.hosts) {
                 TxnRequest txn = TxnRequest.newBuilder()
@@ -296,12 +231,6 @@ class KnownInconsistenciesTest {
         script.converged();
     }
 
-    private static void grant(Script script, long id, long seconds) {
-        LeaseGrantRequest request =
-                LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds).build();
-        script.must(script.leader(), "Lease/LeaseGrant", request, LeaseGrantResponse.parser());
-    }
-
     /**
      * Found by seed 235432674: a restarted leader reported a lease as missing to members that still considered it the
      * leader, because it did not yet know that the grant entry was committed.
@@ -312,7 +241,7 @@ class KnownInconsistenciesTest {
             Script script = new Script(seed, 3, 10_000);
             Host leader = script.leader();
             Host follower = script.follower();
-            grant(script, seed, 60);
+            script.api.grant(script.leader(), seed, 60);
             leader.kill(true);
             script.start(leader);
             LeaseTimeToLiveRequest request =
@@ -335,7 +264,7 @@ class KnownInconsistenciesTest {
         Script script = new Script(7, 3, 25);
         for (int round = 0; round < 4; round++) {
             long lease = 100L + round;
-            grant(script, lease, 60);
+            script.api.grant(script.leader(), lease, 60);
             for (int key = 0; key < 3; key++) script.put(script.leader(), "leased" + key, "round " + round, lease);
             Host away = script.follower();
             if (round % 2 == 0) script.isolate(away, true);
@@ -344,10 +273,7 @@ class KnownInconsistenciesTest {
             script.isolate(away, false);
             if (round % 2 == 1) restart(script, away);
             long before = script.get(script.leader(), "k").getHeader().getRevision();
-            LeaseRevokeRequest revoke =
-                    LeaseRevokeRequest.newBuilder().setID(lease).build();
-            LeaseRevokeResponse revoked =
-                    script.must(script.leader(), "Lease/LeaseRevoke", revoke, LeaseRevokeResponse.parser());
+            LeaseRevokeResponse revoked = script.api.revoke(script.leader(), lease);
             assertThat(revoked.getHeader().getRevision()).isEqualTo(before + 1);
             script.converged();
         }
@@ -361,17 +287,13 @@ class KnownInconsistenciesTest {
     void aLeaderThatWasStuckEndsNoLeaseThatIsKeptAliveUnderTheNext() throws Exception {
         for (int seed = 1; seed <= 6; seed++) {
             Script script = new Script(seed, 3, 10_000);
-            grant(script, 7, 4);
+            script.api.grant(script.leader(), 7, 4);
             script.put(script.leader(), "leased", "v", 7);
             Host stuck = script.leader();
             stuck.pause(9 * SECOND);
             Host next = script.leaderOtherThan(stuck);
             for (int times = 0; times < 12; times++) {
-                LeaseKeepAliveRequest keep =
-                        LeaseKeepAliveRequest.newBuilder().setID(7).build();
-                assertThat(script.must(next, "Lease/LeaseKeepAlive", keep, LeaseKeepAliveResponse.parser())
-                                .getTTL())
-                        .isPositive();
+                assertThat(script.api.keepAlive(next, 7)).isPositive();
                 script.run(SECOND);
                 assertThat(script.get(next, "leased").getCount())
                         .as("seed %d, after %d s", seed, times)
@@ -415,11 +337,7 @@ class KnownInconsistenciesTest {
         Host removed = script.follower();
         long id = script.member(removed).id();
         removed.kill(false);
-        script.must(
-                script.leader(),
-                "Cluster/MemberRemove",
-                MemberRemoveRequest.newBuilder().setID(id).build(),
-                MemberRemoveResponse.parser());
+        script.api.removeMember(script.leader(), id);
         script.hosts.remove(removed);
         script.puts(script.leader(), "k", 10);
         long term = script.member(script.leader()).raft().leadership().term();

@@ -1,28 +1,22 @@
 package io.binnacle.sim;
 
+import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
-import io.binnacle.api.authpb.UserAddOptions;
-import io.binnacle.api.etcdserverpb.AuthEnableRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
-import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
-import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.binnacle.api.etcdserverpb.LeaseCheckpoint;
 import io.binnacle.api.etcdserverpb.LeaseCheckpointRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
-import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
-import io.binnacle.io.Agent;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.sim.client.Rpc;
@@ -32,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -40,31 +33,6 @@ import org.junit.jupiter.api.Test;
  * tracker.
  */
 class KnownLeaseFaultsTest {
-
-    private static final long SECOND = Script.SECOND;
-
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
-
-    private static void propose(Script script, Host host, Kind kind, MessageLite request) {
-        Outcome[] outcome = new Outcome[1];
-        long rights = script.member(host).published().auth().revision();
-        script.member(host)
-                .proposals()
-                .propose(kind, Bytes.of(request.toByteArray()), new Identity("root", rights), got -> outcome[0] = got);
-        script.until(kind + " is done", () -> outcome[0] != null);
-        assertThat(outcome[0]).isInstanceOf(Outcome.Done.class);
-    }
-
-    private static void grant(Script script, long id, long seconds) {
-        script.must(
-                script.leader(),
-                "Lease/LeaseGrant",
-                LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds).build(),
-                LeaseGrantResponse.parser());
-    }
 
     private static long timeToLive(Script script, Host host, long id) {
         return script.must(
@@ -83,15 +51,12 @@ class KnownLeaseFaultsTest {
     void aRenewalIsNotForgottenForWhatWasLeftBeforeIt() throws Exception {
         for (boolean throughFollower : new boolean[] {false, true}) {
             Script script = new Script(51, 3, 10_000);
-            grant(script, 7, 3600);
-            propose(
-                    script,
-                    script.leader(),
+            script.api.grant(script.leader(), 7, 3600);
+            script.core.commit(
                     Kind.LEASE_CHECKPOINT,
                     LeaseCheckpointRequest.newBuilder()
                             .addCheckpoints(
-                                    LeaseCheckpoint.newBuilder().setID(7).setRemainingTTL(300))
-                            .build());
+                                    LeaseCheckpoint.newBuilder().setID(7).setRemainingTTL(300)));
             Host old = script.leader();
             old.kill(true);
             Host leader = script.leaderOtherThan(old);
@@ -100,11 +65,7 @@ class KnownLeaseFaultsTest {
             assertThat(timeToLive(script, leader, 7)).isBetween(250L, 310L);
 
             Host asked = throughFollower ? script.follower() : leader;
-            LeaseKeepAliveRequest keep =
-                    LeaseKeepAliveRequest.newBuilder().setID(7).build();
-            assertThat(script.must(asked, "Lease/LeaseKeepAlive", keep, LeaseKeepAliveResponse.parser())
-                            .getTTL())
-                    .isEqualTo(3600);
+            assertThat(script.api.keepAlive(asked, 7)).isEqualTo(3600);
             leader.kill(true);
 
             assertThat(timeToLive(script, script.leaderOtherThan(leader), 7))
@@ -117,19 +78,13 @@ class KnownLeaseFaultsTest {
     @Test
     void aLeaderThatWasHeldUpTellsNothingOldOfLeases() throws Exception {
         Script script = new Script(53, 3, 10_000);
-        grant(script, 7, 3600);
+        script.api.grant(script.leader(), 7, 3600);
         script.converged();
         Host stuck = script.leader();
         Life life = Objects.requireNonNull(stuck.life());
-        for (Agent agent : life.agents()) {
-            if (agent.name().equals("consensus")) life.hold(agent, 8 * SECOND);
-        }
+        script.core.stall(stuck, "consensus", 8 * SECOND);
         Host next = script.leaderOtherThan(stuck);
-        script.must(
-                next,
-                "Lease/LeaseRevoke",
-                LeaseRevokeRequest.newBuilder().setID(7).build(),
-                LeaseRevokeResponse.parser());
+        script.api.revoke(next, 7);
 
         LeaseTimeToLiveRequest look =
                 LeaseTimeToLiveRequest.newBuilder().setID(7).build();
@@ -146,7 +101,7 @@ class KnownLeaseFaultsTest {
     @Test
     void aLeaderThatIsCutOffReportsNoTimeToLive() throws Exception {
         Script script = new Script(54, 3, 10_000);
-        grant(script, 7, 3600);
+        script.api.grant(script.leader(), 7, 3600);
         Host leader = script.leader();
         script.isolate(leader, true);
         LeaseTimeToLiveRequest look =
@@ -169,14 +124,11 @@ class KnownLeaseFaultsTest {
     @Test
     void aKeepAliveForwardedToALostLeaderGoesToTheNextOne() throws Exception {
         Script script = new Script(55, 3, 10_000);
-        grant(script, 7, 3);
+        script.api.grant(script.leader(), 7, 3);
         script.converged();
         Host follower = script.follower();
         script.isolate(script.leader(), true);
-        LeaseKeepAliveRequest keep = LeaseKeepAliveRequest.newBuilder().setID(7).build();
-        assertThat(script.must(follower, "Lease/LeaseKeepAlive", keep, LeaseKeepAliveResponse.parser())
-                        .getTTL())
-                .isEqualTo(3);
+        assertThat(script.api.keepAlive(follower, 7)).isEqualTo(3);
     }
 
     /** etcd's robustness suite takes the revision in a revocation's header for that of its deletions. */
@@ -206,7 +158,7 @@ class KnownLeaseFaultsTest {
     void aLeaseWithANegativeIdIsTheSameOnAllMembersAndAfterARestart() throws Exception {
         Script script = new Script(52, 3, 10_000);
         for (long id : new long[] {-1, Long.MIN_VALUE}) {
-            grant(script, id, 600);
+            script.api.grant(script.leader(), id, 600);
             script.put(script.leader(), "leased", "v", id);
             Host again = script.follower();
             again.kill(true);
@@ -219,9 +171,7 @@ class KnownLeaseFaultsTest {
                 assertThat(timeToLive(script, host, id)).isPositive();
             }
 
-            LeaseRevokeRequest revoke =
-                    LeaseRevokeRequest.newBuilder().setID(id).build();
-            script.must(script.follower(), "Lease/LeaseRevoke", revoke, LeaseRevokeResponse.parser());
+            script.api.revoke(script.follower(), id);
 
             script.converged();
             for (Host host : script.hosts) {
@@ -235,54 +185,19 @@ class KnownLeaseFaultsTest {
     @Test
     void aLeaseEndsWithUsersSwitchedOnAndAfterTheirRightsHaveChanged() throws Exception {
         Script script = new Script(53, 3, 10_000);
-        grant(script, 7, 3);
-        AuthUserAddRequest root = AuthUserAddRequest.newBuilder()
-                .setName("root")
-                .setOptions(UserAddOptions.newBuilder().setNoPassword(true))
-                .build();
-        propose(
-                script,
-                script.leader(),
-                Kind.AUTH_ROLE_ADD,
-                AuthRoleAddRequest.newBuilder().setName("root").build());
-        propose(script, script.leader(), Kind.AUTH_USER_ADD, root);
-        propose(
-                script,
-                script.leader(),
-                Kind.AUTH_USER_GRANT_ROLE,
-                AuthUserGrantRoleRequest.newBuilder()
-                        .setUser("root")
-                        .setRole("root")
-                        .build());
-        propose(script, script.leader(), Kind.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
-        propose(
-                script,
-                script.leader(),
-                Kind.PUT,
-                PutRequest.newBuilder()
-                        .setKey(Script.utf8("leased"))
-                        .setLease(7)
-                        .build());
+        script.api.grant(script.leader(), 7, 3);
+        script.core.enableAuth();
+        script.core.commit(
+                Kind.PUT, PutRequest.newBuilder().setKey(Script.utf8("leased")).setLease(7));
         long written = script.member(script.leader()).published().kv().revision();
-        Host leader = script.leader();
         for (int change = 0; change < 20; change++) { // some fall between a revocation and its entry
-            propose(
-                    script,
-                    leader,
-                    Kind.AUTH_ROLE_ADD,
-                    AuthRoleAddRequest.newBuilder().setName("r" + change).build());
+            script.core.commit(
+                    Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("r" + change));
             script.run(SECOND / 4);
         }
 
-        script.until(
-                "the lease has ended on all members",
-                () -> script.hosts.stream()
-                        .allMatch(
-                                host -> script.member(host).published().leases().find(7) == null));
-
-        script.until(
-                "its key is gone everywhere",
-                () -> script.hosts.stream()
-                        .allMatch(host -> script.member(host).published().kv().revision() == written + 1));
+        script.untilAll(
+                "the lease has ended", member -> member.published().leases().find(7) == null);
+        script.untilAll("its key is gone", member -> member.published().kv().revision() == written + 1);
     }
 }

@@ -9,16 +9,10 @@ import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Regression tests for stale responses seen in etcd clusters. */
 class KnownStaleAnswersTest {
-
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
 
     private static RequestOp get(boolean serializable) {
         return RequestOp.newBuilder()

@@ -1,10 +1,9 @@
 package io.binnacle.sim;
 
+import static io.binnacle.sim.ApiCalls.putOf;
+import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
-import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
-import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
@@ -15,7 +14,6 @@ import io.binnacle.sim.world.Host;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,13 +21,6 @@ import org.junit.jupiter.api.Test;
  * tracker.
  */
 class KnownWatchFaultsTest {
-
-    private static final long SECOND = Script.SECOND;
-
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
 
     private static WatchCreateRequest on(String key, long from) {
         return WatchCreateRequest.newBuilder()
@@ -180,14 +171,6 @@ class KnownWatchFaultsTest {
         }
     }
 
-    private static long delete(Script script, Host host, String key) {
-        DeleteRangeRequest request =
-                DeleteRangeRequest.newBuilder().setKey(Script.utf8(key)).build();
-        return script.must(host, "KV/DeleteRange", request, DeleteRangeResponse.parser())
-                .getHeader()
-                .getRevision();
-    }
-
     /**
      * Known etcd bugs: a deletion at the compact revision was removed, so a watcher starting there never received it.
      */
@@ -195,7 +178,7 @@ class KnownWatchFaultsTest {
     void aWatcherFromTheCompactedRevisionHearsOfTheDeletionThere() throws Exception {
         Script script = new Script(15, 3, 10_000);
         script.puts(script.leader(), "k", 3);
-        long deleted = delete(script, script.leader(), "k");
+        long deleted = script.api.delete(script.leader(), "k", "");
         script.compact(script.leader(), deleted);
         long after = script.put(script.leader(), "k", "again");
         script.run(2 * SECOND);
@@ -252,11 +235,7 @@ class KnownWatchFaultsTest {
         for (Host host : script.hosts) all.add(script.watch(host, 2, onAll(first)));
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         for (String key : new String[] {"c", "a", "b"}) {
-            PutRequest put = PutRequest.newBuilder()
-                    .setKey(Script.utf8(key))
-                    .setValue(Script.utf8("v"))
-                    .build();
-            txn.addSuccess(RequestOp.newBuilder().setRequestPut(put));
+            txn.addSuccess(RequestOp.newBuilder().setRequestPut(putOf(key, "v")));
         }
         for (int times = 0; times < 20; times++) {
             script.must(script.leader(), "KV/Txn", txn.build(), TxnResponse.parser());

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
@@ -72,8 +71,7 @@ final class LargeEntryTest {
     /** Keeps sending writes, ignoring their outcome, until the pending call completes. */
     private static void write(Script script, Host leader, Script.Pending<?> until) {
         if (until.answer != null) return;
-        PutRequest put = PutRequest.newBuilder().setKey(Script.utf8("other")).build();
-        script.send(leader, "KV/Put", put, PutResponse.parser(), 30 * Script.SECOND);
+        script.api.sendPut(leader, "other", "", 30 * Script.SECOND);
         script.world.after(WRITE_EVERY_NANOS, () -> write(script, leader, until));
     }
 }

@@ -10,7 +10,6 @@ import io.binnacle.base.Seed;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** A leader finds a learner ready, and is deposed before the promotion is in its log. The next leader judges anew. */
@@ -23,11 +22,6 @@ class LatePromotionTest {
     private final long id = script.member(learner).id();
 
     LatePromotionTest() throws IOException {}
-
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
 
     private Rpc.Answer<MemberPromoteResponse> promoteAcrossAnElection(Runnable meanwhile) {
         script.run(Script.SECOND);

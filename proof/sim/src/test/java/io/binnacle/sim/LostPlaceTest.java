@@ -1,13 +1,10 @@
 package io.binnacle.sim;
 
+import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
-import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
-import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
 import io.binnacle.api.v3electionpb.CampaignRequest;
 import io.binnacle.api.v3electionpb.CampaignResponse;
 import io.binnacle.api.v3electionpb.ResignRequest;
@@ -16,50 +13,23 @@ import io.binnacle.api.v3lockpb.LockRequest;
 import io.binnacle.api.v3lockpb.LockResponse;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
+import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 /** A client that loses its queue key while waiting for a lock or for leadership acquires neither. */
 class LostPlaceTest {
 
-    private static final long SECOND = Script.SECOND;
+    private final Script script = new Script(41, 1, 10_000);
+    private final Host host = script.host(1);
 
-    @SuppressWarnings("NullAway.Init") // set before each test
-    private Script script;
-
-    @SuppressWarnings("NullAway.Init")
-    private Host host;
-
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
+    LostPlaceTest() throws IOException {
+        script.api.grant(host, 1, 600);
+        script.api.grant(host, 2, 2);
+        script.api.grant(host, 3, 600);
     }
 
-    @BeforeEach
-    void begin() throws Exception {
-        script = new Script(41, 1, 10_000);
-        host = script.hosts.getFirst();
-        grant(1, 600);
-        grant(2, 2);
-        grant(3, 600);
-    }
-
-    private void grant(long id, long seconds) {
-        script.must(
-                host,
-                "Lease/LeaseGrant",
-                LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds).build(),
-                LeaseGrantResponse.parser());
-    }
-
-    private static final class Waiting<T> {
-        private Rpc.@Nullable Answer<T> answer;
-    }
-
-    private <T extends Message> Waiting<T> call(String path, Message request, Parser<T> parser) {
-        Waiting<T> waiting = new Waiting<>();
+    private <T extends Message> Script.Pending<T> call(String path, Message request, Parser<T> parser) {
+        Script.Pending<T> waiting = new Script.Pending<>();
         new Rpc(script.world)
                 .unary(
                         host,
@@ -73,7 +43,7 @@ class LostPlaceTest {
         return waiting;
     }
 
-    private Waiting<CampaignResponse> campaign(long lease) {
+    private Script.Pending<CampaignResponse> campaign(long lease) {
         CampaignRequest request = CampaignRequest.newBuilder()
                 .setName(Script.utf8("e"))
                 .setLease(lease)
@@ -82,7 +52,7 @@ class LostPlaceTest {
         return call("/v3electionpb.Election/Campaign", request, CampaignResponse.parser());
     }
 
-    private Waiting<LockResponse> lock(long lease) {
+    private Script.Pending<LockResponse> lock(long lease) {
         LockRequest request = LockRequest.newBuilder()
                 .setName(Script.utf8("l"))
                 .setLease(lease)
@@ -90,31 +60,23 @@ class LostPlaceTest {
         return call("/v3lockpb.Lock/Lock", request, LockResponse.parser());
     }
 
-    private static <T> T answered(Waiting<T> waiting) {
+    private static <T> T answered(Script.Pending<T> waiting) {
         if (waiting.answer instanceof Rpc.Answered<T>(T response)) return response;
         throw new AssertionError("answered with " + waiting.answer);
     }
 
-    private static void refused(Waiting<?> waiting, String text) {
+    private static void refused(Script.Pending<?> waiting, String text) {
         assertThat(waiting.answer)
                 .isInstanceOfSatisfying(
                         Rpc.Failed.class,
                         failed -> assertThat(failed.status().message()).isEqualTo(text));
     }
 
-    private void delete(String key) {
-        script.must(
-                host,
-                "KV/DeleteRange",
-                DeleteRangeRequest.newBuilder().setKey(Script.utf8(key)).build(),
-                DeleteRangeResponse.parser());
-    }
-
     @Test
     void aCandidateWhoseLeaseHasEndedDoesNotLead() {
         CampaignResponse first = answered(campaign(1));
-        Waiting<CampaignResponse> lost = campaign(2);
-        Waiting<CampaignResponse> next = campaign(3);
+        Script.Pending<CampaignResponse> lost = campaign(2);
+        Script.Pending<CampaignResponse> next = campaign(3);
         script.until("the second lease has ended", () -> script.get(host, "e/2").getCount() == 0);
 
         assertThat(next.answer).isNull();
@@ -130,11 +92,11 @@ class LostPlaceTest {
     @Test
     void aCandidateWhoseKeyWasMadeAnewWaitsInItsNewPlace() {
         CampaignResponse first = answered(campaign(1));
-        Waiting<CampaignResponse> lost = campaign(3);
-        delete("e/3");
-        grant(4, 600);
-        Waiting<CampaignResponse> next = campaign(4);
-        Waiting<CampaignResponse> again = campaign(3);
+        Script.Pending<CampaignResponse> lost = campaign(3);
+        script.api.delete(host, "e/3", "");
+        script.api.grant(host, 4, 600);
+        Script.Pending<CampaignResponse> next = campaign(4);
+        Script.Pending<CampaignResponse> again = campaign(3);
 
         call(
                 "/v3electionpb.Election/Resign",
@@ -149,13 +111,13 @@ class LostPlaceTest {
     @Test
     void whoWaitsForALockWithAKeyThatWasMadeAnewDoesNotGetItBeforeOthers() {
         answered(lock(1));
-        Waiting<LockResponse> lost = lock(3);
-        delete("l/3");
-        grant(4, 600);
-        Waiting<LockResponse> next = lock(4);
-        Waiting<LockResponse> again = lock(3);
+        Script.Pending<LockResponse> lost = lock(3);
+        script.api.delete(host, "l/3", "");
+        script.api.grant(host, 4, 600);
+        Script.Pending<LockResponse> next = lock(4);
+        Script.Pending<LockResponse> again = lock(3);
 
-        delete("l/1");
+        script.api.delete(host, "l/1", "");
         script.run(SECOND);
 
         assertThat(answered(next).getKey()).isEqualTo(Script.utf8("l/4"));

@@ -6,10 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.DefragmentRequest;
 import io.binnacle.api.etcdserverpb.DefragmentResponse;
-import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
-import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
@@ -91,7 +87,7 @@ final class Mishaps {
 
     /** Restores all hosts, at once or in turn beside the old members. */
     private void restoreAll() throws IOException {
-        saveAndSpoil();
+        saveThenWriteAccident();
         if (random.nextBoolean()) order.forEach(site::kill);
         for (Host host : order) restore(host);
         expectAccidentGone();
@@ -99,20 +95,20 @@ final class Mishaps {
 
     /** Restores all hosts but one. That boots on its old data, perhaps much later, and is restored in the end. */
     private void oldMemberReturns() throws IOException {
-        saveAndSpoil();
+        saveThenWriteAccident();
         order.forEach(site::kill);
-        List<Host> restored = site.except(order.getLast());
+        List<Host> restored = script.others(order.getLast());
         for (Host host : restored) restore(host);
         site.expectService(restored);
         for (int left = random.nextInt(150); left > 0; left--) site.put(restored.getFirst());
         site.start(order.getLast());
-        site.unrest(10);
+        site.passWithFaults(10);
         site.expectService(restored);
         restore(order.getLast());
         expectAccidentGone();
     }
 
-    private void saveAndSpoil() throws IOException {
+    private void saveThenWriteAccident() throws IOException {
         Restores.saveWhileWriting(temp, script);
         long heir = script.member(order.getLast()).id();
         if (random.nextBoolean()) script.member(script.leader()).raft().transferLeadership(heir);
@@ -128,7 +124,7 @@ final class Mishaps {
         site.pass(SECOND / 4);
         Restores.restore(temp, host, order.size(), 0, script.token);
         site.start(host, script.hosts, false);
-        site.unrest(6);
+        site.passWithFaults(6);
     }
 
     private void expectAccidentGone() {
@@ -141,7 +137,7 @@ final class Mishaps {
 
     /** Takes an image of a host's disk, or a copy of its files, and writes until all have stored later progress. */
     private SimDisk image(Host host, boolean copy) {
-        site.pass(NOTICED_SECONDS * SECOND / 2); // its own file is written
+        site.pass(NOTICED_SECONDS * SECOND / 2); // until the member has written guard.json
         SimDisk image = host.image();
         if (copy) image.renewFiles();
         site.note("m" + host.number() + (copy ? " is copied" : " is imaged"));
@@ -150,8 +146,9 @@ final class Mishaps {
     }
 
     /**
-     * Puts some or all hosts back on states of different ages. If they are a majority and start one by one, they may go
-     * on before the newest data is there. Only then may more be lost than no disk has, and a person be needed.
+     * Rolls some or all hosts back to states of different ages. Normally a write is lost only if no disk has it. But a
+     * rolled-back majority that starts one by one may go on before the newest data is there, so it may lose more, or
+     * need an operator.
      */
     private void rollBack() throws IOException {
         List<Host> victims = List.copyOf(order.subList(0, random.nextInt(1, order.size() + 1)));
@@ -161,18 +158,18 @@ final class Mishaps {
         List<Set<String>> held = new ArrayList<>();
         List<SimDisk> images = new ArrayList<>();
         for (Host host : victims) {
-            held.add(Set.copyOf(site.owed));
+            held.add(Set.copyOf(site.requiredKeys));
             images.add(image(host, copies));
         }
-        if (risky) site.owed.retainAll(held.getFirst());
-        if (victims.size() == order.size()) site.owed.retainAll(held.getLast());
+        if (risky) site.requiredKeys.retainAll(held.getFirst());
+        if (victims.size() == order.size()) site.requiredKeys.retainAll(held.getLast());
         script.forkHistory();
         order.forEach(site::kill);
         for (Host host : victims) host.replaceDisk(images.removeFirst());
         Collections.shuffle(order, random);
         for (Host host : order) {
             site.start(host);
-            if (!together) site.unrest(6);
+            if (!together) site.passWithFaults(6);
         }
         if (risky) site.expectServiceByCommand(order);
     }
@@ -184,7 +181,7 @@ final class Mishaps {
         SimDisk image = image(victim, random.nextBoolean());
         site.kill(victim);
         absent.forEach(site::kill);
-        site.pass(3 * SECOND); // a leader that still counts on the victim would end it
+        site.pass(3 * SECOND); // until the leader steps down, or it would make the victim exit for its shorter log
         victim.replaceDisk(image);
         site.start(victim);
         site.expectServiceByCommand(order.subList(0, order.size() / 2 + 1));
@@ -197,7 +194,7 @@ final class Mishaps {
         script.damaged.add(order.getFirst());
         site.start(order.getFirst());
         site.pass(SECOND);
-        site.unrest(10);
+        site.passWithFaults(10);
         if (site.mode != Mode.FULL) site.expectServiceByCommand(order);
     }
 
@@ -210,7 +207,7 @@ final class Mishaps {
         script.token = "other";
         script.start(stranger, Map.of("other", List.of(Setups.peerUrl(host.number()))), false);
         script.token = token;
-        site.unrest(10);
+        site.passWithFaults(10);
         site.pass(NOTICED_SECONDS * SECOND);
         script.put(stranger, "own", "v");
         stranger.kill(false);
@@ -243,21 +240,21 @@ final class Mishaps {
     /** Forces a cluster of one, perhaps beside the old members, and lets it grow again. */
     private void force() throws IOException {
         Host survivor = order.getFirst();
-        site.pass(SECOND); // it drops what it does not know to be committed
+        site.pass(SECOND); // a forced start drops the entries that it does not know to be committed
         script.forkHistory();
         order.forEach(site::kill);
         script.force(survivor);
         site.expectService(List.of(survivor));
         site.kill(survivor);
-        if (random.nextBoolean()) site.except(survivor).forEach(site::start);
+        if (random.nextBoolean()) script.others(survivor).forEach(site::start);
         site.start(survivor);
-        site.unrest(6);
+        site.passWithFaults(6);
         site.expectService(List.of(survivor));
-        site.except(survivor).forEach(site::kill);
+        script.others(survivor).forEach(site::kill);
         for (int size = 2; size <= order.size(); size++) site.join(order.subList(0, size));
     }
 
-    /** One follower's disk stalls, or all do. Unless it sheds, a follower goes on renewing a lease. */
+    /** One follower's disk stalls, or all do. A follower that keeps its clients must still renew their lease. */
     private void stall() {
         Host leader = script.leader();
         Host follower = script.follower();
@@ -309,9 +306,7 @@ final class Mishaps {
         lease(60);
         site.write(through, 2);
         site.kill(leader);
-        PutRequest put = PutRequest.newBuilder().setKey(Script.utf8("patient")).build();
-        for (int writer = 0; writer < 64; writer++)
-            script.send(through, "KV/Put", put, PutResponse.parser(), 20 * SECOND);
+        for (int writer = 0; writer < 64; writer++) script.api.sendPut(through, "patient", "", 20 * SECOND);
         script.leader();
         script.run(SECOND / 5);
         assertThat(site.put(through)).as("a put under the new leader").isTrue();
@@ -336,11 +331,7 @@ final class Mishaps {
         site.pass(NOTICED_SECONDS * SECOND);
         site.expectService(order);
         script.put(host, "/large/small", "v");
-        DeleteRangeRequest all = DeleteRangeRequest.newBuilder()
-                .setKey(Script.utf8("/large/"))
-                .setRangeEnd(Script.utf8("/large0"))
-                .build();
-        script.must(host, "KV/DeleteRange", all, DeleteRangeResponse.parser());
+        script.api.delete(host, "/large/", "/large0");
         script.compact(host, script.put(host, "now", ""));
         for (Host each : order)
             script.must(
@@ -352,9 +343,7 @@ final class Mishaps {
 
     /** Grants a lease, attaches a key, and returns its id. */
     private long lease(int seconds) {
-        LeaseGrantRequest grant = LeaseGrantRequest.newBuilder().setTTL(seconds).build();
-        long id = script.must(script.leader(), "Lease/LeaseGrant", grant, LeaseGrantResponse.parser())
-                .getID();
+        long id = script.api.grant(script.leader(), 0, seconds);
         script.put(script.leader(), "leased", "v", id);
         return id;
     }

@@ -1,6 +1,5 @@
 package io.binnacle.sim;
 
-import io.binnacle.mvcc.EventBatch;
 import io.binnacle.raft.Message;
 import io.binnacle.sim.check.Loyalty;
 import io.binnacle.sim.world.Host;
@@ -11,7 +10,6 @@ import io.binnacle.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Found by seed 50034: time that a member spends paused must not count as silence from its leader. */
@@ -70,20 +68,6 @@ class PausedFollowerTest {
         public void died(Life life, Throwable why) {
             throw new AssertionError(why);
         }
-
-        @Override
-        public void started(Life life) {}
-
-        @Override
-        public void changed(Life life, List<EventBatch> batches) {}
-
-        @Override
-        public void turned(Life life) {}
-    }
-
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
     }
 
     @Test

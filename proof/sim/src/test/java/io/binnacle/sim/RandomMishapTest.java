@@ -1,38 +1,31 @@
 package io.binnacle.sim;
 
+import static io.binnacle.sim.ApiCalls.rangeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.MemberPromoteRequest;
 import io.binnacle.api.etcdserverpb.MemberPromoteResponse;
-import io.binnacle.api.etcdserverpb.RangeRequest;
-import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.base.Seed;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
-import io.binnacle.sim.fault.Rot;
+import io.binnacle.sim.fault.DatabaseDamage;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Mishaps after which a cluster is no longer the one that its clients knew, so that they cannot be faults of a whole
- * simulation. A seed draws the cluster, its history, the member that is hit and the moment.
+ * A flipped value and a forced new cluster. Both break the history that clients have seen, so a full simulation cannot
+ * include them. A seed draws the cluster, its history, the member that is hit and the moment.
  */
 class RandomMishapTest {
 
     private static final String VALUE = "x".repeat(200);
     private static final int SEEDS = 24;
-
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
 
     @Test
     void theAlarmNamesTheDamagedMemberWhoeverLeads() throws Exception {
@@ -47,7 +40,7 @@ class RandomMishapTest {
             script.damaged.add(victim);
             for (Host host : script.hosts) host.stop(); // so that no check is due before the leader is chosen
             for (Host host : script.hosts) host.autopilot(new AutopilotSettings(Mode.OFF, Script.SECOND));
-            Rot.value(victim, Rot.DATABASE, VALUE, 0);
+            DatabaseDamage.value(victim, DatabaseDamage.DATABASE, VALUE, 0);
             script.hosts.forEach(script::start);
             script.awaitReady();
             script.lead(leader);
@@ -118,9 +111,7 @@ class RandomMishapTest {
     }
 
     private static List<Long> named(Script script, Host host) {
-        return script.member(host).published().alarms().raised().stream()
-                .map(AlarmMember::getMemberID)
-                .toList();
+        return script.core.alarms(host).stream().map(AlarmMember::getMemberID).toList();
     }
 
     /** Three to five voters, perhaps a learner, and some keys, with or without snapshots and a compaction. */
@@ -153,13 +144,8 @@ class RandomMishapTest {
             script.until(
                     this + ": host " + host.number() + " has all keys",
                     () -> script.member(host).published().kv().revision() > count);
-            RangeRequest all = RangeRequest.newBuilder()
-                    .setKey(Script.utf8("k"))
-                    .setRangeEnd(Script.utf8("l"))
-                    .setSerializable(true)
-                    .build();
-            assertThat(script.must(host, "KV/Range", all, RangeResponse.parser())
-                            .getKvsList())
+            var all = rangeOf("k", "l").setSerializable(true);
+            assertThat(script.api.range(host, all).getKvsList())
                     .as("%s: the keys of host %d", this, host.number())
                     .hasSize(count)
                     .allMatch(pair -> pair.getValue().toStringUtf8().equals(VALUE));

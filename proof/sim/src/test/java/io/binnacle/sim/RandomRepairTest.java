@@ -5,20 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.CompactionResponse;
-import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.base.Seed;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.io.sim.PowerLost;
 import io.binnacle.sim.client.Rpc;
-import io.binnacle.sim.fault.Rot;
+import io.binnacle.sim.fault.DatabaseDamage;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -40,11 +38,6 @@ class RandomRepairTest {
     private static final int SEEDS = 12;
     private static final int STEPS = 120;
 
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
-
     @Test
     void theDamagedMemberIsRepairedNoOtherIsTouchedAndNoWriteIsLost() throws IOException {
         long first = Seed.value();
@@ -53,7 +46,7 @@ class RandomRepairTest {
 
     private static final class Run {
         final SplittableRandom random;
-        final Rotten cluster;
+        final DamagedCluster cluster;
         final Script script;
         final Host victim;
         /** Whether a value is flipped, not a page. */
@@ -67,11 +60,11 @@ class RandomRepairTest {
         Run(long seed) throws IOException {
             random = new SplittableRandom(seed);
             long snapshotCount = random.nextBoolean() ? 10_000 : random.nextInt(5, 40);
-            cluster = new Rotten(seed, random.nextInt(3, 6), snapshotCount);
+            cluster = new DamagedCluster(seed, random.nextInt(3, 6), snapshotCount);
             script = cluster.script;
             victim = random.nextBoolean() ? script.leader() : script.follower();
             value = random.nextBoolean();
-            sound = new ArrayList<>(cluster.others(victim));
+            sound = new ArrayList<>(script.others(victim));
         }
 
         void play() {
@@ -91,10 +84,10 @@ class RandomRepairTest {
                 if (host.life() == null) script.start(host);
             }
             heal();
-            if (sound.equals(cluster.others(victim))) awaitCure();
+            if (sound.equals(script.others(victim))) awaitCure();
             cluster.assertUntouched(sound);
             for (Host host : script.hosts) {
-                if (!Rotten.isFenced(host)) assertWrites(host);
+                if (!DamagedCluster.isFenced(host)) assertWrites(host);
             }
         }
 
@@ -102,13 +95,13 @@ class RandomRepairTest {
             if (mayBeOverwritten) {
                 script.until(
                         "the victim serves",
-                        () -> script.member(victim).health().isReady() && !Rotten.isFenced(victim));
+                        () -> script.member(victim).health().isReady() && !DamagedCluster.isFenced(victim));
                 cluster.assertKeys(victim);
                 script.converged();
             } else {
                 cluster.awaitRepair(victim);
             }
-            assertThat(Rot.isWellFormed(victim))
+            assertThat(DatabaseDamage.isWellFormed(victim))
                     .as("the file on seed %d", script.world.seed())
                     .isTrue();
         }
@@ -132,8 +125,7 @@ class RandomRepairTest {
 
         void write(String key) {
             Host through = any();
-            PutRequest put = PutRequest.newBuilder().setKey(Script.utf8(key)).build();
-            var pending = script.send(through, "KV/Put", put, PutResponse.parser(), SECOND);
+            var pending = script.api.sendPut(through, key, "", SECOND);
             script.run(SECOND / 20);
             if (!(pending.answer instanceof Rpc.Answered<PutResponse>(PutResponse response))) return;
             acknowledged.add(key);
@@ -174,7 +166,7 @@ class RandomRepairTest {
             });
             script.deaths.clear();
             mayBeOverwritten |= isSecondHand(victim);
-            if (value && !Rotten.exists(victim, Rotten.KEPT)) sound.removeIf(this::isSecondHand);
+            if (value && !DamagedCluster.exists(victim, DamagedCluster.KEPT)) sound.removeIf(this::isSecondHand);
             cluster.assertUntouched(
                     sound.stream().filter(host -> host.life() != null).toList());
         }

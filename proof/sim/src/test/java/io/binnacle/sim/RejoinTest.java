@@ -12,7 +12,6 @@ import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,18 +24,13 @@ class RejoinTest {
     private static final Path LOG = DATA.resolve("member/wal");
     private static final String SEGMENT = "0000000000000000-0000000000000000.wal";
 
-    private final Piloted cluster = new Piloted(3);
+    private final AutopilotCluster cluster = new AutopilotCluster(3);
     private final Script script = cluster.script;
-    private final Host a = cluster.host(1);
-    private final Host b = cluster.host(2);
-    private final Host c = cluster.host(3);
+    private final Host a = script.host(1);
+    private final Host b = script.host(2);
+    private final Host c = script.host(3);
 
     RejoinTest() throws IOException {}
-
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
 
     @ParameterizedTest
     @ValueSource(strings = {"new", "existing", "alone"})
@@ -117,10 +111,10 @@ class RejoinTest {
         c.replaceDisk(image);
         c.autopilot(AutopilotSettings.DEFAULT);
         script.start(c);
-        assertThat(cluster.end(c)).contains("binnacle member replace " + Member.hex(old));
+        assertThat(script.end(c)).contains("binnacle member replace " + Member.hex(old));
         cluster.assertNothingChanges();
 
-        c.autopilot(Piloted.FULL);
+        c.autopilot(AutopilotCluster.FULL);
         script.start(c);
 
         cluster.awaitInPlaceOf(c, old);
@@ -164,7 +158,7 @@ class RejoinTest {
         script.isolate(c, false);
 
         script.start(b);
-        script.run(2 * Piloted.PATIENCE_NANOS);
+        script.run(2 * AutopilotCluster.PATIENCE_NANOS);
 
         assertThat(b.isUp()).isTrue();
         assertThat(b.disk().list(DATA)).as("its directory").containsExactly("member");
@@ -175,15 +169,15 @@ class RejoinTest {
 
     @Test
     void twoOfFiveComeBackOneAfterTheOther() throws IOException {
-        Piloted five = new Piloted(5);
-        List<Host> wiped = List.of(five.host(1), five.host(2));
+        AutopilotCluster five = new AutopilotCluster(5);
+        List<Host> wiped = List.of(five.script.host(1), five.script.host(2));
         for (Host host : wiped) five.wipe(host);
 
         wiped.forEach(five.script::start);
 
         five.script.until("both vote", () -> {
             assertThat(five.members().stream().filter(each -> !each.learner())).hasSizeGreaterThanOrEqualTo(4);
-            return wiped.stream().allMatch(Piloted::votes);
+            return wiped.stream().allMatch(Host::votes);
         });
         five.script.converged();
     }
@@ -195,7 +189,7 @@ class RejoinTest {
 
         start(c, flags);
 
-        cluster.end(c);
+        script.end(c);
         cluster.assertNothingChanges();
         assertThat(cluster.members()).hasSize(2);
     }
@@ -211,9 +205,9 @@ class RejoinTest {
         script.until("it has noted the removal", () -> c.pausedUntilNanos() > 0);
         cluster.remove(old);
 
-        assertThat(cluster.end(c)).contains("has removed it");
+        assertThat(script.end(c)).contains("has removed it");
         script.start(c);
-        assertThat(cluster.end(c)).contains("has removed it");
+        assertThat(script.end(c)).contains("has removed it");
         assertThat(cluster.members()).hasSize(2);
         assertThat(c.disk().list(DATA)).containsExactly("member");
     }
@@ -228,7 +222,7 @@ class RejoinTest {
 
         script.isolate(c, false);
 
-        assertThat(cluster.end(c)).contains("What it has accepted alone is not in that cluster");
+        assertThat(script.end(c)).contains("What it has accepted alone is not in that cluster");
         start(c, "alone");
         cluster.assertNothingChanges();
     }
@@ -255,7 +249,7 @@ class RejoinTest {
 
         script.start(c);
 
-        assertThat(cluster.end(c))
+        assertThat(script.end(c))
                 .contains("m2=it runs etcd, or its autopilot is not in mode full", "member replace m3");
         assertThat(cluster.ids()).contains(old);
     }

@@ -1,21 +1,19 @@
 package io.binnacle.sim;
 
+import static io.binnacle.sim.Script.MILLI;
+import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
 import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
-import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.base.Check;
-import io.binnacle.member.applyloop.ApplyLoop;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,14 +21,6 @@ import org.junit.jupiter.api.Test;
  * and it serves no stale responses.
  */
 class RemovedLeaderTest {
-
-    private static final long SECOND = Script.SECOND;
-    private static final long MILLI = SECOND / 1000;
-
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
 
     private static Script.Pending<MemberRemoveResponse> remove(Script script, Host through, Host removed) {
         MemberRemoveRequest request = MemberRemoveRequest.newBuilder()
@@ -103,12 +93,7 @@ class RemovedLeaderTest {
         Life leaves = Check.present(script.follower().life());
         long id = leaves.member().id();
         LocalMember leader = script.member(script.leader());
-        leaves.hold(
-                leaves.agents().stream()
-                        .filter(ApplyLoop.class::isInstance)
-                        .findFirst()
-                        .orElseThrow(),
-                SECOND / 2);
+        script.core.stall(leaves.host(), "apply", SECOND / 2);
         remove(script, script.leader(), leaves.host());
         script.until("it is removed", () -> leader.membership().removed().contains(id));
         Leavers.judge(leaves);
@@ -127,11 +112,7 @@ class RemovedLeaderTest {
             Script.Pending<MemberRemoveResponse> removal = remove(script, leaves, leaves);
             while (removal.answer == null) script.run(100_000);
             script.isolate(leaves, true);
-            PutRequest put = PutRequest.newBuilder()
-                    .setKey(Script.utf8("k"))
-                    .setValue(Script.utf8("new"))
-                    .build();
-            Script.Pending<PutResponse> written = script.send(stays, "KV/Put", put, PutResponse.parser(), 3 * SECOND);
+            var written = script.api.sendPut(stays, "k", "new", 3 * SECOND);
             while (written.answer == null) script.run(100_000);
             assertThat(written.get()).isInstanceOf(Rpc.Answered.class);
 

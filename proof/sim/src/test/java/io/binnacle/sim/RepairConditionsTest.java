@@ -8,7 +8,6 @@ import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** A member stops serving for a repair only if the repair can succeed, and destroys no right value. */
@@ -16,15 +15,10 @@ class RepairConditionsTest {
 
     private static final long MANY_ROUNDS = 20 * Script.SECOND;
 
-    private final Rotten cluster = new Rotten(Seed.value(), 3, 10_000);
+    private final DamagedCluster cluster = new DamagedCluster(Seed.value(), 3, 10_000);
     private final Script script = cluster.script;
 
     RepairConditionsTest() throws IOException {}
-
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
 
     @Test
     void aDifferenceThatIsOlderThanAnyAgreementIsLeftToAPerson() throws Exception {
@@ -70,16 +64,16 @@ class RepairConditionsTest {
 
     @Test
     void aMajorityThatHasCondemnedSoundFilesServesOnThemAgainByItself() throws Exception {
-        List<Host> victims = cluster.others(script.leader());
+        List<Host> victims = script.others(script.leader());
         for (Host host : victims) {
             script.damaged.add(host);
             DatabaseMark.unreadable(host.disk(), script.member(host).setup()).set("a passing fault of the storage");
             host.stop();
             script.start(host);
         }
-        assertThat(victims).allMatch(Rotten::isFenced);
+        assertThat(victims).allMatch(DamagedCluster::isFenced);
 
-        script.until("both serve", () -> victims.stream().noneMatch(Rotten::isFenced));
+        script.until("both serve", () -> victims.stream().noneMatch(DamagedCluster::isFenced));
         victims.forEach(cluster::assertKeys);
     }
 }

@@ -6,11 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
-import io.binnacle.base.Check;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.member.autopilot.AutopilotSettings;
@@ -18,12 +16,10 @@ import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.start.StartError;
 import io.binnacle.sim.client.Rpc;
-import io.binnacle.sim.fault.Rot;
+import io.binnacle.sim.fault.DatabaseDamage;
 import io.binnacle.sim.world.Host;
-import io.binnacle.sim.world.Life;
 import java.io.IOException;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,18 +32,13 @@ class RepairTest {
     private static final AutopilotSettings OFF = new AutopilotSettings(Mode.OFF, SECOND);
 
     @SuppressWarnings("NullAway.Init") // each test starts its own
-    private Rotten cluster;
+    private DamagedCluster cluster;
 
     @SuppressWarnings("NullAway.Init") // the same
     private Script script;
 
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
-
     private void start(int members, long snapshotCount, Script.Preparation more) throws IOException {
-        cluster = new Rotten(1, members, snapshotCount, more);
+        cluster = new DamagedCluster(1, members, snapshotCount, more);
         script = cluster.script;
     }
 
@@ -63,12 +54,11 @@ class RepairTest {
         long id = script.member(victim).id();
         long term = script.member(victim).raft().leadership().term();
         cluster.flipValues(victim, 0);
-        assertThat(script.get(victim, "k0").getKvs(0).getValue().toStringUtf8()).isNotEqualTo(Rotten.VALUE);
+        assertThat(script.api.value(victim, "k0")).isNotEqualTo(DamagedCluster.VALUE);
 
         long deadline = script.world.now() + 10 * SECOND;
-        while (!Rotten.exists(victim, Rotten.KEPT) || Rotten.isFenced(victim)) {
-            PutRequest put = PutRequest.newBuilder().setKey(Script.utf8("load")).build();
-            assertThat(script.ask(leader, "KV/Put", put, PutResponse.parser())).isInstanceOf(Rpc.Answered.class);
+        while (!DamagedCluster.exists(victim, DamagedCluster.KEPT) || DamagedCluster.isFenced(victim)) {
+            assertThat(script.api.tryPut(leader, "load", "")).isInstanceOf(Rpc.Answered.class);
             assertThat(script.world.now()).as("the time of the repair").isLessThan(deadline);
             script.run(SECOND / 50);
         }
@@ -77,26 +67,23 @@ class RepairTest {
         assertThat(victim.lives()).isOne();
         assertThat(script.member(victim).id()).isEqualTo(id);
         assertThat(script.member(victim).raft().leadership().term()).isEqualTo(term);
-        assertThat(cluster.actions(victim)).containsExactly("unfence");
-        cluster.assertUntouched(cluster.others(victim));
+        assertThat(script.core.actions(victim)).containsExactly("unfence");
+        cluster.assertUntouched(script.others(victim));
     }
 
     @Test
     void anOutvotedLeaderHandsOverKeepsVotingAndRemembersItsVerdict() throws Exception {
         start(3, NO_SNAPSHOTS);
         Host victim = script.leader();
-        Rotten.blockFetches(victim);
+        DamagedCluster.blockFetches(victim);
         cluster.flipValues(victim, 0);
 
         cluster.awaitFence(victim);
         cluster.assertRefuses(victim);
         Host leader = script.leaderOtherThan(victim);
-        cluster.assertUntouched(cluster.others(victim));
+        cluster.assertUntouched(script.others(victim));
 
-        Host third = cluster.others(victim).stream()
-                .filter(host -> host != leader)
-                .findFirst()
-                .orElseThrow();
+        Host third = script.others(victim, leader).getFirst();
         third.stop();
         victim.kill(true);
         script.start(victim);
@@ -113,14 +100,11 @@ class RepairTest {
     void aFencedLeaderSendsNoSnapshot() throws Exception {
         start(3, 5);
         Host victim = script.leader();
-        Rotten.blockFetches(victim);
+        DamagedCluster.blockFetches(victim);
         cluster.flipValues(victim, 0);
         cluster.awaitFence(victim);
         Host sound = script.leaderOtherThan(victim);
-        Host behind = cluster.others(victim).stream()
-                .filter(host -> host != sound)
-                .findFirst()
-                .orElseThrow();
+        Host behind = script.others(victim, sound).getFirst();
         behind.stop();
         script.puts(sound, "other", 30);
         sound.stop();
@@ -162,7 +146,7 @@ class RepairTest {
                         .setKey(Script.utf8("k0"))
                         .setTarget(Compare.CompareTarget.VALUE)
                         .setResult(ahead ? Compare.CompareResult.NOT_EQUAL : Compare.CompareResult.EQUAL)
-                        .setValue(Script.utf8(Rotten.VALUE)))
+                        .setValue(Script.utf8(DamagedCluster.VALUE)))
                 .addSuccess(RequestOp.newBuilder()
                         .setRequestPut(PutRequest.newBuilder().setKey(Script.utf8("other"))))
                 .build();
@@ -174,7 +158,7 @@ class RepairTest {
         assertThat(script.member(victim).published().kv().revision()).isEqualTo(ahead ? revision + 1 : revision - 1);
 
         cluster.awaitRepair(victim);
-        cluster.assertUntouched(cluster.others(victim));
+        cluster.assertUntouched(script.others(victim));
     }
 
     @ParameterizedTest(name = "entries between snapshots: {0}")
@@ -182,8 +166,8 @@ class RepairTest {
     void aMemberThatCannotLoadItsDatabaseVotesUntilAMajorityGivesItAnother(long snapshotCount) throws Exception {
         start(3, snapshotCount);
         Host victim = script.leader();
-        Host sound = cluster.others(victim).getFirst();
-        Host third = cluster.others(victim).getLast();
+        Host sound = script.others(victim).getFirst();
+        Host third = script.others(victim).getLast();
         third.stop();
         victim.stop();
         cluster.breakPage(victim);
@@ -192,7 +176,7 @@ class RepairTest {
         script.puts(sound, "other", 3);
         script.run(MANY_ROUNDS);
         assertThat(script.member(victim).health().standsIn()).isTrue();
-        assertThat(Rotten.exists(victim, Rotten.KEPT))
+        assertThat(DamagedCluster.exists(victim, DamagedCluster.KEPT))
                 .as("replaced on one member's word")
                 .isFalse();
         cluster.assertRefuses(victim);
@@ -208,13 +192,13 @@ class RepairTest {
         start(3, 5);
         Host victim = leads ? script.leader() : script.follower();
         script.damaged.add(victim);
-        for (long at = 2 * 4096 + 8; at < victim.disk().size(Rot.DATABASE); at += 4096) {
-            victim.disk().flipBit(Rot.DATABASE, at, 7);
+        for (long at = 2 * 4096 + 8; at < victim.disk().size(DatabaseDamage.DATABASE); at += 4096) {
+            victim.disk().flipBit(DatabaseDamage.DATABASE, at, 7);
         }
 
         cluster.awaitRepair(victim);
         assertThat(victim.lives()).isOne();
-        cluster.assertUntouched(cluster.others(victim));
+        cluster.assertUntouched(script.others(victim));
     }
 
     @Test
@@ -222,7 +206,7 @@ class RepairTest {
         start(3, 5);
         Host victim = script.follower();
         victim.stop();
-        victim.disk().delete(Rot.DATABASE);
+        victim.disk().delete(DatabaseDamage.DATABASE);
 
         script.start(victim);
 
@@ -234,17 +218,14 @@ class RepairTest {
         start(3, 5);
         Host leader = script.leader();
         Host victim = script.follower();
-        Host third = cluster.others(victim).stream()
-                .filter(host -> host != leader)
-                .findFirst()
-                .orElseThrow();
+        Host third = script.others(victim, leader).getFirst();
         victim.stop();
         cluster.breakPage(victim);
         script.puts(leader, "other", 30);
         third.stop();
 
         script.start(victim);
-        script.until("it has the leader's database", () -> Rotten.exists(victim, Rotten.KEPT));
+        script.until("it has the leader's database", () -> DamagedCluster.exists(victim, DamagedCluster.KEPT));
         script.run(MANY_ROUNDS);
         cluster.assertRefuses(victim);
 
@@ -256,23 +237,17 @@ class RepairTest {
     void aFetchedDatabaseWaitsForTheLog() throws IOException {
         start(3, NO_SNAPSHOTS);
         Host victim = script.follower();
-        Rotten.blockFetches(victim);
+        DamagedCluster.blockFetches(victim);
         cluster.flipValues(victim, 0);
         cluster.awaitFence(victim);
-        Life life = Check.present(victim.life());
-        life.hold(
-                life.agents().stream()
-                        .filter(agent -> agent.name().equals("consensus"))
-                        .findFirst()
-                        .orElseThrow(),
-                MANY_ROUNDS);
+        script.core.stall(victim, "consensus", MANY_ROUNDS);
         script.puts(script.leader(), "other", 5);
 
         victim.disk().faults(operation -> null);
         script.run(MANY_ROUNDS / 2);
 
         assertThat(script.deaths).as("deaths").isEmpty();
-        assertThat(Rotten.exists(victim, Rotten.FETCHED)).isTrue();
+        assertThat(DamagedCluster.exists(victim, DamagedCluster.FETCHED)).isTrue();
         cluster.awaitRepair(victim);
     }
 
@@ -283,15 +258,15 @@ class RepairTest {
         cluster.flipValues(victim, 0);
         int[] spoilt = {0};
         victim.disk().faults(operation -> {
-            if (operation.kind() == DiskOperation.Kind.SYNC && operation.path().equals(Rotten.FETCHED)) {
-                Rot.value(victim, Rotten.FETCHED, Rotten.VALUE, 1);
+            if (operation.kind() == DiskOperation.Kind.SYNC && operation.path().equals(DamagedCluster.FETCHED)) {
+                DatabaseDamage.value(victim, DamagedCluster.FETCHED, DamagedCluster.VALUE, 1);
                 spoilt[0]++;
             }
             return null;
         });
 
         script.until("it has tried thrice", () -> spoilt[0] == 3);
-        assertThat(Rotten.exists(victim, Rotten.KEPT))
+        assertThat(DamagedCluster.exists(victim, DamagedCluster.KEPT))
                 .as("took a wrong database")
                 .isFalse();
 
@@ -306,14 +281,15 @@ class RepairTest {
         Host second = script.hosts.get(1);
         second.stop();
         cluster.breakPage(second);
-        cluster.flipValues(first, 0); // the first that the other asks
+        cluster.flipValues(first, 0); // the peer that the second victim asks first
 
         script.start(second);
 
         script.until(
                 "both have other databases",
-                () -> Rotten.exists(first, Rotten.KEPT) && Rotten.exists(second, Rotten.KEPT));
-        script.until("both serve", () -> !Rotten.isFenced(first) && !Rotten.isFenced(second));
+                () -> DamagedCluster.exists(first, DamagedCluster.KEPT)
+                        && DamagedCluster.exists(second, DamagedCluster.KEPT));
+        script.until("both serve", () -> !DamagedCluster.isFenced(first) && !DamagedCluster.isFenced(second));
         cluster.awaitRepair(second);
         cluster.assertUntouched(script.hosts.subList(2, 5));
     }
@@ -334,18 +310,18 @@ class RepairTest {
     void damageThatALeaderHasPassedOnDoesNotOutvoteTheSoundMember() throws Exception {
         start(3, 5);
         Host leader = script.leader();
-        Host heir = cluster.others(leader).getFirst();
-        Host sound = cluster.others(leader).getLast();
-        heir.stop();
+        Host receiver = script.others(leader).getFirst();
+        Host sound = script.others(leader).getLast();
+        receiver.stop();
         script.puts(leader, "other", 30);
         cluster.flipValues(leader, 0);
-        script.damaged.add(heir);
+        script.damaged.add(receiver);
 
-        script.start(heir);
+        script.start(receiver);
         script.awaitReady();
-        assertThat(script.get(heir, "k0").getKvs(0).getValue().toStringUtf8()).isNotEqualTo(Rotten.VALUE);
-        heir.kill(true);
-        script.start(heir);
+        assertThat(script.api.value(receiver, "k0")).isNotEqualTo(DamagedCluster.VALUE);
+        receiver.kill(true);
+        script.start(receiver);
         script.run(MANY_ROUNDS);
 
         cluster.assertUntouched(List.of(sound));
@@ -356,15 +332,16 @@ class RepairTest {
     void aLeadersCopyCountsOnceTheOthersHaveConfirmedIt() throws Exception {
         start(3, 5);
         Host leader = script.leader();
-        Host heir = script.follower();
-        heir.stop();
+        Host receiver = script.follower();
+        receiver.stop();
         script.puts(leader, "other", 30);
-        script.start(heir);
+        script.start(receiver);
         script.until(
-                "it has a copy", () -> script.member(heir).database().origin().isSecondHand());
+                "it has a copy",
+                () -> script.member(receiver).database().origin().isSecondHand());
         script.until(
                 "it is confirmed",
-                () -> !script.member(heir).database().origin().isSecondHand());
+                () -> !script.member(receiver).database().origin().isSecondHand());
 
         cluster.flipValues(leader, 0);
 
@@ -382,7 +359,7 @@ class RepairTest {
     }
 
     /** Damages the last member. To its peers, a member whose autopilot is off answers as etcd does. */
-    private Rotten besideEtcd(int etcdMembers) throws IOException {
+    private DamagedCluster besideEtcd(int etcdMembers) throws IOException {
         start(3, NO_SNAPSHOTS, host -> {
             if (host.number() <= etcdMembers) host.autopilot(OFF);
         });
@@ -405,12 +382,12 @@ class RepairTest {
                 "an alarm is raised",
                 () -> script.member(leader).published().alarms().corrupt());
         script.run(4 * SECOND);
-        assertThat(script.member(leader).published().alarms().raised())
+        assertThat(script.core.alarms(leader))
                 .extracting(AlarmMember::getMemberID)
                 .containsExactly(id);
 
         cluster.awaitRepair(victim);
-        assertThat(cluster.actions(victim)).containsExactly("disarm-corrupt", "unfence");
+        assertThat(script.core.actions(victim)).containsExactly("disarm-corrupt", "unfence");
         script.put(leader, "other", "v");
     }
 
@@ -441,18 +418,20 @@ class RepairTest {
             int[] left = {before};
             victim.disk().faults(operation -> {
                 boolean counts = operation.kind().mutates()
-                        && (left[0] < before || operation.path().equals(Rotten.FETCHED));
+                        && (left[0] < before || operation.path().equals(DamagedCluster.FETCHED));
                 return counts && left[0]-- == 0 ? new DiskFault.PowerLoss() : null;
             });
             script.until(
                     "the power fails or the repair ends",
-                    () -> left[0] < 0 || (Rotten.exists(victim, Rotten.KEPT) && !Rotten.isFenced(victim)));
+                    () -> left[0] < 0
+                            || (DamagedCluster.exists(victim, DamagedCluster.KEPT)
+                                    && !DamagedCluster.isFenced(victim)));
             if (left[0] >= 0) {
                 assertThat(step).as("the steps of a repair").isGreaterThan(15);
                 return;
             }
             victim.kill(true);
-            assertThat(Rotten.exists(victim, Rot.DATABASE))
+            assertThat(DamagedCluster.exists(victim, DatabaseDamage.DATABASE))
                     .as("step %d leaves a database", step)
                     .isTrue();
             WholeState.open(victim, victim.image(), setup).close();

@@ -1,11 +1,9 @@
 package io.binnacle.sim;
 
+import static io.binnacle.sim.ApiCalls.rangeOf;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
-import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.base.Seed;
 import io.binnacle.io.sim.SimDisk;
@@ -14,7 +12,6 @@ import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,11 +25,6 @@ class RestoredClusterTest {
 
     private static final long LEASE = 7;
     private static final long LEASE_SECONDS = 20;
-
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
 
     @ParameterizedTest
     @CsvSource({"1, 0", "1, 1000", "3, 0", "3, 1000", "5, 0"})
@@ -118,7 +110,7 @@ class RestoredClusterTest {
 
     /** A cluster in mode full that has gone through some terms and writes since its snapshot. */
     private static Script savedAndSpoilt(Path temp) throws IOException {
-        Script script = new Piloted(3).script;
+        Script script = new AutopilotCluster(3).script;
         Restores.saveWhileWriting(temp, script);
         script.hosts.forEach(script::lead);
         script.puts(script.leader(), "accident", 40);
@@ -136,11 +128,7 @@ class RestoredClusterTest {
     }
 
     private static long fill(Script script, SplittableRandom random) {
-        LeaseGrantRequest grant = LeaseGrantRequest.newBuilder()
-                .setID(LEASE)
-                .setTTL(LEASE_SECONDS)
-                .build();
-        script.must(script.leader(), "Lease/LeaseGrant", grant, LeaseGrantResponse.parser());
+        script.api.grant(script.leader(), LEASE, LEASE_SECONDS);
         long revision = script.put(script.leader(), "leased", "v", LEASE);
         for (int left = 20 + random.nextInt(80); left > 0; left--) {
             revision = script.put(script.leader(), "k" + random.nextInt(30), "x".repeat(random.nextInt(5_000)));
@@ -171,11 +159,6 @@ class RestoredClusterTest {
     }
 
     private static RangeResponse all(Script script, Host host, long revision) {
-        RangeRequest range = RangeRequest.newBuilder()
-                .setKey(Script.utf8("a"))
-                .setRangeEnd(Script.utf8("z"))
-                .setRevision(revision)
-                .build();
-        return script.must(host, "KV/Range", range, RangeResponse.parser());
+        return script.api.range(host, rangeOf("a", "z").setRevision(revision));
     }
 }

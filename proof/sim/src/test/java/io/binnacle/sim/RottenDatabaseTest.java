@@ -2,7 +2,6 @@ package io.binnacle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
@@ -14,15 +13,14 @@ import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.start.StartError;
 import io.binnacle.sim.client.Rpc;
+import io.binnacle.sim.fault.DatabaseDamage;
 import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,7 +32,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class RottenDatabaseTest {
 
-    private static final Path DATABASE = Path.of("/d/data/member/snap/db");
     private static final int PAGE_BYTES = 4096;
     /** The leading bytes of a page, which locate its keys and values. */
     private static final int HEAD_BYTES = 64;
@@ -42,11 +39,6 @@ class RottenDatabaseTest {
     private static final int KEYS = 40;
     private static final int SEEDS_MAX = 200;
     private static final String VALUE = "x".repeat(2_000);
-
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
 
     @ParameterizedTest(name = "received: {0}")
     @ValueSource(booleans = {false, true})
@@ -77,8 +69,8 @@ class RottenDatabaseTest {
             } else if (hash != null && !hash.equals(hash(script, other))) {
                 script.until(
                         context + ": an alarm is raised",
-                        () -> !alarms(script, other).isEmpty());
-                assertThat(alarms(script, other)).as(context).allSatisfy(alarm -> {
+                        () -> !script.core.alarms(other).isEmpty());
+                assertThat(script.core.alarms(other)).as(context).allSatisfy(alarm -> {
                     assertThat(alarm.getAlarm()).isEqualTo(AlarmType.CORRUPT);
                     assertThat(alarm.getMemberID()).isEqualTo(id);
                 });
@@ -86,9 +78,7 @@ class RottenDatabaseTest {
                 continue; // no member serves requests after this, as in etcd
             }
             for (int key = 0; key < KEYS; key++) {
-                assertThat(script.get(other, "k" + key).getKvs(0).getValue().toStringUtf8())
-                        .as(context)
-                        .isEqualTo(VALUE);
+                assertThat(script.api.value(other, "k" + key)).as(context).isEqualTo(VALUE);
             }
         }
         System.out.println("rotten databases: " + ended + " ended by name, " + named + " named by the others");
@@ -111,7 +101,7 @@ class RottenDatabaseTest {
         script.start(behind);
         script.until("the leader ends", () -> script.deaths.containsKey(leader));
         assertThat(script.deaths.get(leader)).hasMessageContaining("Input/output error");
-        assertThat(script.get(behind, "k0").getKvs(0).getValue().toStringUtf8()).isEqualTo(VALUE);
+        assertThat(script.api.value(behind, "k0")).isEqualTo(VALUE);
     }
 
     private static long rotOwn(Script script, Host victim) {
@@ -120,7 +110,7 @@ class RottenDatabaseTest {
                 "its database has them",
                 () -> script.member(victim).database().backend().consistentIndex() >= KEYS);
         victim.kill(false);
-        long position = flip(script, victim, DATABASE);
+        long position = flip(script, victim, DatabaseDamage.DATABASE);
         script.start(victim);
         return position;
     }
@@ -157,10 +147,6 @@ class RottenDatabaseTest {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
-    }
-
-    private static List<AlarmMember> alarms(Script script, Host host) {
-        return script.member(host).published().alarms().raised();
     }
 
     /** Returns null if the member stops in the meantime. */

@@ -9,13 +9,11 @@ import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.CompactionResponse;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
-import io.binnacle.api.etcdserverpb.MemberAddRequest;
-import io.binnacle.api.etcdserverpb.MemberAddResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
-import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
+import io.binnacle.base.Check;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.mvcc.EventBatch;
@@ -44,6 +42,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,11 +52,15 @@ import org.jspecify.annotations.Nullable;
 final class Script implements LifeWatcher {
 
     static final long SECOND = 1_000_000_000L;
+    static final long MILLI = 1_000_000L;
     private static final Path DATA = Path.of("/d/data");
+    private static final long POLL_NANOS = 5 * MILLI;
     private static final long WAIT_NANOS_MAX = 60 * SECOND;
 
     final World world;
     final PeerNet net;
+    final CoreCalls core = new CoreCalls(this);
+    final ApiCalls api = new ApiCalls(this);
     final List<Host> hosts = new ArrayList<>();
     /** The reasons processes terminated, by host. */
     final Map<Host, Throwable> deaths = new HashMap<>();
@@ -82,7 +85,8 @@ final class Script implements LifeWatcher {
     private final WireInvariants wire = new WireInvariants();
     private final StateCheck states = new StateCheck();
     private final Loyalty loyalty = new Loyalty();
-    private final long snapshotCount;
+    private MemberSetup.Log log;
+    private boolean strict;
     private boolean forked;
 
     /** Starts a cluster with the given number of members and the given number of entries between snapshots. */
@@ -102,15 +106,77 @@ final class Script implements LifeWatcher {
 
     /** Starts a cluster on prepared disks. */
     Script(long seed, int members, long snapshotCount, Bounds ofFirst, Preparation preparation) throws IOException {
+        this(seed);
+        keepLog(snapshotCount, 5, 64 << 10);
+        found(members, host -> {
+            if (host.number() == 1) host.bounds(ofFirst);
+            preparation.prepare(host);
+        });
+    }
+
+    /** A script with no hosts yet, for tests that must act at an exact moment. It checks the condition of a wait after
+     * every event, and fails as soon as a process ends for any reason but its member's removal. */
+    static Script strict(long seed) {
+        Script script = new Script(seed);
+        script.strict = true;
+        return script;
+    }
+
+    private Script(long seed) {
         this.world = new World(seed, null);
         this.net = new PeerNet(world, this);
         this.links = new Links(world, User.NOBODY);
-        this.snapshotCount = snapshotCount;
-        for (int number = 1; number <= members; number++) hosts.add(new Host(world, number, net, this));
-        for (Host host : hosts) host.bounds(host == hosts.getFirst() ? ofFirst : Bounds.WIDE);
+        keepLog(50, 20, 256L << 20);
+    }
+
+    /** Sets how much of the log the members keep that start from now on. */
+    void keepLog(long snapshotCount, long catchupEntries, long memoryBytesMax) {
+        log = new MemberSetup.Log(DATA.resolve("member/wal"), snapshotCount, 2, catchupEntries, 2, memoryBytesMax);
+    }
+
+    void found(int members) throws IOException {
+        found(members, _ -> {});
+    }
+
+    /** Starts the founding members, and waits until they serve. */
+    void found(int members, Preparation preparation) throws IOException {
+        for (int made = 0; made < members; made++) newHost().bounds(Bounds.WIDE);
         for (Host host : hosts) preparation.prepare(host);
         hosts.forEach(this::start);
         awaitReady();
+    }
+
+    /** Adds a machine with no process. */
+    Host newHost() throws IOException {
+        hosts.add(new Host(world, hosts.size() + 1, net, this));
+        return hosts.getLast();
+    }
+
+    /** Starts a member that has just been added, on a new host. */
+    Host join() throws IOException {
+        Host host = newHost();
+        start(host, naming(hosts), true);
+        return host;
+    }
+
+    /** The host with this number, from 1. */
+    Host host(int number) {
+        return hosts.stream().filter(host -> host.number() == number).findAny().orElseThrow();
+    }
+
+    List<Host> others(Host... except) {
+        return hosts.stream().filter(host -> !List.of(except).contains(host)).toList();
+    }
+
+    List<Host> running() {
+        return hosts.stream().filter(host -> host.life() != null).toList();
+    }
+
+    /** Starts every host that is down. */
+    void startAll() {
+        for (Host host : hosts) {
+            if (!host.isUp()) start(host);
+        }
     }
 
     void start(Host host) {
@@ -126,15 +192,9 @@ final class Script implements LifeWatcher {
 
     /** Adds a member on a new host, and waits until it serves. */
     Host grow(boolean learner) throws IOException {
-        Host host = new Host(world, hosts.size() + 1, net, this);
-        run(6 * SECOND); // members must have been connected for five
-        MemberAddRequest request = MemberAddRequest.newBuilder()
-                .addPeerURLs(Setups.peerUrl(host.number()))
-                .setIsLearner(learner)
-                .build();
-        must(leader(), "Cluster/MemberAdd", request, MemberAddResponse.parser());
-        hosts.add(host);
-        start(host, naming(hosts), true);
+        run(6 * SECOND); // members must have been connected for five seconds
+        api.addMember(leader(), hosts.size() + 1, learner);
+        Host host = join();
         awaitReady();
         return host;
     }
@@ -162,7 +222,7 @@ final class Script implements LifeWatcher {
                         1,
                         forced),
                 new MemberSetup.Timing(TimeUnit.MILLISECONDS.toNanos(100), true, 10, true, TimeUnit.SECONDS.toNanos(7)),
-                new MemberSetup.Log(DATA.resolve("member/wal"), snapshotCount, 2, 5, 2, 64 << 10),
+                log,
                 new MemberSetup.Storage(DATA, quotaBytes, 50, 1_000_000)));
     }
 
@@ -188,8 +248,23 @@ final class Script implements LifeWatcher {
         long deadline = world.now() + WAIT_NANOS_MAX;
         while (!condition.getAsBoolean()) {
             if (world.now() > deadline) throw new AssertionError("it never came to it that " + what);
-            run(5_000_000);
+            if (strict) {
+                world.runNext(world.now() + POLL_NANOS);
+            } else {
+                run(POLL_NANOS);
+            }
         }
+    }
+
+    /** Waits until a condition holds on every running member. */
+    void untilAll(String what, Predicate<LocalMember> condition) {
+        until(what, () -> running().stream().map(this::member).allMatch(condition));
+    }
+
+    /** Waits until a host's process has ended, and returns why. */
+    String end(Host host) {
+        until("host " + host.number() + " stops", () -> deaths.containsKey(host));
+        return String.valueOf(deaths.get(host));
     }
 
     LocalMember member(Host host) {
@@ -203,9 +278,7 @@ final class Script implements LifeWatcher {
      */
     Host leader() {
         until("somebody leads", () -> leading() != null);
-        Host leader = leading();
-        if (leader == null) throw new AssertionError("nobody leads");
-        return leader;
+        return Check.present(leading());
     }
 
     /** Waits for a new leader after the given one has stepped down or been cut off from the others. */
@@ -217,7 +290,8 @@ final class Script implements LifeWatcher {
         return leader();
     }
 
-    private @Nullable Host leading() {
+    @Nullable
+    Host leading() {
         Host leader = null;
         long term = 0;
         for (Host host : hosts) {
@@ -307,11 +381,8 @@ final class Script implements LifeWatcher {
     }
 
     long put(Host host, String key, String value, long lease) {
-        PutRequest request = PutRequest.newBuilder()
-                .setKey(utf8(key))
-                .setValue(utf8(value))
-                .setLease(lease)
-                .build();
+        PutRequest request =
+                ApiCalls.putOf(key, value).toBuilder().setLease(lease).build();
         return must(host, "KV/Put", request, PutResponse.parser()).getHeader().getRevision();
     }
 
@@ -320,8 +391,7 @@ final class Script implements LifeWatcher {
     }
 
     RangeResponse get(Host host, String key) {
-        return must(
-                host, "KV/Range", RangeRequest.newBuilder().setKey(utf8(key)).build(), RangeResponse.parser());
+        return api.range(host, ApiCalls.rangeOf(key, ""));
     }
 
     void compact(Host host, long revision) {
@@ -361,12 +431,8 @@ final class Script implements LifeWatcher {
     }
 
     @Override
-    public void started(Life life) {
-        // nothing to record
-    }
-
-    @Override
     public void notStarted(Host host, Exception why) {
+        if (strict) throw new AssertionError("host " + host.number() + " does not start", why);
         deaths.put(host, why);
         host.kill(false);
     }
@@ -397,6 +463,8 @@ final class Script implements LifeWatcher {
 
     @Override
     public void died(Life life, Throwable why) {
+        if (strict && !(why instanceof Life.Removed))
+            throw new AssertionError("host " + life.host().number() + " has crashed", why);
         invariants.forget(life);
         deaths.put(life.host(), why);
         life.host().kill(false);

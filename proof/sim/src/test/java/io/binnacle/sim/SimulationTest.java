@@ -9,17 +9,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 final class SimulationTest {
 
     private static final int SECONDS = 25;
-
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
 
     @Test
     void clustersOfOneThreeAndFiveKeepAllPromises() {

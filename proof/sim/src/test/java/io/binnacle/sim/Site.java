@@ -1,16 +1,9 @@
 package io.binnacle.sim;
 
+import static io.binnacle.sim.ApiCalls.rangeOf;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.MemberAddRequest;
-import io.binnacle.api.etcdserverpb.MemberAddResponse;
-import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
-import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
-import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.PutResponse;
-import io.binnacle.api.etcdserverpb.RangeRequest;
-import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.base.Check;
 import io.binnacle.io.Disk;
 import io.binnacle.member.autopilot.AutopilotSettings;
@@ -46,11 +39,11 @@ final class Site {
     final SplittableRandom random;
     final Mode mode;
     /** The acknowledged keys that must survive. A mishap takes out those that it destroys on purpose. */
-    final Set<String> owed = new TreeSet<>();
+    final Set<String> requiredKeys = new TreeSet<>();
     /** What has happened, for the report of a failure. */
     final List<String> events = new ArrayList<>();
 
-    /** How each host starts, and the hosts that are to be kept running. */
+    /** Starts each host with its current flags. */
     private final Map<Host, Runnable> flags = new HashMap<>();
 
     private final Set<Host> supervised = new HashSet<>();
@@ -82,7 +75,7 @@ final class Site {
     }
 
     void note(String event) {
-        events.add(script.world.now() / (SECOND / 10) / 10.0 + " s: " + event);
+        events.add("%.1f s: %s".formatted((double) script.world.now() / SECOND, event));
     }
 
     /** Gives a host new flags, and starts it. */
@@ -109,10 +102,6 @@ final class Site {
         host.replaceDisk();
     }
 
-    List<Host> except(Host host) {
-        return script.hosts.stream().filter(each -> each != host).toList();
-    }
-
     /** Lets time pass. A supervisor restarts a member that has exited, after a second on average. */
     void pass(long nanos) {
         for (long left = nanos; left > 0; left -= STEP_NANOS) {
@@ -129,7 +118,7 @@ final class Site {
     }
 
     /** Lets up to this many seconds pass, in which a host may lose its power or its network. */
-    void unrest(int seconds) {
+    void passWithFaults(int seconds) {
         pass(random.nextLong(random.nextBoolean() ? SECOND / 5 : seconds * SECOND / 2));
         Host host = script.hosts.get(random.nextInt(script.hosts.size()));
         int fault = random.nextInt(5);
@@ -143,17 +132,16 @@ final class Site {
     /** Writes a new key, and returns whether that was acknowledged within a second. */
     boolean put(Host through) {
         String key = "/app/" + writes++;
-        PutRequest put = PutRequest.newBuilder().setKey(Script.utf8(key)).build();
-        Script.Pending<PutResponse> pending = script.send(through, "KV/Put", put, PutResponse.parser(), SECOND);
+        var pending = script.api.sendPut(through, key, "", SECOND);
         script.until("the put ends", () -> pending.answer != null);
-        return pending.answer instanceof Rpc.Answered && owed.add(key);
+        return pending.answer instanceof Rpc.Answered && requiredKeys.add(key);
     }
 
     void write(Host through, int seconds) {
         for (long end = script.world.now() + seconds * SECOND; script.world.now() < end; pass(SECOND / 2)) put(through);
     }
 
-    /** The hosts that take no write in time. */
+    /** Waits for each host to accept a write, and returns those that have not done so in time. */
     private List<Host> await(List<Host> hosts) {
         List<Host> waiting = new ArrayList<>(hosts);
         for (long end = script.world.now() + SERVE_NANOS_MAX;
@@ -162,24 +150,20 @@ final class Site {
         return waiting;
     }
 
-    /** These hosts must serve without a person, with the same keys, and the owed ones among them. */
+    /** Asserts that these hosts serve without an operator, and hold the same keys, including all required ones. */
     void expectService(List<Host> hosts) {
-        assertThat(await(hosts).stream().map(host -> "m" + host.number() + ": " + says(host)))
+        assertThat(await(hosts).stream().map(host -> "m" + host.number() + ": " + whyNotServing(host)))
                 .as("hosts that do not serve")
                 .isEmpty();
-        RangeRequest all = RangeRequest.newBuilder()
-                .setKey(Script.utf8("/app/"))
-                .setRangeEnd(Script.utf8("/app0"))
-                .setRevision(script.put(hosts.getFirst(), "now", ""))
-                .build();
+        var all = rangeOf("/app/", "/app0").setRevision(script.put(hosts.getFirst(), "now", ""));
         List<List<String>> held = hosts.stream()
-                .map(host -> script.must(host, "KV/Range", all, RangeResponse.parser()).getKvsList().stream()
+                .map(host -> script.api.range(host, all).getKvsList().stream()
                         .map(pair -> pair.getKey().toStringUtf8())
                         .toList())
                 .distinct()
                 .toList();
         assertThat(held).as("the hosts' different keys").hasSize(1);
-        assertThat(owed.stream().filter(key -> !held.getFirst().contains(key)))
+        assertThat(requiredKeys.stream().filter(key -> !held.getFirst().contains(key)))
                 .as("lost writes")
                 .isEmpty();
     }
@@ -189,7 +173,7 @@ final class Site {
         List<Host> down = await(hosts);
         List<Host> unwanted = new ArrayList<>();
         for (Host host : down) {
-            String said = says(host);
+            String said = whyNotServing(host);
             note("m" + host.number() + " says: " + said);
             Matcher touch = TOUCH.matcher(said);
             if (touch.find())
@@ -201,8 +185,8 @@ final class Site {
     }
 
     /** Why a host's member waits or has exited. */
-    private String says(Host host) {
-        script.run(3 * SECOND); // one that was just restarted needs that long
+    private String whyNotServing(Host host) {
+        script.run(3 * SECOND); // a member that was just restarted needs this long to give a reason
         Life life = host.life();
         return life == null
                 ? String.valueOf(script.deaths.get(host))
@@ -216,11 +200,9 @@ final class Site {
         hosts.forEach(this::kill);
         for (Host host : hosts) {
             expectService(cluster);
-            MemberRemoveRequest remove = MemberRemoveRequest.newBuilder()
-                    .setID(listed(cluster.getFirst(), host))
-                    .build();
+            long id = listed(cluster.getFirst(), host);
             pass(5 * SECOND); // members must have been connected for that long
-            script.must(cluster.getFirst(), "Cluster/MemberRemove", remove, MemberRemoveResponse.parser());
+            script.api.removeMember(cluster.getFirst(), id);
         }
         for (Host host : hosts) {
             cluster.add(host);
@@ -241,10 +223,7 @@ final class Site {
         Host host = cluster.getLast();
         wipe(host);
         pass(2 * SECOND);
-        MemberAddRequest add = MemberAddRequest.newBuilder()
-                .addPeerURLs(Setups.peerUrl(host.number()))
-                .build();
-        script.must(cluster.getFirst(), "Cluster/MemberAdd", add, MemberAddResponse.parser());
+        script.api.addMember(cluster.getFirst(), host.number(), false);
         start(host, cluster, true);
         expectService(cluster);
     }

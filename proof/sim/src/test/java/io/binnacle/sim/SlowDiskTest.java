@@ -1,13 +1,9 @@
 package io.binnacle.sim;
 
+import static io.binnacle.sim.Script.MILLI;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
-import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.PutResponse;
-import io.binnacle.api.status.AutopilotStatus.Taken;
 import io.binnacle.base.Seed;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
@@ -20,28 +16,21 @@ import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Three members, of which some have a slow or stalled disk. */
 class SlowDiskTest {
 
-    private static final long MILLI = SECOND / 1000;
     private static final long SLOW = 200 * MILLI;
     private static final String LOG = "/wal/";
     private static final String DATABASE = "/snap/db";
 
     private final Script script =
-            new Script(Seed.value(), 3, 10_000, Bounds.WIDE, host -> host.autopilot(Piloted.FULL));
+            new Script(Seed.value(), 3, 10_000, Bounds.WIDE, host -> host.autopilot(AutopilotCluster.FULL));
     private final Host leader = script.leader();
     private final Host follower = script.follower();
 
     SlowDiskTest() throws IOException {}
-
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
 
     @Test
     void nobodyWaitsForTheDiskOfAMinorityNotEvenItsOwnClients() {
@@ -64,7 +53,7 @@ class SlowDiskTest {
 
         for (Host host : script.hosts) {
             assertThat(nanosOf(() -> script.put(host, "k", "v"))).isGreaterThanOrEqualTo(SLOW);
-            script.send(host, "KV/Put", put("v"), PutResponse.parser(), SECOND);
+            script.api.sendPut(host, "k", "v", SECOND);
             assertThat(nanosOf(() -> script.get(host, "k"))).isLessThan(SLOW / 4);
             script.run(SECOND);
         }
@@ -83,8 +72,8 @@ class SlowDiskTest {
         write(follower, 10 * SECOND);
 
         assertThat(script.member(next).raft().leadership().term()).isEqualTo(term);
-        assertThat(actions(leader)).containsExactly("hand-over-slow");
-        assertThat(actions(next)).isEmpty();
+        assertThat(script.core.actions(leader)).containsExactly("hand-over-slow");
+        assertThat(script.core.actions(next)).isEmpty();
     }
 
     @Test
@@ -98,8 +87,8 @@ class SlowDiskTest {
 
         assertThat(script.member(leader).health().isDiskStalled()).isTrue();
         assertThat(script.leader()).isEqualTo(leader);
-        assertThat(script.ask(leader, "KV/Put", put("v"), PutResponse.parser())).isInstanceOf(Rpc.Answered.class);
-        assertThat(actions(leader)).isEmpty();
+        assertThat(script.api.tryPut(leader, "k", "v")).isInstanceOf(Rpc.Answered.class);
+        assertThat(script.core.actions(leader)).isEmpty();
     }
 
     @Test
@@ -107,13 +96,13 @@ class SlowDiskTest {
         restartLeader(Mode.SELF);
         slow(leader, SLOW);
         write(follower, 10 * SECOND);
-        assertThat(actions(leader)).isEmpty();
+        assertThat(script.core.actions(leader)).isEmpty();
 
         delay(leader, DATABASE, 40 * SECOND);
         write(follower, 5 * SECOND);
 
-        assertThat(actions(leader)).containsExactly("hand-over");
-        assertThat(script.ask(leader, "KV/Put", put("v"), PutResponse.parser())).isInstanceOf(Rpc.Answered.class);
+        assertThat(script.core.actions(leader)).containsExactly("hand-over");
+        assertThat(script.api.tryPut(leader, "k", "v")).isInstanceOf(Rpc.Answered.class);
     }
 
     @Test
@@ -124,7 +113,7 @@ class SlowDiskTest {
 
         script.run(10 * SECOND);
 
-        assertThat(actions(leader)).doesNotContain("hand-over");
+        assertThat(script.core.actions(leader)).doesNotContain("hand-over");
     }
 
     @Test
@@ -138,9 +127,7 @@ class SlowDiskTest {
     }
 
     private void leaseKeepsItsTime(Runnable trouble) {
-        LeaseGrantRequest grant =
-                LeaseGrantRequest.newBuilder().setID(7).setTTL(60).build();
-        script.must(leader, "Lease/LeaseGrant", grant, LeaseGrantResponse.parser());
+        script.api.grant(leader, 7, 60);
         script.put(leader, "leased", "v", 7);
         script.run(40 * SECOND);
 
@@ -162,12 +149,6 @@ class SlowDiskTest {
         script.start(leader);
         script.awaitReady();
         script.lead(leader);
-    }
-
-    private List<String> actions(Host host) {
-        return script.member(host).autopilot().recent().stream()
-                .map(Taken::action)
-                .toList();
     }
 
     @Test
@@ -234,12 +215,12 @@ class SlowDiskTest {
         write(follower, 5 * SECOND);
 
         assertThat(script.leader()).isNotEqualTo(leader);
-        assertThat(script.ask(leader, "KV/Put", put("v"), PutResponse.parser()))
+        assertThat(script.api.tryPut(leader, "k", "v"))
                 .isInstanceOf(Rpc.Failed.class)
                 .asString()
                 .contains("UNAVAILABLE", "the disk of this member has stalled");
         assertThat(stalled.health().isDiskDead()).isFalse();
-        assertThat(actions(leader)).containsExactlyInAnyOrder("shed-clients", "hand-over");
+        assertThat(script.core.actions(leader)).containsExactlyInAnyOrder("shed-clients", "hand-over");
         leader.disk().faults(_ -> null);
         script.until("it is given up", stalled.health()::isDiskDead);
 
@@ -283,16 +264,9 @@ class SlowDiskTest {
     /** Twenty puts a second, whatever becomes of them. */
     private void write(Host host, long nanos) {
         for (long done = 0; done < nanos; done += 50 * MILLI) {
-            script.send(host, "KV/Put", put("v"), PutResponse.parser(), SECOND);
+            script.api.sendPut(host, "k", "v", SECOND);
             script.run(50 * MILLI);
         }
-    }
-
-    private static PutRequest put(String value) {
-        return PutRequest.newBuilder()
-                .setKey(Script.utf8("k"))
-                .setValue(Script.utf8(value))
-                .build();
     }
 
     private long nanosOf(Runnable request) {

@@ -14,16 +14,10 @@ import io.binnacle.sim.world.Replies;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** An election observer resumes after a compaction overtakes it. */
 class SlowObserverTest {
-
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
 
     /** Records the leaders and their proclaimed values. */
     private static final class Observer implements Replies {

@@ -1,25 +1,17 @@
 package io.binnacle.sim;
 
+import static io.binnacle.sim.ApiCalls.putOf;
 import static io.binnacle.sim.Script.SECOND;
-import static io.binnacle.sim.Script.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmResponse;
 import io.binnacle.api.etcdserverpb.AlarmType;
-import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
-import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
-import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
-import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
-import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
-import io.binnacle.api.etcdserverpb.MemberRemoveResponse;
-import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
-import io.binnacle.api.status.AutopilotStatus.Taken;
 import io.binnacle.api.status.Space;
 import io.binnacle.base.Check;
 import io.binnacle.base.Seed;
@@ -34,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,11 +47,6 @@ final class SpaceTest {
         host = script.hosts.getFirst();
     }
 
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
-
     @Test
     void aPrefixThatGrowsIsRefusedAndNotTheLargestWhileTheRestGoesOn() throws Exception {
         restart(selfWith(Action.REFUSE_PREFIX), QUOTA);
@@ -77,7 +63,7 @@ final class SpaceTest {
         assertThat(put(EVENTS + "ns0/0", LARGE + 100)).as("marked for deletion").isEmpty();
         assertThat(put("/registry/pods/a/new", 2_000)).isEmpty();
         assertThat(put("compact_rev_key", 10)).isEmpty();
-        grant();
+        script.api.grant(host, 0, 600);
         script.run(30 * SECOND);
         assertThat(member().autopilot().status().space().prefixes())
                 .extracting(prefix -> prefix.name() + " " + prefix.refused())
@@ -259,9 +245,7 @@ final class SpaceTest {
         script.run(20 * SECOND);
         assertThat(member().published().alarms().raised()).hasSize(2);
 
-        MemberRemoveRequest remove =
-                MemberRemoveRequest.newBuilder().setID(other).build();
-        script.must(host, "Cluster/MemberRemove", remove, MemberRemoveResponse.parser());
+        script.api.removeMember(host, other);
         script.run(20 * SECOND);
 
         assertThat(member().published().alarms().raised())
@@ -290,13 +274,13 @@ final class SpaceTest {
     void writesThatWaitInVainEndAndLeaveTheLaneOpen() throws Exception {
         restart(selfWith(Action.HOLD_WRITES), -1);
         Host second = script.grow(false);
-        grant();
+        script.api.grant(host, 0, 600);
         script.run(2 * SECOND);
         script.isolate(second, true);
         List<Script.Pending<PutResponse>> flood = new ArrayList<>();
         for (int number = 0; number < 300; number++) {
             long timeout = number % 2 == 0 ? SECOND : 60 * SECOND;
-            flood.add(script.send(host, "KV/Put", request("k", 1), PutResponse.parser(), timeout));
+            flood.add(script.api.sendPut(host, "k", "x", timeout));
         }
         script.run(16 * SECOND);
         assertThat(flood).allMatch(each -> each.answer instanceof Rpc.Failed);
@@ -312,7 +296,7 @@ final class SpaceTest {
         Host old = script.grow(false);
         script.grow(false);
         script.lead(old);
-        grant();
+        script.api.grant(host, 0, 600);
         script.run(2 * SECOND);
         old.kill(true);
         List<Script.Pending<PutResponse>> lost = new ArrayList<>();
@@ -387,7 +371,7 @@ final class SpaceTest {
     }
 
     private List<String> actions() {
-        return member().autopilot().recent().stream().map(Taken::action).toList();
+        return script.core.actions(host);
     }
 
     /** Puts large values until one is refused, and returns why. */
@@ -401,43 +385,24 @@ final class SpaceTest {
 
     /** Returns the error, or an empty text. */
     private String put(String key, int bytes) {
-        return script.ask(host, "KV/Put", request(key, bytes), PutResponse.parser())
-                        instanceof Rpc.Failed<PutResponse>(var status)
+        return script.api.tryPut(host, key, "x".repeat(bytes)) instanceof Rpc.Failed<PutResponse>(var status)
                 ? status.message()
                 : "";
     }
 
     private Script.Pending<PutResponse> send(String key, int bytes) {
-        return script.send(host, "KV/Put", request(key, bytes), PutResponse.parser(), 8 * SECOND);
-    }
-
-    private static PutRequest request(String key, int bytes) {
-        return PutRequest.newBuilder()
-                .setKey(utf8(key))
-                .setValue(utf8("x".repeat(bytes)))
-                .build();
+        return script.api.sendPut(host, key, "x".repeat(bytes), 8 * SECOND);
     }
 
     private static TxnRequest nested(String key) {
         TxnRequest.Builder inner =
-                TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(request(key, 1)));
+                TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(putOf(key, "x")));
         return TxnRequest.newBuilder()
                 .addSuccess(RequestOp.newBuilder().setRequestTxn(inner))
                 .build();
     }
 
     private long delete(String prefix) {
-        DeleteRangeRequest all = DeleteRangeRequest.newBuilder()
-                .setKey(utf8(prefix))
-                .setRangeEnd(utf8(prefix + "~"))
-                .build();
-        return script.must(host, "KV/DeleteRange", all, DeleteRangeResponse.parser())
-                .getHeader()
-                .getRevision();
-    }
-
-    private void grant() {
-        LeaseGrantRequest lease = LeaseGrantRequest.newBuilder().setTTL(600).build();
-        script.must(host, "Lease/LeaseGrant", lease, LeaseGrantResponse.parser());
+        return script.api.delete(host, prefix, prefix + "~");
     }
 }

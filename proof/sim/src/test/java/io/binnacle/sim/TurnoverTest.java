@@ -1,15 +1,9 @@
 package io.binnacle.sim;
 
-import static io.binnacle.sim.Piloted.PATIENCE_NANOS;
+import static io.binnacle.sim.AutopilotCluster.PATIENCE_NANOS;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.etcdserverpb.AuthEnableRequest;
-import io.binnacle.api.etcdserverpb.AuthEnableResponse;
-import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
-import io.binnacle.api.etcdserverpb.AuthUserAddResponse;
-import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
-import io.binnacle.api.etcdserverpb.AuthUserGrantRoleResponse;
 import io.binnacle.api.etcdserverpb.MemberUpdateRequest;
 import io.binnacle.api.etcdserverpb.MemberUpdateResponse;
 import io.binnacle.base.Bytes;
@@ -26,7 +20,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,18 +29,13 @@ class TurnoverTest {
 
     private static final String ELSEWHERE = "http://10.0.9.3:2380";
 
-    private final Piloted cluster = new Piloted(3);
+    private final AutopilotCluster cluster = new AutopilotCluster(3);
     private final Script script = cluster.script;
-    private final Host a = cluster.host(1);
-    private final Host c = cluster.host(3);
+    private final Host a = script.host(1);
+    private final Host c = script.host(3);
     private final long old = cluster.id(c);
 
     TurnoverTest() throws IOException {}
-
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -65,7 +53,7 @@ class TurnoverTest {
         cluster.awaitInPlaceOf(successor, old);
         assertThat(script.world.now() - diedNanos).isLessThan(PATIENCE_NANOS + 10 * SECOND);
         script.start(c);
-        assertThat(cluster.end(c)).contains("Removed");
+        assertThat(script.end(c)).contains("Removed");
     }
 
     @Test
@@ -136,9 +124,9 @@ class TurnoverTest {
 
         script.run(PATIENCE_NANOS - 2 * SECOND);
 
-        assertThat(Piloted.votes(learner)).as("promoted early").isFalse();
+        assertThat(learner.votes()).as("promoted early").isFalse();
         script.run(5 * SECOND);
-        assertThat(Piloted.votes(learner)).isTrue();
+        assertThat(learner.votes()).isTrue();
     }
 
     @Test
@@ -150,9 +138,9 @@ class TurnoverTest {
             script.put(a, "other", "v");
         }
 
-        assertThat(Piloted.votes(learner)).as("promoted early").isFalse();
+        assertThat(learner.votes()).as("promoted early").isFalse();
         learner.disk().faults(each -> null);
-        script.until("it votes", () -> Piloted.votes(learner));
+        script.until("it votes", learner::votes);
     }
 
     @Test
@@ -181,13 +169,13 @@ class TurnoverTest {
 
     @Test
     void anAddressIsKeptWhileTheMemberAnswersThereAndNotChangedToOneWhereItDoesNot() {
-        String petition = """
+        String request = """
             {"petition":"move","member":"%x","from":["%s"],"peerURLs":["%s"],"insists":true}\
             """.formatted(old, Setups.peerUrl(3), ELSEWHERE);
 
-        assertThat(post(PeerGuard.headers(clusterId()), petition)).contains("its old address still answers");
+        assertThat(post(PeerGuard.headers(clusterId()), request)).contains("its old address still answers");
         c.kill(false);
-        assertThat(post(PeerGuard.headers(clusterId()), petition)).contains("does not answer at its new address");
+        assertThat(post(PeerGuard.headers(clusterId()), request)).contains("does not answer at its new address");
     }
 
     @Test
@@ -214,37 +202,23 @@ class TurnoverTest {
 
     @Test
     void withAuthenticationOnAMemberWithoutACertificateGetsNoPlace() throws IOException {
-        enableAuthentication();
+        script.core.enableAuth();
         script.net.certificates(false);
         cluster.wipe(c);
 
         script.start(c);
 
-        assertThat(cluster.end(c)).contains("--peer-client-cert-auth");
+        assertThat(script.end(c)).contains("--peer-client-cert-auth");
         assertThat(cluster.ids()).contains(old);
         script.net.certificates(true);
         script.start(c);
-        script.until("it votes", () -> Piloted.votes(c));
-    }
-
-    private void enableAuthentication() {
-        AuthUserAddRequest user = AuthUserAddRequest.newBuilder()
-                .setName("root")
-                .setPassword("secret")
-                .build();
-        script.must(a, "Auth/UserAdd", user, AuthUserAddResponse.parser());
-        AuthUserGrantRoleRequest grant = AuthUserGrantRoleRequest.newBuilder()
-                .setUser("root")
-                .setRole("root")
-                .build();
-        script.must(a, "Auth/UserGrantRole", grant, AuthUserGrantRoleResponse.parser());
-        script.must(a, "Auth/AuthEnable", AuthEnableRequest.getDefaultInstance(), AuthEnableResponse.parser());
+        script.until("it votes", c::votes);
     }
 
     private Host succeed(boolean existing) throws IOException {
         Host successor = cluster.newHost();
         script.names.put(successor, "m3");
-        Map<String, List<String>> flags = Script.naming(List.of(a, cluster.host(2)));
+        Map<String, List<String>> flags = Script.naming(List.of(a, script.host(2)));
         flags.put("m3", List.of(Setups.peerUrl(successor.number())));
         script.start(successor, flags, existing);
         return successor;
@@ -267,7 +241,7 @@ class TurnoverTest {
         return script.member(a).clusterId();
     }
 
-    /** Posts a petition to the leader, and returns the status and the body of its response. */
+    /** Posts a request to the leader, and returns the status and the body of its response. */
     private String post(Metadata headers, String body) {
         List<PeerAnswer> answers = new ArrayList<>();
         script.net

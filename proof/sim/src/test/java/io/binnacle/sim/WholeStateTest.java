@@ -7,26 +7,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.api.leasepb.Lease;
 import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
+import io.binnacle.sim.fault.DatabaseDamage;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Violation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class WholeStateTest {
 
-    private static final Path DATABASE = Path.of("/d/data/member/snap/db");
-
     private Script script;
     private Host host;
-
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
 
     @BeforeEach
     void aQuietCluster() throws IOException {
@@ -83,7 +75,7 @@ class WholeStateTest {
     void aDamagedDatabaseIsFound() throws IOException {
         long page = 4096;
         // each page's type field
-        for (long at = 2 * page; at < 16 * page; at += page) host.disk().flipBit(DATABASE, at + 8, 6);
+        for (long at = 2 * page; at < 16 * page; at += page) host.disk().flipBit(DatabaseDamage.DATABASE, at + 8, 6);
 
         assertThatThrownBy(() -> WholeState.judgeDisk(host)).isInstanceOf(Violation.class);
     }

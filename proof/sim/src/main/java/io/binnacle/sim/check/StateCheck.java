@@ -12,7 +12,10 @@ import java.util.Map;
 public final class StateCheck {
     private static final class Seen {
         MemberState state;
-        /** The oldest log that any state of this process has let it elect. A vote leaves only after its sync. */
+        /**
+         * The oldest log for which this process was ever allowed to vote. The current state is not enough to go by,
+         * because a vote is sent only after its sync, and the state may have changed by then.
+         */
         LogEnd electable;
 
         Seen(MemberState first) {

@@ -29,7 +29,7 @@ public final class Faults {
     private final Map<FaultKind, Integer> counts = new EnumMap<>(FaultKind.class);
     private final Weather weather;
     private final NetworkFaults network;
-    private final Turnover turnover;
+    private final MembershipFaults membership;
     /** Null if the cluster starts on data from its own release. */
     private final @Nullable OlderData older;
 
@@ -43,7 +43,7 @@ public final class Faults {
         this.random = world.stream("faults");
         this.weather = Weather.of(world);
         this.network = new NetworkFaults(cluster, net, random, cure -> unlessOver(duration(), cure));
-        this.turnover = new Turnover(world, cluster, net, this, network, random);
+        this.membership = new MembershipFaults(world, cluster, net, this, network, random);
         this.older = olderData();
     }
 
@@ -82,7 +82,7 @@ public final class Faults {
 
     /** Starts injecting faults; {@code calmNanos} is the time by which they must stop. */
     public void start(long calmNanos) {
-        turnover.until(calmNanos - 10 * SECOND);
+        membership.until(calmNanos - 10 * SECOND);
         if (older != null) older.begin();
         world.after(SECOND + random.nextLong(weather.gapNanosMax()), this::next);
     }
@@ -119,7 +119,7 @@ public final class Faults {
             for (int client = 1; client <= cluster.clients(); client++) {
                 cluster.link(client, host).cut(false);
             }
-            if (host.life() == null && !turnover.isGivenUp(host)) restart(host);
+            if (host.life() == null && !membership.isGivenUp(host)) restart(host);
         }
     }
 
@@ -144,7 +144,7 @@ public final class Faults {
         if (kinds.isEmpty()) return;
         FaultKind drawn = kinds.get(random.nextInt(kinds.size()));
         Host host = victim();
-        FaultKind kind = turnover.insteadOf(drawn, host);
+        FaultKind kind = membership.insteadOf(drawn, host);
         boolean done = switch (kind) {
             case KILL -> kill(host, false);
             case POWER_LOSS -> kill(host, true);
@@ -172,12 +172,12 @@ public final class Faults {
             case DUPLICATION -> network.duplicate();
             case REORDERING -> network.reorder();
             case TRANSFER -> transfer(host);
-            case REPLACEMENT -> turnover.replace(host);
-            case RESHAPING -> turnover.reshape(host);
+            case REPLACEMENT -> membership.replace(host);
+            case RESHAPING -> membership.reshape(host);
             case BIT_FLIP -> flip(host);
-            case ROT -> turnover.rot(host);
-            case WIPE, STALE_COPY, ROLLBACK -> turnover.loseMemory(host, kind);
-            case SUCCESSOR, NEW_ADDRESS, FORGOTTEN_LEARNER -> turnover.befall(host, kind);
+            case ROT -> membership.rot(host);
+            case WIPE, STALE_COPY, ROLLBACK -> membership.loseMemory(host, kind);
+            case SUCCESSOR, NEW_ADDRESS, FORGOTTEN_LEARNER -> membership.beginIncident(host, kind);
             case OLDER_DATA, BROKEN_MINORITY -> false; // one-off faults, at the start and the end
         };
         if (!done) return;
@@ -191,7 +191,7 @@ public final class Faults {
     }
 
     void restart(Host host) {
-        if (turnover.keepsDown(host)) {
+        if (membership.keepsDown(host)) {
             world.after(SECOND / 2, () -> restart(host));
         } else {
             cluster.restart(host);
@@ -281,7 +281,7 @@ public final class Faults {
 
     /** Hangs a sync, unless it could outlast the fault phase. */
     private boolean hang(Host host) {
-        if (host.life() == null || !turnover.hasTime(SECOND)) return false;
+        if (host.life() == null || !membership.hasTime(SECOND)) return false;
         trouble(host).hangSync(true);
         world.after(SECOND, () -> trouble(host).hangSync(false));
         return true;
@@ -327,12 +327,12 @@ public final class Faults {
 
     /** Whether an operator is still changing the cluster. */
     public boolean operating() {
-        return turnover.isUnderWay() || (older != null && !older.done());
+        return membership.isUnderWay() || (older != null && !older.done());
     }
 
     /** Whether a host that finds its data lost may rejoin. If not, it has a flipped bit, which is turned back. */
     public boolean mayRejoin(Host host) {
-        return turnover.mayRejoin(host);
+        return membership.mayRejoin(host);
     }
 
     /** Handles a process that exited on its own, and returns whether a fault explains it. Its host restarts later. */
@@ -375,14 +375,14 @@ public final class Faults {
         DiskTrouble trouble = trouble(host);
         BitFlip flip = trouble.flipped();
         boolean explained =
-                trouble.explains(why) || (flip != null && BitFlip.isNamed(why)) || turnover.explains(host, why);
+                trouble.explains(why) || (flip != null && BitFlip.isNamed(why)) || membership.explains(host, why);
         boolean power = trouble.losesCache();
         boolean cached = trouble.struck() && !power;
         trouble.heal();
         host.kill(power);
         if (cached && !over) trouble.failPowerOnCache();
         if (flip != null) {
-            if (turnover.replaceBroken(host, flip)) return explained;
+            if (membership.replaceBroken(host, flip)) return explained;
             flip.turnBack(host.disk());
             trouble.turnedBack();
         }

@@ -11,8 +11,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Incidents that no operator mends, because the autopilot must. One that does not end keeps the run from settling.
- * Meanwhile the other faults go on, and often an operator is adding a member of their own.
+ * Incidents that the autopilot must resolve without an operator. If it does not, the run never settles and fails.
+ * Meanwhile the other faults go on, and often an operator adds a member.
  */
 final class Incidents {
 
@@ -36,7 +36,7 @@ final class Incidents {
         this.crash = crash;
     }
 
-    /** Where members rejoin by themselves, half of the operators' changes give way to an incident. */
+    /** In mode {@code full}, turns half of the operator's membership changes into incidents. */
     FaultKind insteadOf(FaultKind kind, Host host) {
         boolean changes = kind == FaultKind.REPLACEMENT || kind == FaultKind.RESHAPING;
         if (!changes || !host.rejoins() || random.nextBoolean()) return kind;
@@ -49,7 +49,7 @@ final class Incidents {
         switch (kind) {
             case SUCCESSOR -> succeed(host, done);
             case NEW_ADDRESS -> move(host, done);
-            default -> operator.add(true, (learner, _) -> await(() -> votes(learner), done));
+            default -> operator.add(true, (learner, _) -> await(learner::votes, done));
         }
     }
 
@@ -78,7 +78,7 @@ final class Incidents {
     /** Waits until a host that has lost its data, or never had any, votes under a new id. */
     void awaitReturn(Host host, Runnable done) {
         if (random.nextInt(3) == 0) crash.accept(host);
-        Runnable awaited = () -> await(() -> votes(host), done);
+        Runnable awaited = () -> await(host::votes, done);
         if (random.nextInt(3) > 0) {
             awaited.run();
             return;
@@ -93,14 +93,6 @@ final class Incidents {
                         operator.remove(learner, id, awaited);
                     }
                 }));
-    }
-
-    /** Whether a host serves as a voter. */
-    static boolean votes(Host host) {
-        Life life = host.life();
-        if (life == null || !life.member().health().isReady()) return false;
-        Member self = life.member().membership().member(life.member().id());
-        return self != null && !self.learner();
     }
 
     /** Runs {@code then} once the condition holds. */

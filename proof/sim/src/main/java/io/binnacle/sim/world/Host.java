@@ -5,6 +5,7 @@ import io.binnacle.io.DiskFile;
 import io.binnacle.io.sim.PowerLost;
 import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimDisk;
+import io.binnacle.member.apply.Member;
 import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.cluster.CompactionPolicy;
@@ -15,6 +16,7 @@ import io.binnacle.member.start.StartError;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
+import io.binnacle.wal.WalConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -35,13 +37,19 @@ public final class Host {
     private final SimClock clock;
     private SimDisk disk;
     private @Nullable Life life;
-    private @Nullable Rejoining rejoining;
+    private @Nullable RejoiningProcess rejoining;
     private @Nullable Bounds bounds;
     private CompactionPolicy compaction = new CompactionPolicy.Off();
     private AutopilotSettings autopilot = AutopilotSettings.DEFAULT;
     private long pausedUntilNanos;
     private int lives;
-    private boolean raisesAlarms = true;
+    boolean checksKeys = true;
+    boolean checksCompactions = true;
+
+    /** Null if each process draws its own. */
+    @Nullable
+    WalConfig logConfig;
+
     boolean hasItsAddress = true;
     private boolean joined;
     private int received; // number of databases received
@@ -133,11 +141,18 @@ public final class Host {
 
     /** Sets whether processes subsequently started on this host run etcd's hash checks, as they do at first. */
     public void raisesAlarms(boolean ofAll) {
-        raisesAlarms = ofAll;
+        raisesAlarms(ofAll, ofAll);
     }
 
-    boolean raisesAlarms() {
-        return raisesAlarms;
+    /** Switches etcd's check of all keys and its check of compactions separately. */
+    public void raisesAlarms(boolean forKeys, boolean forCompactions) {
+        checksKeys = forKeys;
+        checksCompactions = forCompactions;
+    }
+
+    /** Sets the log's segment and buffer sizes for all processes subsequently started on this host. */
+    public void logConfig(WalConfig ofAll) {
+        logConfig = ofAll;
     }
 
     /** Whether its member joined an existing cluster, and so may have been a learner. */
@@ -198,7 +213,8 @@ public final class Host {
     private void rejoin(MemberSetup setup, Loss loss) {
         world.note("host " + number + " asks to rejoin: " + loss.evidence());
         try {
-            rejoining = new Rejoining(world, this, net, setup, loss, place -> open(setup, place), this::notRejoined);
+            rejoining =
+                    new RejoiningProcess(world, this, net, setup, loss, place -> open(setup, place), this::notRejoined);
             rejoining.ask();
         } catch (IOException failed) {
             notRejoined(failed);
@@ -223,6 +239,13 @@ public final class Host {
     /** Whether a process runs, even one that is still asking for a new id. */
     public boolean isUp() {
         return life != null || rejoining != null;
+    }
+
+    /** Whether its member serves, and lists itself as a voter. */
+    public boolean votes() {
+        if (life == null || !life.member().health().isReady()) return false;
+        Member self = life.member().membership().member(life.member().id());
+        return self != null && !self.learner();
     }
 
     /** Kills the process. With a power loss, the machine also loses unsynced data. */

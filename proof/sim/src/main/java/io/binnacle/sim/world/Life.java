@@ -95,6 +95,7 @@ public final class Life implements PeerPort {
     private boolean waiting;
 
     private int callsBegun;
+    private int snapshotsInstalled;
 
     Life(
             World world,
@@ -124,7 +125,7 @@ public final class Life implements PeerPort {
                 RaftLogger.SILENT,
                 this::waker,
                 backend,
-                logConfig(random),
+                host.logConfig == null ? logConfig(random) : host.logConfig,
                 this::offload,
                 ReadAhead.BY_TURNS,
                 (id, _, inbox) -> net.transport(this, id, inbox),
@@ -152,7 +153,8 @@ public final class Life implements PeerPort {
 
     private MemberSettings settings(MemberSetup setup, TokenScheme tokens) {
         WatchLimits watchLimits = random.nextInt(3) == 0 ? WatchLimits.defaults(REQUEST_BYTES_MAX) : TIGHT;
-        long hashNanos = host.raisesAlarms() ? CHECK_NANOS : 0;
+        long keysNanos = host.checksKeys ? CHECK_NANOS : 0;
+        long compactionsNanos = host.checksCompactions ? CHECK_NANOS : 0;
         return new MemberSettings(
                 setup,
                 new MemberSettings.Calls(
@@ -164,7 +166,7 @@ public final class Life implements PeerPort {
                         bounds.loopKeys(),
                         false),
                 new MemberSettings.Auth(tokens, PASSWORD_COST, true, 1, false),
-                new MemberSettings.Duties(CHECK_NANOS, true, hashNanos, host.compaction(), hashNanos));
+                new MemberSettings.Duties(CHECK_NANOS, true, keysNanos, host.compaction(), compactionsNanos));
     }
 
     private final class Listener implements MemberListener {
@@ -176,6 +178,11 @@ public final class Life implements PeerPort {
         @Override
         public void changed(List<EventBatch> batches) {
             watcher.changed(Life.this, batches);
+        }
+
+        @Override
+        public void replaced() {
+            snapshotsInstalled++;
         }
 
         @Override
@@ -304,6 +311,11 @@ public final class Life implements PeerPort {
     /** Whether the process is in the middle of a large entry, where it can only be killed. */
     boolean waiting() {
         return waiting;
+    }
+
+    /** How often a received snapshot has replaced the member's state. */
+    public int snapshotsInstalled() {
+        return snapshotsInstalled;
     }
 
     /** Whether the process has terminated. */

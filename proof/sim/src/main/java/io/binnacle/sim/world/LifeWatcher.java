@@ -8,7 +8,7 @@ import java.util.List;
 public interface LifeWatcher {
 
     /** Called when a process starts running. */
-    void started(Life life);
+    default void started(Life life) {}
 
     /** Called when a process fails to start. */
     void notStarted(Host host, Exception why);
@@ -19,16 +19,16 @@ public interface LifeWatcher {
     }
 
     /** Called when changes become visible to the process's readers. */
-    void changed(Life life, List<EventBatch> batches);
+    default void changed(Life life, List<EventBatch> batches) {}
 
     /** Called when the process sends a message to another member. */
-    void sent(Life life, Message message);
+    default void sent(Life life, Message message) {}
 
     /** Called when the process receives a message from another member. */
-    void received(Life life, Message message);
+    default void received(Life life, Message message) {}
 
     /** Called after one of the process's threads has taken a turn. */
-    void turned(Life life);
+    default void turned(Life life) {}
 
     /** Called when the process exits on its own. */
     void died(Life life, Throwable why);

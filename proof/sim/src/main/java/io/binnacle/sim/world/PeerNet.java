@@ -58,8 +58,11 @@ public final class PeerNet {
 
     private record Ends(int from, int to) {}
 
+    /** What a scripted test has changed. */
+    public final NetOverrides overrides = new NetOverrides();
+
     /** The processes that have no member yet. */
-    final List<Rejoining> rejoinings = new ArrayList<>();
+    final List<RejoiningProcess> rejoinings = new ArrayList<>();
 
     private final World world;
     private final LifeWatcher watcher;
@@ -92,6 +95,13 @@ public final class PeerNet {
 
     /** Sets the fraction of messages that later ones may overtake. */
     public void reordering(double part) {
+        reordering = part;
+    }
+
+    /** Drops, duplicates and reorders this fraction of the messages each. */
+    public void unreliable(double part) {
+        loss = part;
+        doubling = part;
         reordering = part;
     }
 
@@ -172,7 +182,7 @@ public final class PeerNet {
         return new RemoteCluster() {
             @Override
             public @Nullable Found members(List<String> peerUrls, long timeoutNanos) {
-                LocalMember one = member(peerUrls);
+                LocalMember one = member(overrides.firstPeerResponds ? peerUrls.subList(0, 1) : peerUrls);
                 return one == null
                         ? null
                         : new Found(one.clusterId(), one.membership().members());
@@ -219,6 +229,11 @@ public final class PeerNet {
 
         void send(List<String> urls, String method, String path, Metadata headers, Bytes body) {
             long delay = random.nextLong(DELAY_NANOS_MIN, DELAY_NANOS_MAX);
+            PeerAnswer madeUp = overrides.response.apply(urls, path);
+            if (madeUp != null) {
+                world.after(delay, () -> finish(madeUp));
+                return;
+            }
             PeerPort to = portAt(urls);
             if (to == null) {
                 world.after(delay, () -> finish(new PeerAnswer.Failed("connection refused")));
@@ -308,7 +323,7 @@ public final class PeerNet {
         public void send(List<Message> messages) {
             for (Message message : messages) {
                 watcher.sent(life, message);
-                if (known.contains(message.to())) send(message);
+                if (!overrides.drops.test(message) && known.contains(message.to())) send(message);
             }
         }
 
@@ -330,7 +345,7 @@ public final class PeerNet {
         }
 
         private void deliver(Way way, long to, Bytes bytes) {
-            long due = world.now() + random.nextLong(DELAY_NANOS_MIN, DELAY_NANOS_MAX);
+            long due = world.now() + overrides.latencyNanos + random.nextLong(DELAY_NANOS_MIN, DELAY_NANOS_MAX);
             if (slowNanosMax > 0) due += random.nextLong(slowNanosMax);
             if (random.nextDouble() >= reordering) {
                 due = Math.max(due, way.lastNanos);
@@ -365,9 +380,8 @@ public final class PeerNet {
         public void sendSnapshot(Message message, SnapshotSource database) {
             watcher.sent(life, message);
             long stall = random.nextInt(4) == 0 ? random.nextLong(STALL_NANOS_MAX) : 0;
-            world.after(
-                    PIECE_NANOS + stall,
-                    () -> read(message, database, new byte[Math.toIntExact(database.length())], 0));
+            Runnable transfer = () -> read(message, database, new byte[Math.toIntExact(database.length())], 0);
+            world.after(PIECE_NANOS + stall, () -> overrides.beforeSnapshot.accept(database, transfer));
         }
 
         /** Reads the database in chunks at the link's pace, then delivers it. */

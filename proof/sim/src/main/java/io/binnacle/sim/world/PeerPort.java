@@ -3,7 +3,7 @@ package io.binnacle.sim.world;
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Metadata;
 
-/** A process as the small requests of its peers find it. */
+/** The receiver of HTTP requests to a host's peer port: a running member, or a process that is rejoining. */
 interface PeerPort {
 
     Host host();

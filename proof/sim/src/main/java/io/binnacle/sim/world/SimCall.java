@@ -51,6 +51,8 @@ final class SimCall implements Call {
     private boolean wasFull;
     private long toClientNanos;
     private long toServiceNanos;
+    private boolean pulling;
+    private @Nullable Status finishing;
 
     SimCall(
             World world,
@@ -268,11 +270,11 @@ final class SimCall implements Call {
             body.close();
             return;
         }
-        pull(new byte[Math.toIntExact(length)], 0, body, null);
+        pull(new byte[Math.toIntExact(length)], 0, body);
     }
 
     /** Pulls a large body over several turns, as a client's flow-control window would. */
-    private void pull(byte[] message, int done, MessageBody body, @Nullable Status then) {
+    private void pull(byte[] message, int done, MessageBody body) {
         int at = done;
         if (ended && finishing == null) { // the client disconnected
             body.close();
@@ -295,7 +297,7 @@ final class SimCall implements Call {
         if (at < message.length) {
             int from = at;
             pulling = true;
-            loop.execute(() -> pull(message, from, body, then));
+            loop.execute(() -> pull(message, from, body));
             return;
         }
         body.close();
@@ -310,9 +312,6 @@ final class SimCall implements Call {
             send(Bytes.of(message));
         }
     }
-
-    private boolean pulling;
-    private @Nullable Status finishing;
 
     @Override
     public boolean writable() {

@@ -104,11 +104,23 @@ public final class World {
 
     /** Runs all events that are due by the given time. */
     public void runUntil(long nanos) {
-        for (Event next = take(nanos); next != null; next = take(nanos)) {
-            time.advance(next.dueNanos() - time.nanos());
-            count();
-            next.work().run();
-        }
+        for (Event next = take(nanos); next != null; next = take(nanos)) run(next);
         if (time.nanos() < nanos) time.advance(nanos - time.nanos());
+    }
+
+    /** Runs the next event, or advances to the given time if none is due by then. */
+    public void runNext(long nanos) {
+        Event next = take(nanos);
+        if (next == null) {
+            runUntil(nanos);
+        } else {
+            run(next);
+        }
+    }
+
+    private void run(Event event) {
+        time.advance(event.dueNanos() - time.nanos());
+        count();
+        event.work().run();
     }
 }

@@ -2,28 +2,17 @@ package io.binnacle.sim.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.PowerLost;
 import io.binnacle.member.setup.MemberSetup;
-import io.binnacle.mvcc.EventBatch;
-import io.binnacle.raft.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 class LifeTest {
-
-    @BeforeAll
-    static void quiet() {
-        ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.OFF);
-    }
 
     /** Kills the host of a process that died, as the fault injector does. */
     private static final class Deaths implements LifeWatcher {
@@ -36,24 +25,9 @@ class LifeTest {
         }
 
         @Override
-        public void started(Life life) {}
-
-        @Override
         public void notStarted(Host host, Exception why) {
             throw new AssertionError(why);
         }
-
-        @Override
-        public void changed(Life life, List<EventBatch> batches) {}
-
-        @Override
-        public void sent(Life life, Message message) {}
-
-        @Override
-        public void received(Life life, Message message) {}
-
-        @Override
-        public void turned(Life life) {}
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimTime;
 import io.binnacle.member.log.KeptLog;
+import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.raft.ConfState;
 import io.binnacle.raft.MemoryStorage;
 import io.binnacle.raft.Message;
@@ -53,7 +54,7 @@ class LatecomerTest {
                 raft,
                 log,
                 new SimClock(time, 0),
-                SimGroup.setup("m1", List.of("m1"), false).log(),
+                new MemberSetup.Log(SimMember.DATA.resolve("member/wal"), 50, 2, 20, 2, 256L << 20),
                 BYTES_MIN);
         raft.campaign();
         settle();

@@ -1,5 +1,7 @@
-package io.binnacle.member.consensus;
+package io.binnacle.sim;
 
+import static io.binnacle.sim.Script.MILLI;
+import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -10,12 +12,13 @@ import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
 import io.binnacle.member.apply.Identity;
-import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Refusal;
-import io.binnacle.raft.confchange.ConfChangeType;
+import io.binnacle.member.consensus.LinearizableRead;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.sim.world.Host;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Each call gets exactly one response, whatever its outcome, and leaves no state behind. */
@@ -24,7 +27,8 @@ class EveryCallTest {
     private static final int ROUNDS = Seed.count(40);
 
     private final long seed = Seed.value();
-    private final SimGroup group = new SimGroup(seed);
+    private final Script script = Script.strict(seed);
+    private final SplittableRandom random = script.world.stream("test");
     private final List<Called> calls = new ArrayList<>();
 
     private static final class Called implements LinearizableRead {
@@ -53,42 +57,42 @@ class EveryCallTest {
 
     @Test
     void afterAMixedRunNothingIsLeft() throws Exception {
-        group.found("m1", "m2", "m3");
+        script.found(3);
         for (int round = 0; round < ROUNDS; round++) {
             trouble();
-            for (SimGroup.Node node : group.running()) {
-                for (int at = 0; at < 10; at++) call(node, round);
+            for (Host host : script.running()) {
+                for (int at = 0; at < 10; at++) call(host, round);
             }
-            group.pass(group.random.nextInt(1500));
+            script.run(random.nextInt(1500) * MILLI);
         }
         heal();
 
-        group.until("all are answered", () -> calls.stream().allMatch(call -> call.answers > 0));
-        group.pass(TimeUnit.SECONDS.toMillis(8)); // completed calls are retained until their deadline at most
+        script.until("all are answered", () -> calls.stream().allMatch(call -> call.answers > 0));
+        script.run(8 * SECOND); // completed calls are retained until their deadline at most
 
         assertThat(calls)
                 .as("seed %d", seed)
                 .allSatisfy(call -> assertThat(call.answers).as(call.what).isEqualTo(1));
-        for (SimGroup.Node node : group.running()) {
-            assertThat(node.member().agents().waiting())
-                    .as("seed %d: kept by %s", seed, node.name)
+        for (Host host : script.running()) {
+            assertThat(script.member(host).agents().waiting())
+                    .as("seed %d: kept by %s", seed, "m" + host.number())
                     .isZero();
         }
     }
 
     @Test
     void aMemberThatStopsAnswersAll() throws Exception {
-        group.found("m1", "m2", "m3");
+        script.found(3);
         for (int round = 0; round < ROUNDS; round++) {
-            SimGroup.Node stops = group.running().get(group.random.nextInt(3));
-            if (group.random.nextBoolean()) cutOff(stops);
-            group.pass(group.random.nextInt(1500));
+            Host stops = script.running().get(random.nextInt(3));
+            if (random.nextBoolean()) cutOff(stops);
+            script.run(random.nextInt(1500) * MILLI);
             calls.clear();
             for (int at = 0; at < 20; at++) {
                 call(stops, round);
-                if (group.random.nextInt(4) == 0) group.pass(group.random.nextInt(5));
+                if (random.nextInt(4) == 0) script.run(random.nextInt(5) * MILLI);
             }
-            LocalMember member = stops.member();
+            LocalMember member = script.member(stops);
             stops.stop();
 
             assertThat(calls)
@@ -98,45 +102,39 @@ class EveryCallTest {
                     .as("seed %d, round %d", seed, round)
                     .isZero();
             heal();
-            group.awaitLeader();
+            script.leader();
         }
     }
 
     private void trouble() {
-        SimGroup.Node node =
-                group.running().get(group.random.nextInt(group.running().size()));
-        switch (group.random.nextInt(6)) {
-            case 0 -> cutOff(node);
-            case 1 -> group.network.heal();
-            case 2 -> group.network.faults(0.05, 0.05);
-            case 3 -> group.network.faults(0, 0);
-            case 4 -> node.stallCommits(true);
-            default -> node.stallCommits(false);
+        Host host = script.running().get(random.nextInt(script.running().size()));
+        switch (random.nextInt(6)) {
+            case 0 -> cutOff(host);
+            case 1 -> script.hosts.forEach(each -> script.isolate(each, false));
+            case 2 -> script.net.unreliable(0.05);
+            case 3 -> script.net.unreliable(0);
+            case 4 -> script.core.stallCommits(host);
+            default -> host.resume();
         }
     }
 
-    private void cutOff(SimGroup.Node node) {
-        long id = node.member().id();
-        group.network.cut((from, to) -> from == id || to == id);
+    /** Only one member is cut off at a time. */
+    private void cutOff(Host host) {
+        script.hosts.forEach(each -> script.isolate(each, false));
+        script.isolate(host, true);
     }
 
-    private void heal() throws Exception {
-        group.network.heal();
-        group.network.faults(0, 0);
-        for (SimGroup.Node node : group.nodes.values()) {
-            if (node.member == null) {
-                node.start();
-            } else {
-                node.stallCommits(false);
-            }
-        }
+    private void heal() {
+        script.net.heal();
+        script.hosts.forEach(Host::resume);
+        script.startAll();
     }
 
-    private void call(SimGroup.Node node, int round) {
-        LocalMember member = node.member();
-        Called call = new Called(node.name + " in round " + round);
+    private void call(Host host, int round) {
+        LocalMember member = script.member(host);
+        Called call = new Called("m" + host.number() + " in round " + round);
         calls.add(call);
-        switch (group.random.nextInt(8)) {
+        switch (random.nextInt(8)) {
             case 0, 1, 2 ->
                 propose(
                         member,
@@ -144,7 +142,7 @@ class EveryCallTest {
                         Kind.PUT,
                         PutRequest.newBuilder()
                                 .setKey(ByteString.copyFromUtf8("k" + round % 7))
-                                .setValue(ByteString.copyFrom(new byte[group.random.nextInt(3000)]))
+                                .setValue(ByteString.copyFrom(new byte[random.nextInt(3000)]))
                                 .build()
                                 .toByteArray());
             case 3 ->
@@ -153,7 +151,7 @@ class EveryCallTest {
                         call,
                         Kind.LEASE_GRANT,
                         LeaseGrantRequest.newBuilder()
-                                .setID(1 + group.random.nextInt(1000))
+                                .setID(1 + random.nextInt(1000))
                                 .setTTL(2)
                                 .build()
                                 .toByteArray());
@@ -165,22 +163,12 @@ class EveryCallTest {
                         new Compaction(Math.max(1, member.published().kv().revision() - 3), true)
                                 .encoded()
                                 .toByteArray());
-            case 5 -> {
-                Member self = group.describe(node);
-                member.raft()
-                        .proposeConfChange(
-                                ConfChangeType.UPDATE_NODE,
-                                self.id(),
-                                new Member(self.id(), self.peerUrls(), false, "", List.of()).toJson(),
-                                Leadership.ANY_TERM,
-                                member.clock().nanoTime() + TimeUnit.SECONDS.toNanos(5 + group.random.nextInt(20)),
-                                unused -> call.answers++);
-            }
+            case 5 -> script.core.update(host, (5 + random.nextInt(20)) * SECOND, _ -> call.answers++);
             default -> member.raft().readBarrier(call);
         }
     }
 
     private static void propose(LocalMember member, Called call, Kind kind, byte[] request) {
-        member.proposals().propose(kind, Bytes.of(request), Identity.NONE, unused -> call.answers++);
+        member.proposals().propose(kind, Bytes.of(request), Identity.NONE, _ -> call.answers++);
     }
 }

@@ -1,20 +1,25 @@
-package io.binnacle.member.consensus;
+package io.binnacle.sim;
 
+import static io.binnacle.sim.Script.MILLI;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Seed;
 import io.binnacle.member.cluster.AutoCompactor;
 import io.binnacle.member.cluster.CompactionPolicy;
-import io.binnacle.member.logging.CapturedLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** Members auto-compact on etcd's schedule. Runs on virtual time. */
 class AutoCompactorTest {
@@ -22,29 +27,46 @@ class AutoCompactorTest {
     private static final long SEED = Seed.value();
     private static final long STEP_MILLIS = TimeUnit.MINUTES.toMillis(6);
 
-    private final SimGroup group = new SimGroup(SEED);
+    private final Script script = Script.strict(SEED);
+    private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
 
-    @AutoClose
-    private final CapturedLog lines = new CapturedLog(AutoCompactor.class.getName(), Level.INFO);
+    @BeforeEach
+    void listen() {
+        lines.start();
+        logger().setLevel(Level.INFO);
+        logger().addAppender(lines);
+    }
 
-    private void found(CompactionPolicy policy, String... names) throws Exception {
-        group.duties = made -> AutoCompactor.duty(made, policy).stream().toList();
-        group.found(names);
+    @AfterEach
+    void leave() {
+        logger().detachAppender(lines);
+        logger().setLevel(null);
+    }
+
+    private static Logger logger() {
+        return (Logger) LoggerFactory.getLogger(AutoCompactor.class);
+    }
+
+    private void found(CompactionPolicy policy, int members) throws Exception {
+        script.found(members, host -> {
+            host.compaction(policy);
+            host.raisesAlarms(false);
+        });
     }
 
     private void pass(long millis) {
-        for (long left = millis; left > 0; left -= 100_000) group.pass(Math.min(left, 100_000));
+        script.run(millis * MILLI);
     }
 
     /** Puts a key and returns the resulting store revision. */
     private long put() {
-        SimGroup.Put put = group.awaitLeader().put("k", "v");
-        group.until("a put", put::succeeded);
-        return group.awaitLeader().member().published().kv().revision();
+        CoreCalls.Write put = script.core.put(script.leader(), "k", "v");
+        script.until("a put", put::succeeded);
+        return script.member(script.leader()).published().kv().revision();
     }
 
     private long compacted() {
-        return group.awaitLeader().member().published().kv().compactRevision();
+        return script.member(script.leader()).published().kv().compactRevision();
     }
 
     private List<String> said() {
@@ -64,7 +86,7 @@ class AutoCompactorTest {
 
     @Test
     void twoHoursAreKeptFirstAfterTwoHoursAndThenEveryHour() throws Exception {
-        found(new CompactionPolicy.Periodic(TimeUnit.HOURS.toNanos(2)), "m1");
+        found(new CompactionPolicy.Periodic(TimeUnit.HOURS.toNanos(2)), 1);
         List<Long> noted = new ArrayList<>(List.of(1L)); // at the start, then every six minutes
         for (int step = 1; step < 20; step++) {
             pass(STEP_MILLIS - 10_000);
@@ -97,7 +119,7 @@ class AutoCompactorTest {
 
     @Test
     void aShortPeriodIsItsOwnInterval() throws Exception {
-        found(new CompactionPolicy.Periodic(TimeUnit.SECONDS.toNanos(5)), "m1");
+        found(new CompactionPolicy.Periodic(TimeUnit.SECONDS.toNanos(5)), 1);
         put();
         pass(4_000);
         assertThat(said()).isEmpty();
@@ -110,15 +132,15 @@ class AutoCompactorTest {
 
     @Test
     void onlyTheLeaderCompactsAndItsSuccessorGoesOn() throws Exception {
-        found(new CompactionPolicy.Periodic(TimeUnit.SECONDS.toNanos(10)), "m1", "m2", "m3");
+        found(new CompactionPolicy.Periodic(TimeUnit.SECONDS.toNanos(10)), 3);
         put();
         put();
         pass(25_000);
         long compactions =
                 said().stream().filter(line -> line.contains("starting")).count();
         assertThat(compactions).as("of three members in two periods").isBetween(1L, 2L);
-        group.awaitLeader().crash(false);
-        group.awaitLeader();
+        script.leader().kill(false);
+        script.leader();
         long after = put();
         pass(40_000);
 
@@ -127,7 +149,7 @@ class AutoCompactorTest {
 
     @Test
     void thousandsOfRevisionsAreLookedAtEveryFiveMinutes() throws Exception {
-        found(new CompactionPolicy.Revisions(10), "m1");
+        found(new CompactionPolicy.Revisions(10), 1);
         long now = 0;
         for (int count = 0; count < 30; count++) now = put();
         pass(TimeUnit.MINUTES.toMillis(5) - 20_000);
@@ -146,7 +168,7 @@ class AutoCompactorTest {
 
     @Test
     void fewerRevisionsThanAreKeptAreLeftAlone() throws Exception {
-        found(new CompactionPolicy.Revisions(1_000), "m1");
+        found(new CompactionPolicy.Revisions(1_000), 1);
         put();
         pass(TimeUnit.MINUTES.toMillis(11));
 
@@ -155,18 +177,15 @@ class AutoCompactorTest {
 
     @Test
     void whatIsRefusedIsTriedAgainAfterAStep() throws Exception {
-        found(new CompactionPolicy.Periodic(TimeUnit.SECONDS.toNanos(10)), "m1");
+        found(new CompactionPolicy.Periodic(TimeUnit.SECONDS.toNanos(10)), 1);
         put();
         pass(8_000);
-        SimGroup.Put corrupt = group.awaitLeader()
-                .propose(
-                        Kind.ALARM,
-                        AlarmRequest.newBuilder()
-                                .setAction(AlarmRequest.AlarmAction.ACTIVATE)
-                                .setMemberID(1)
-                                .setAlarm(AlarmType.CORRUPT)
-                                .build());
-        group.until("the alarm", corrupt::done);
+        script.core.commit(
+                Kind.ALARM,
+                AlarmRequest.newBuilder()
+                        .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                        .setMemberID(1)
+                        .setAlarm(AlarmType.CORRUPT));
         pass(4_500);
 
         assertThat(said())

@@ -24,10 +24,11 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Turns auto-compaction on in one seed of four, and checks that it keeps a whole period of history. Members do not wait
- * for the auditors as clients do, so this also keeps the changes that an auditor may miss.
+ * Turns auto-compaction on in one seed of four, and checks that it keeps a whole period of history. Clients compact
+ * only what the auditing watchers have seen, but members do not wait for them. So this class also records the applied
+ * changes, to fill the gaps in those watchers' logs.
  */
-final class Retention {
+final class RetentionCheck {
 
     private static final long SECOND = 1_000_000_000L;
 
@@ -36,15 +37,15 @@ final class Retention {
     /** 0 if auto-compaction is off. */
     private final long periodNanos;
     /** Whether the autopilot may compact, at any age. */
-    private final boolean discards;
+    private final boolean autopilotCompacts;
     /** When each revision was first seen on a member. Those in between appeared with the next one. */
-    private final TreeMap<Long, Long> bornNanos = new TreeMap<>(Map.of(1L, 0L));
+    private final TreeMap<Long, Long> firstSeenNanos = new TreeMap<>(Map.of(1L, 0L));
 
     private final Map<Long, EventBatch> applied = new HashMap<>();
     private long compacted;
 
-    Retention(World world, Records records, boolean discards) {
-        this.discards = discards;
+    RetentionCheck(World world, Records records, boolean autopilotCompacts) {
+        this.autopilotCompacts = autopilotCompacts;
         this.world = world;
         this.records = records;
         SplittableRandom random = world.stream("auto-compaction");
@@ -52,7 +53,7 @@ final class Retention {
     }
 
     private boolean onlyClientsCompact() {
-        return periodNanos == 0 && !discards;
+        return periodNanos == 0 && !autopilotCompacts;
     }
 
     CompactionPolicy policy() {
@@ -72,17 +73,20 @@ final class Retention {
         }
     }
 
-    /** Records a compaction that no client has asked for as a request, made at the first moment that is allowed. */
+    /**
+     * Checks the age of a compaction that a member began by itself. It then enters the history as if a client had
+     * requested it at the earliest time allowed, so that the other checkers expect its effects.
+     */
     void look(Life life) {
         if (onlyClientsCompact()) return;
         MvccView now = life.member().published().kv();
-        if (now.revision() > bornNanos.lastKey()) bornNanos.put(now.revision(), world.now());
+        if (now.revision() > firstSeenNanos.lastKey()) firstSeenNanos.put(now.revision(), world.now());
         if (now.compactRevision() <= compacted) return;
         compacted = now.compactRevision();
         CompactionRequest request =
                 CompactionRequest.newBuilder().setRevision(compacted).build();
-        long born = Check.present(bornNanos.ceilingEntry(compacted)).getValue();
-        long allowedNanos = born + (discards ? 0 : (long) (periodNanos / (1 + Faults.driftMax())));
+        long seenNanos = Check.present(firstSeenNanos.ceilingEntry(compacted)).getValue();
+        long allowedNanos = seenNanos + (autopilotCompacts ? 0 : (long) (periodNanos / (1 + Faults.driftMax())));
         for (Operation operation : records.operations().reversed()) {
             if (!(operation.request() instanceof CompactionRequest asked) || asked.getRevision() != compacted) continue;
             // A member may have chosen the same revision, and then the client is refused.
@@ -92,7 +96,7 @@ final class Retention {
         if (world.now() < allowedNanos) {
             throw new Violation(
                     "compaction",
-                    "revision " + compacted + " was compacted at the age of " + (world.now() - born) + " ns, but "
+                    "revision " + compacted + " was compacted at the age of " + (world.now() - seenNanos) + " ns, but "
                             + periodNanos + " ns are to be kept");
         }
         records.add(new Operation(0, request, allowedNanos));

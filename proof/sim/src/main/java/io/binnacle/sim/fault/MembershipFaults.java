@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /** The faults that change who the members are, one at a time. */
-final class Turnover {
+final class MembershipFaults {
 
     private static final int OPERATIONS_BEFORE_CRASH_MAX = 30;
 
@@ -23,13 +23,14 @@ final class Turnover {
     /** Hosts whose members are being removed because of corrupted logs. They are not restarted. */
     private final Set<Host> broken = new HashSet<>();
 
-    /** The one member that is losing its memory, or null. */
-    private @Nullable MemoryLoss loss;
+    /** The wipe or rollback that is under way, or null. */
+    private @Nullable AmnesiaFault loss;
 
-    private boolean replacing;
+    private boolean underWay;
     private long untilNanos;
 
-    Turnover(World world, Cluster cluster, PeerNet net, Faults faults, NetworkFaults network, SplittableRandom random) {
+    MembershipFaults(
+            World world, Cluster cluster, PeerNet net, Faults faults, NetworkFaults network, SplittableRandom random) {
         this.world = world;
         this.cluster = cluster;
         this.net = net;
@@ -44,18 +45,18 @@ final class Turnover {
             faults.trouble(host).failPower(random.nextInt(OPERATIONS_BEFORE_CRASH_MAX));
     }
 
-    /** Sets the time after which none begins. */
+    /** Sets the time after which no membership fault begins. */
     void until(long nanos) {
         untilNanos = nanos;
     }
 
-    /** Whether one could still begin after this long. */
+    /** Whether a membership fault could still begin after this delay. */
     boolean hasTime(long nanos) {
         return world.now() + nanos <= untilNanos;
     }
 
     boolean isUnderWay() {
-        return replacing;
+        return underWay;
     }
 
     boolean isGivenUp(Host host) {
@@ -76,7 +77,7 @@ final class Turnover {
 
     /** One member is replaced at a time, and only if that can finish before the fault-free phase. */
     private boolean mayReplace() {
-        return !replacing && cluster.hosts().size() >= 3 && hasTime(0);
+        return !underWay && cluster.hosts().size() >= 3 && hasTime(0);
     }
 
     boolean replace(Host host) {
@@ -86,31 +87,34 @@ final class Turnover {
     }
 
     private void replace(Host host, long id) {
-        replacing = true;
+        underWay = true;
         SplittableRandom chance = world.stream("replacement-" + host.number());
-        new Replacement(world, cluster, chance, host, id, () -> replacing = false).begin();
+        new Replacement(world, cluster, chance, host, id, () -> underWay = false).begin();
     }
 
     boolean loseMemory(Host host, FaultKind kind) {
         if (host.life() == null || !host.life().member().health().isReady() || !mayReplace()) return false;
-        replacing = true;
-        loss = new MemoryLoss(world, cluster, net, new LossStage(), kind, host);
+        underWay = true;
+        loss = new AmnesiaFault(world, cluster, net, faults, incidents, kind, host, () -> {
+            loss = null;
+            underWay = false;
+        });
         loss.begin();
         return true;
     }
 
     /** A repair needs a majority of the others, so the members stay the same until it is done. */
     boolean rot(Host host) {
-        if (!host.repairs() || !Rot.serves(host) || faults.operating() || !mayReplace()) return false;
-        replacing = faults.kill(host, false) && Rot.page(host, random);
-        if (replacing) Rot.afterRepair(world, host, () -> replacing = false);
-        return replacing;
+        if (!host.repairs() || !DatabaseDamage.serves(host) || faults.operating() || !mayReplace()) return false;
+        underWay = faults.kill(host, false) && DatabaseDamage.page(host, random);
+        if (underWay) DatabaseDamage.afterRepair(world, host, () -> underWay = false);
+        return underWay;
     }
 
-    boolean befall(Host host, FaultKind kind) {
-        if (!Incidents.votes(host) || !mayReplace()) return false;
-        replacing = true;
-        incidents.begin(kind, host, () -> replacing = false);
+    boolean beginIncident(Host host, FaultKind kind) {
+        if (!host.votes() || !mayReplace()) return false;
+        underWay = true;
+        incidents.begin(kind, host, () -> underWay = false);
         return true;
     }
 
@@ -118,57 +122,16 @@ final class Turnover {
         if (faults.trouble(host).flipped() == null) return true;
         if (loss == null || !loss.hasStruck(host)) {
             if (faults.isOver() || !mayReplace()) return false;
-            replacing = true;
-            world.after(0, () -> incidents.awaitReturn(host, () -> replacing = false));
+            underWay = true;
+            world.after(0, () -> incidents.awaitReturn(host, () -> underWay = false));
         }
         faults.trouble(host).flipped(null);
         return true;
     }
 
-    private final class LossStage implements MemoryLoss.Stage {
-        @Override
-        public boolean isOver() {
-            return faults.isOver();
-        }
-
-        @Override
-        public boolean isDamaged(Host host) {
-            return faults.trouble(host).flipped() != null;
-        }
-
-        @Override
-        public void takeDown(Host host, long nanos) {
-            if (host.life() == null) return;
-            faults.trouble(host).heal();
-            host.kill(false);
-            faults.unlessOver(nanos, () -> faults.restart(host));
-        }
-
-        @Override
-        public void startAnew(Host host) {
-            faults.know(host);
-            faults.restart(host);
-        }
-
-        @Override
-        public void awaitReturn(Host host, boolean wiped) {
-            if (wiped) {
-                incidents.awaitReturn(host, this::done);
-            } else { // a new voter would be a witness that knows nothing
-                incidents.await(() -> Incidents.votes(host), this::done);
-            }
-        }
-
-        @Override
-        public void done() {
-            loss = null;
-            replacing = false;
-        }
-    }
-
     boolean reshape(Host host) {
-        if (replacing || host.life() == null || !hasTime(0)) return false;
-        replacing = true;
+        if (underWay || host.life() == null || !hasTime(0)) return false;
+        underWay = true;
         new Reshaping(
                         world,
                         cluster,
@@ -176,7 +139,7 @@ final class Turnover {
                         host,
                         host.life().member().id(),
                         this::aloneWithLeader,
-                        () -> replacing = false)
+                        () -> underWay = false)
                 .begin();
         return true;
     }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** A process that has no member yet, because it is asking its cluster for a new id. */
-final class Rejoining implements PeerPort {
+final class RejoiningProcess implements PeerPort {
 
     private final World world;
     private final Host host;
@@ -28,7 +28,7 @@ final class Rejoining implements PeerPort {
     private final Consumer<Exception> failed;
     private boolean ended;
 
-    Rejoining(
+    RejoiningProcess(
             World world,
             Host host,
             PeerNet net,

@@ -1,15 +1,15 @@
 package io.binnacle.sim;
 
+import static io.binnacle.sim.ApiCalls.rangeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.api.status.AutopilotStatus.Taken;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
 import io.binnacle.sim.client.Rpc;
-import io.binnacle.sim.fault.Rot;
+import io.binnacle.sim.fault.DatabaseDamage;
 import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Life;
@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** A scripted cluster with some keys in its databases, and the means to damage them. Members compare every 5 s. */
-final class Rotten {
+final class DamagedCluster {
 
     static final String VALUE = "x".repeat(500);
     static final int KEYS = 20;
@@ -29,12 +29,12 @@ final class Rotten {
 
     final Script script;
 
-    /** Without etcd's checks, as by default. */
-    Rotten(long seed, int members, long snapshotCount) throws IOException {
+    /** Starts a cluster with etcd's hash checks off, as they are by default. */
+    DamagedCluster(long seed, int members, long snapshotCount) throws IOException {
         this(seed, members, snapshotCount, host -> {});
     }
 
-    Rotten(long seed, int members, long snapshotCount, Script.Preparation more) throws IOException {
+    DamagedCluster(long seed, int members, long snapshotCount, Script.Preparation more) throws IOException {
         script = new Script(seed, members, snapshotCount, Bounds.WIDE, host -> {
             host.autopilot(new AutopilotSettings(Mode.SELF, Script.SECOND));
             host.raisesAlarms(false);
@@ -46,22 +46,18 @@ final class Rotten {
 
     void flipValues(Host host, int bit) {
         script.damaged.add(host);
-        Rot.value(host, Rot.DATABASE, VALUE, bit);
+        DatabaseDamage.value(host, DatabaseDamage.DATABASE, VALUE, bit);
     }
 
     void breakPage(Host host) {
         script.damaged.add(host);
         SplittableRandom random = script.world.stream("rot");
-        script.until("a page is hit", () -> Rot.page(host, random));
+        script.until("a page is hit", () -> DatabaseDamage.page(host, random));
     }
 
-    /** No fetch succeeds until the host's disk gets other faults. */
+    /** Makes each fetch of a database fail for lack of space, until the disk's faults are reset. */
     static void blockFetches(Host host) {
         host.disk().faults(operation -> operation.path().equals(FETCHED) ? new DiskFault.NoSpace() : null);
-    }
-
-    List<Host> others(Host host) {
-        return script.hosts.stream().filter(each -> each != host).toList();
     }
 
     static boolean isFenced(Host host) {
@@ -83,21 +79,14 @@ final class Rotten {
     }
 
     void assertKeys(Host host) {
-        RangeRequest all = RangeRequest.newBuilder()
-                .setKey(Script.utf8("k"))
-                .setRangeEnd(Script.utf8("l"))
-                .build();
-        assertThat(script.must(host, "KV/Range", all, RangeResponse.parser()).getKvsList())
+        assertThat(script.api.range(host, rangeOf("k", "l")).getKvsList())
                 .as("the keys of host %d", host.number())
                 .hasSize(KEYS)
                 .allMatch(pair -> pair.getValue().toStringUtf8().equals(VALUE));
     }
 
     void assertRefuses(Host host) {
-        RangeRequest one = RangeRequest.newBuilder()
-                .setKey(Script.utf8("k0"))
-                .setSerializable(true)
-                .build();
+        RangeRequest one = rangeOf("k0", "").setSerializable(true).build();
         assertThat(script.ask(host, "KV/Range", one, RangeResponse.parser()))
                 .as("the answer of a damaged member")
                 .isNotInstanceOf(Rpc.Answered.class);
@@ -105,16 +94,12 @@ final class Rotten {
 
     void assertUntouched(List<Host> hosts) {
         for (Host host : hosts) {
-            assertThat(exists(host, KEPT) || isFenced(host) || actions(host).contains("fence"))
+            assertThat(exists(host, KEPT)
+                            || isFenced(host)
+                            || script.core.actions(host).contains("fence"))
                     .as("host %d was touched on seed %d", host.number(), script.world.seed())
                     .isFalse();
         }
-    }
-
-    List<String> actions(Host host) {
-        return script.member(host).autopilot().recent().stream()
-                .map(Taken::action)
-                .toList();
     }
 
     static boolean exists(Host host, Path file) {

@@ -18,9 +18,9 @@ import java.nio.file.Path;
 import java.util.SplittableRandom;
 
 /** Damages a member's database file. */
-public final class Rot {
+public final class DatabaseDamage {
 
-    /** The file. */
+    /** Where every simulated member keeps its database. */
     public static final Path DATABASE = Path.of("/d/data/member/snap/db");
 
     private static final int PAGE_BYTES = 4096;
@@ -31,7 +31,7 @@ public final class Rot {
     /** Where a page's header has its type. */
     private static final int FLAGS_AT = 8;
 
-    private Rot() {}
+    private DatabaseDamage() {}
 
     /** Flips a bit in the header of a page that is in use. Returns false if it has hit none. */
     public static boolean page(Host host, SplittableRandom random) {

@@ -13,7 +13,7 @@ import java.util.Set;
  * Checks that the autopilot leaves a healthy cluster alone: each action needs an earlier fault of a kind that it is
  * meant for, and a mode that allows it.
  */
-public final class Restraint {
+public final class AutopilotCheck {
 
     private static final Action[] ACTIONS = Action.values();
     /** The quota of a run is too small for a reserve, so no prefix is ever refused. */
@@ -32,19 +32,20 @@ public final class Restraint {
     private final boolean fillsUp;
 
     /** Takes a live view of the kinds of fault that have happened so far, and whether a client fills the quota. */
-    public Restraint(Set<FaultKind> struck, boolean fillsUp) {
+    public AutopilotCheck(Set<FaultKind> struck, boolean fillsUp) {
         this.fillsUp = fillsUp;
         this.struck = struck;
     }
 
-    /** Judges all that a process has done so far. */
+    /** Checks every action that a process's autopilot has taken so far. */
     public void look(Life life) {
         Autopilot autopilot = life.member().autopilot();
         if (autopilot.recent().isEmpty()) return;
         for (Action action : ACTIONS) {
             if (autopilot.count(action) == 0) continue;
             boolean allowed = autopilot.settings().mode().compareTo(action.mode()) >= 0;
-            if (action == Action.FENCE && !life.member().health().standsIn()) allowed = false; // no value rots
+            // Seeds damage pages but never values, so only a member that cannot read its database may be fenced.
+            if (action == Action.FENCE && !life.member().health().standsIn()) allowed = false;
             boolean byClients = action == Action.HOLD_WRITES || (fillsUp && FOR_SPACE.contains(action));
             if (allowed && (byClients || !Collections.disjoint(causes(action), struck))) continue;
             throw new Violation(

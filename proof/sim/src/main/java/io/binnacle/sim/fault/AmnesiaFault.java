@@ -27,44 +27,28 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operator empties one member's directory or puts an old one back, and starts it. Mostly this comes at the worst
- * time: the members that share its newest writes are down, and the others lag. A member that does not come back by
- * itself is replaced, unless its autopilot must do that.
+ * An operator empties one member's directory, or puts an old one back.
  *
- * <p>It leaves out what nobody can know: a wipe before the others have stored that the member ever ran, a rollback to a
- * time later than what they know of it, and a lone founder that no peer can call.
+ * <ol>
+ *   <li>For a wipe or a rollback, wait until the peers have stored enough of the victim's progress to detect it.
+ *   <li>In three cases of four, let some peers lag and take down the rest, which have the victim's newest writes.
+ *   <li>Replace the victim's disk, and start it. A wiped victim whose flags name only itself starts only once a peer
+ *       can reach it, since nothing else tells it from the founder of a new cluster.
+ *   <li>In mode {@code full}, wait until it votes again. Otherwise replace it, unless it has caught up by itself.
+ * </ol>
  */
-final class MemoryLoss {
+final class AmnesiaFault {
 
     private static final long SECOND = 1_000_000_000L;
     private static final Path GUARD = Path.of("/d/data/member/guard.json");
-
-    /** What this needs of the other faults. */
-    interface Stage {
-        /** Whether the time for faults is over. */
-        boolean isOver();
-
-        /** Whether a bit of the host's log is flipped. */
-        boolean isDamaged(Host host);
-
-        /** Kills the process, and restarts it after this time. */
-        void takeDown(Host host, long nanos);
-
-        /** Lets the host's new disk have faults, and starts the process. */
-        void startAnew(Host host);
-
-        /** Calls {@link #done} once the host's member votes again. */
-        void awaitReturn(Host host, boolean wiped);
-
-        /** Reports that the cluster is whole again. */
-        void done();
-    }
 
     private final World world;
     private final Cluster cluster;
     private final PeerNet net;
     private final SplittableRandom random;
-    private final Stage stage;
+    private final Faults faults;
+    private final Incidents incidents;
+    private final Runnable done;
     private final FaultKind kind;
     private final Host victim;
     private final LocalMember before;
@@ -73,13 +57,23 @@ final class MemoryLoss {
     private boolean struck;
     private boolean givenUp;
 
-    /** The victim must be serving, and one of at least three voters. */
-    MemoryLoss(World world, Cluster cluster, PeerNet net, Stage stage, FaultKind kind, Host victim) {
+    /** The victim must be serving, and one of at least three voters. {@code done} runs once all serve again. */
+    AmnesiaFault(
+            World world,
+            Cluster cluster,
+            PeerNet net,
+            Faults faults,
+            Incidents incidents,
+            FaultKind kind,
+            Host victim,
+            Runnable done) {
         this.world = world;
         this.cluster = cluster;
         this.net = net;
         this.random = world.stream("memory-loss-" + world.now());
-        this.stage = stage;
+        this.faults = faults;
+        this.incidents = incidents;
+        this.done = done;
         this.kind = kind;
         this.victim = victim;
         this.before = Check.present(victim.life()).member();
@@ -93,8 +87,8 @@ final class MemoryLoss {
         long last = before.raft().admission().lastIndex();
         if (kind != FaultKind.WIPE) {
             image = victim.image();
-            if (stage.isDamaged(victim) || guardFile(image) == null) {
-                stage.done();
+            if (faults.trouble(victim).flipped() != null || guardFile(image) == null) {
+                done.run();
                 return;
             }
         }
@@ -105,12 +99,12 @@ final class MemoryLoss {
         }
     }
 
-    private void await(List<Host> ignorant, Predicate<Host> knows) {
-        ignorant.removeIf(knows);
-        if (ignorant.isEmpty() || stage.isOver()) {
+    private void await(List<Host> unaware, Predicate<Host> knows) {
+        unaware.removeIf(knows);
+        if (unaware.isEmpty() || faults.isOver()) {
             prepare();
         } else {
-            world.after(SECOND / 2, () -> await(ignorant, knows));
+            world.after(SECOND / 2, () -> await(unaware, knows));
         }
     }
 
@@ -119,7 +113,7 @@ final class MemoryLoss {
         return life == null ? 0 : life.member().database().backend().consistentIndex();
     }
 
-    /** How far a host's disk knows the victim to have come. */
+    /** The victim's applied index, as this host would remember it after a power cut. */
     private long knownIndex(Host host) {
         SimDisk disk = host.image();
         disk.powerLoss(random);
@@ -145,7 +139,7 @@ final class MemoryLoss {
 
     /** Lets as many members lag as the cluster can spare, then takes down the rest. */
     private void prepare() {
-        if (stage.isOver() || random.nextInt(4) == 0) {
+        if (faults.isOver() || random.nextInt(4) == 0) {
             strike();
             return;
         }
@@ -153,13 +147,20 @@ final class MemoryLoss {
         cut(lagging, true);
         world.after(SECOND + random.nextLong(3 * SECOND), () -> {
             cut(lagging, false);
-            if (!stage.isOver()) {
+            if (!faults.isOver()) {
                 for (Host host : others.subList(lagging.size(), others.size())) {
-                    stage.takeDown(host, 2 * SECOND + random.nextLong(4 * SECOND));
+                    takeDown(host, 2 * SECOND + random.nextLong(4 * SECOND));
                 }
             }
             strike();
         });
+    }
+
+    private void takeDown(Host host, long nanos) {
+        if (host.life() == null) return;
+        faults.trouble(host).heal();
+        host.kill(false);
+        faults.unlessOver(nanos, () -> faults.restart(host));
     }
 
     private void cut(List<Host> lagging, boolean now) {
@@ -173,8 +174,8 @@ final class MemoryLoss {
     }
 
     private void strike() {
-        if (stage.isOver()) {
-            stage.done();
+        if (faults.isOver()) {
+            done.run();
             return;
         }
         struck = true;
@@ -186,11 +187,14 @@ final class MemoryLoss {
             victim.replaceDisk(image);
         }
         world.note("host " + victim.number() + " has lost its memory: " + kind);
-        stage.startAnew(victim);
-        if (victim.rejoins()) {
-            stage.awaitReturn(victim, image == null);
-        } else {
+        faults.know(victim);
+        faults.restart(victim);
+        if (!victim.rejoins()) {
             world.after(3 * SECOND + random.nextLong(4 * SECOND), this::repair);
+        } else if (image == null) {
+            incidents.awaitReturn(victim, done);
+        } else { // no member is added meanwhile, since a new voter could not tell that the victim's disk is old
+            incidents.await(victim::votes, done);
         }
     }
 
@@ -211,12 +215,12 @@ final class MemoryLoss {
     private void repair() {
         Life life = victim.life();
         if (image != null && life != null && life.member().health().isReady()) {
-            stage.done();
+            done.run();
             return;
         }
         givenUp = true;
         victim.kill(false);
-        new Replacement(world, cluster, random, victim, before.id(), stage::done).begin();
+        new Replacement(world, cluster, random, victim, before.id(), done).begin();
     }
 
     /** Whether a host must stay down for now. */
@@ -228,7 +232,7 @@ final class MemoryLoss {
                 && others.stream().noneMatch(other -> other.life() != null && net.reaches(other, victim));
     }
 
-    /** Whether this is the victim, refusing to go on. No other member may. */
+    /** Whether a process has exited because it is the victim and has detected its loss. */
     boolean explains(Host host, Throwable why) {
         return hasStruck(host) && (why instanceof Amnesia || why instanceof StartError);
     }

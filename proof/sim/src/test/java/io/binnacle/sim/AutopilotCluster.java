@@ -1,0 +1,82 @@
+package io.binnacle.sim;
+
+import static io.binnacle.sim.Script.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.base.Seed;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.autopilot.AutopilotSettings;
+import io.binnacle.member.autopilot.Mode;
+import io.binnacle.sim.world.Bounds;
+import io.binnacle.sim.world.Host;
+import java.io.IOException;
+import java.util.List;
+
+/** A scripted cluster in mode {@code full}, which holds one key and whose first host leads. */
+final class AutopilotCluster {
+
+    static final long PATIENCE_NANOS = 20 * SECOND;
+    static final AutopilotSettings FULL = new AutopilotSettings(Mode.FULL, PATIENCE_NANOS);
+
+    final Script script;
+
+    AutopilotCluster(int members) throws IOException {
+        script = new Script(Seed.value(), members, 10_000, Bounds.WIDE, host -> host.autopilot(FULL));
+        script.put(script.host(1), "k", "kept");
+        script.lead(script.host(1));
+        script.run(SECOND);
+    }
+
+    long id(Host host) {
+        return script.member(host).id();
+    }
+
+    /** The members, as the leader lists them. */
+    List<Member> members() {
+        return script.member(script.leader()).membership().members();
+    }
+
+    List<Long> ids() {
+        return members().stream().map(Member::id).toList();
+    }
+
+    /** A new machine among the script's hosts, with no process. */
+    Host newHost() throws IOException {
+        Host host = script.newHost();
+        host.autopilot(FULL);
+        return host;
+    }
+
+    /** An operator adds a learner, and does not start it. */
+    long addLearner(Host host) {
+        script.run(6 * SECOND); // members must have been connected for five seconds
+        return script.api.addMember(script.leader(), host.number(), true);
+    }
+
+    /** An operator removes a member. */
+    void remove(long id) {
+        script.api.removeMember(script.leader(), id);
+    }
+
+    /** Returns the id that the host's member had. */
+    long wipe(Host host) throws IOException {
+        long id = id(host);
+        host.kill(false);
+        host.replaceDisk();
+        return id;
+    }
+
+    /** Waits until the host votes in place of this id, and has the key. */
+    void awaitInPlaceOf(Host host, long old) {
+        script.until("host " + host.number() + " votes", host::votes);
+        assertThat(ids()).contains(id(host)).doesNotContain(old);
+        assertThat(script.api.value(host, "k")).isEqualTo("kept");
+    }
+
+    /** Asserts that the membership stays the same for twice as long as the autopilot waits before it acts. */
+    void assertNothingChanges() {
+        List<Member> before = members();
+        script.run(2 * PATIENCE_NANOS);
+        assertThat(members()).as("the members").isEqualTo(before);
+    }
+}

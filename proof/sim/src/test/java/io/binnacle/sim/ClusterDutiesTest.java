@@ -1,0 +1,244 @@
+package io.binnacle.sim;
+
+import static io.binnacle.sim.Script.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.api.membershippb.DowngradeInfoSetRequest;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Outcome;
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.autopilot.AutopilotSettings;
+import io.binnacle.member.autopilot.Mode;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.rpc.Metadata;
+import io.binnacle.sim.fault.DatabaseDamage;
+import io.binnacle.sim.world.Host;
+import io.binnacle.wal.WalReading;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/** Three members agree on a version and detect which of them has corrupted keys. */
+class ClusterDutiesTest {
+
+    private static final long SEED = Seed.value();
+    private static final String VALUE = "x".repeat(500);
+
+    private final Script script = Script.strict(SEED);
+
+    /** What peers hear from {@code /version} in place of the truth, by peer URL. */
+    private final Map<String, PeerAnswer> versions = new HashMap<>();
+
+    /** The autopilot is off, or it would repair a member that etcd's checks are to name. */
+    private void found(boolean checksKeys, boolean checksCompactions) throws Exception {
+        script.net.overrides.response = (urls, path) -> path.equals("/version") ? versions.get(urls.getFirst()) : null;
+        script.found(3, host -> {
+            host.raisesAlarms(checksKeys, checksCompactions);
+            host.autopilot(new AutopilotSettings(Mode.OFF, SECOND));
+        });
+    }
+
+    private void reportVersion(int host, String version) {
+        Bytes body = Bytes.utf8("{\"etcdserver\":\"" + version + "\",\"etcdcluster\":\"3.7.0\"}");
+        versions.put(Setups.peerUrl(host), new PeerAnswer.Answered(200, Metadata.EMPTY, body));
+    }
+
+    private static String version(LocalMember member) {
+        return String.valueOf(member.membership().clusterVersion());
+    }
+
+    private void awaitVersion(String version) {
+        script.untilAll("version " + version, member -> version(member).equals(version));
+    }
+
+    private void awaitStorage(String version) {
+        script.untilAll(
+                "storage " + version,
+                member -> member.database().storageVersion().toString().equals(version));
+    }
+
+    private void beginDowngrade() {
+        script.core.commit(
+                Kind.DOWNGRADE_INFO_SET,
+                DowngradeInfoSetRequest.newBuilder().setEnabled(true).setVer("3.6.0"));
+    }
+
+    private void put(int keys) {
+        script.core.putAll(script.leader(), keys, VALUE);
+        script.run(SECOND); // until the database files have them
+    }
+
+    private Host damageFollower() {
+        Host follower = script.follower();
+        script.damaged.add(follower);
+        DatabaseDamage.value(follower, DatabaseDamage.DATABASE, VALUE, 0);
+        return follower;
+    }
+
+    private boolean corrupt() {
+        return script.running().stream()
+                .allMatch(host -> script.member(host).published().alarms().corrupt());
+    }
+
+    private long accused() {
+        return script.core.alarms(script.running().getFirst()).getFirst().getMemberID();
+    }
+
+    @Test
+    void theClusterGetsTheVersionOfItsMembersAndStorageFollowsEverywhere() throws Exception {
+        found(false, false);
+
+        awaitVersion("3.7.0");
+        awaitStorage("3.7.0");
+    }
+
+    @Test
+    void oldMembersHoldTheVersionDownUntilTheyAreNew() throws Exception {
+        for (int host = 1; host <= 3; host++) reportVersion(host, "3.6.16"); // the leader knows its real version
+        found(false, false);
+
+        awaitVersion("3.6.0");
+        awaitStorage("3.6.0");
+        versions.clear();
+        awaitVersion("3.7.0");
+        awaitStorage("3.7.0");
+    }
+
+    @Test
+    void eachMemberWarnsOnceOfAMemberWhosePatchReleaseIsTooOld() throws Exception {
+        reportVersion(1, "3.6.13");
+        reportVersion(2, "3.6.16");
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        Logger logger = (Logger) LoggerFactory.getLogger("io.binnacle.member.cluster.VersionSurvey");
+        logger.setLevel(Level.WARN);
+        logger.addAppender(lines);
+        try {
+            found(false, false);
+            script.run(60 * SECOND);
+        } finally {
+            logger.detachAppender(lines);
+            logger.setLevel(null);
+        }
+
+        assertThat(lines.list)
+                .hasSize(2)
+                .allSatisfy(line -> assertThat(String.valueOf(line.getKeyValuePairs()))
+                        .contains(Member.hex(script.member(script.host(1)).id()))
+                        .contains("3.6.13")
+                        .contains("3.6.14"));
+    }
+
+    @Test
+    void aClusterWhoseMembersCannotAllBeAskedBeginsLowAndRises() throws Exception {
+        for (int host = 1; host <= 3; host++) versions.put(Setups.peerUrl(host), new PeerAnswer.Failed("silent"));
+        found(false, false);
+
+        awaitVersion("3.0.0");
+        versions.clear();
+        awaitVersion("3.7.0");
+    }
+
+    @Test
+    void aDowngradeLowersClusterAndStorageAndLastsWhileAMemberIsNew() throws Exception {
+        found(false, false);
+        awaitStorage("3.7.0");
+        beginDowngrade();
+
+        awaitVersion("3.6.0");
+        awaitStorage("3.6.0");
+        script.run(10 * SECOND);
+
+        assertThat(script.running())
+                .allSatisfy(host -> assertThat(
+                                script.member(host).membership().downgrade().enabled())
+                        .isTrue());
+        script.core.commit(Kind.DOWNGRADE_INFO_SET, DowngradeInfoSetRequest.newBuilder());
+        awaitVersion("3.7.0");
+    }
+
+    @Test
+    void theStorageVersionFallsOnlyAfterTheSnapshotThatAnOlderReleaseNeeds() throws Exception {
+        found(false, false);
+        awaitStorage("3.7.0");
+        Host slow = script.follower();
+        script.core.stallCommits(slow); // a snapshot is written after the database
+
+        beginDowngrade();
+        awaitVersion("3.6.0");
+        script.run(10 * SECOND);
+
+        assertThat(script.member(slow).database().storageVersion()).hasToString("3.7.0");
+        slow.resume();
+        awaitStorage("3.6.0");
+    }
+
+    @Test
+    void theStorageVersionWaitsForThatSnapshotThoughTheMemberEndsBeforeItIsWritten() throws Exception {
+        found(false, false);
+        awaitStorage("3.7.0");
+        Host ends = script.follower();
+        beginDowngrade();
+        script.until("the lower version", () -> "3.6.0".equals(version(script.member(ends))));
+        long lowered = script.core.applied(ends);
+        script.until(
+                "it is in the database",
+                () -> script.member(ends).database().backend().consistentIndex() >= lowered);
+
+        ends.kill(false);
+        script.start(ends);
+        script.until(
+                "the storage version falls",
+                () -> script.member(ends).database().storageVersion().toString().equals("3.6.0"));
+
+        assertThat(WalReading.validSnapshots(
+                                ends.disk(), script.member(ends).setup().log().walDir())
+                        .getLast()
+                        .index())
+                .isGreaterThanOrEqualTo(lowered);
+    }
+
+    @Test
+    void membersWithTheSameKeysRaiseNoAlarm() throws Exception {
+        found(true, true);
+        put(20);
+        script.run(10 * SECOND);
+
+        assertThat(corrupt()).isFalse();
+    }
+
+    @Test
+    void theMemberWithOtherKeysIsNamedInAnAlarmThatStopsAllWrites() throws Exception {
+        found(true, false);
+        put(20);
+        Host damaged = damageFollower();
+
+        script.until("the alarm", this::corrupt);
+
+        assertThat(accused()).isEqualTo(script.member(damaged).id());
+        CoreCalls.Write put = script.core.put(script.leader(), "k", "v");
+        script.until("an answer", put::done);
+        assertThat(put.outcome).isEqualTo(new Outcome.Refused(Refusal.CORRUPT));
+    }
+
+    @Test
+    void aCompactionHashedOtherwiseNamesTheMember() throws Exception {
+        found(false, true);
+        put(20);
+        Host damaged = damageFollower();
+        script.compact(script.leader(), 10);
+
+        script.until("the alarm", this::corrupt);
+
+        assertThat(accused()).isEqualTo(script.member(damaged).id());
+    }
+}

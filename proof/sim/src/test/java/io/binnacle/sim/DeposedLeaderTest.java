@@ -1,0 +1,143 @@
+package io.binnacle.sim;
+
+import static io.binnacle.sim.Script.MILLI;
+import static io.binnacle.sim.Script.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.api.kv.Put;
+import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
+import io.binnacle.member.apply.Outcome;
+import io.binnacle.member.apply.Refusal;
+import io.binnacle.member.cluster.Duty;
+import io.binnacle.member.consensus.Leadership;
+import io.binnacle.raft.confchange.ConfChangeType;
+import io.binnacle.sim.world.Host;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** What a leader has decided never reaches its successor. What a client has asked for does. */
+class DeposedLeaderTest {
+
+    private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Script script = Script.strict(Seed.value());
+    private final List<Outcome> outcomes = new ArrayList<>();
+
+    private Host found() throws Exception {
+        script.found(3);
+        script.core.settle();
+        return script.leader();
+    }
+
+    private long term(Host host) {
+        return script.core.leadership(host).term();
+    }
+
+    private Host depose(Host old) {
+        Host next = script.others(old).getFirst();
+        long id = script.member(next).id();
+        script.member(old).raft().transferLeadership(id);
+        script.until("the next leader", () -> script.core.leadership(old).leader() == id);
+        script.core.settle();
+        return next;
+    }
+
+    private Outcome addLearner(Host through, long term) {
+        outcomes.clear();
+        script.member(through)
+                .raft()
+                .proposeConfChange(
+                        ConfChangeType.ADD_LEARNER_NODE,
+                        9,
+                        CoreCalls.learner(9, 9),
+                        term,
+                        Long.MAX_VALUE,
+                        outcomes::add);
+        script.until("an outcome", () -> !outcomes.isEmpty());
+        return outcomes.getFirst();
+    }
+
+    @Test
+    void itsMembershipChangeIsRefusedButThatOfItsClientIsForwarded() throws Exception {
+        Host old = found();
+        long term = term(old);
+        Host next = depose(old);
+
+        assertThat(addLearner(old, term)).isEqualTo(new Outcome.Refused(Refusal.NOT_LEADER));
+        assertThat(script.member(next).membership().members()).hasSize(3);
+
+        assertThat(addLearner(old, Leadership.ANY_TERM)).isInstanceOf(Outcome.Done.class);
+        assertThat(script.member(old).membership().members()).hasSize(4);
+    }
+
+    @Test
+    void itsMembershipChangeIsRefusedEvenWhenItLeadsAgain() throws Exception {
+        Host old = found();
+        long term = term(old);
+        script.member(depose(old)).raft().transferLeadership(script.member(old).id());
+        script.until("it leads again", () -> script.leading() == old);
+
+        assertThat(addLearner(old, term)).isEqualTo(new Outcome.Refused(Refusal.NOT_LEADER));
+        assertThat(addLearner(old, term(old))).isInstanceOf(Outcome.Done.class);
+    }
+
+    @Test
+    void itsChoiceOfASuccessorIsVoid() throws Exception {
+        Host old = found();
+        long term = term(old);
+        Host next = depose(old);
+
+        script.member(old).raft().transferLeadership(script.member(old).id(), term);
+        script.run(2 * SECOND);
+
+        assertThat(script.leading()).isSameAs(next);
+    }
+
+    @Test
+    void aRoundOfItsDutyProposesNothing() throws Exception {
+        List<Consumer<String>> rounds = new ArrayList<>();
+        Host old = found();
+        for (Host host : script.hosts)
+            drive(new Duty("put", script.member(host), PERIOD_NANOS) {
+                @Override
+                protected void round() {
+                    if (!leads()) return;
+                    rounds.add(await(key -> {
+                        Put put = new Put(Bytes.utf8(key), Bytes.utf8("v"), 0, false, false, false);
+                        propose(Kind.PUT, put.encoded(), outcomes::add);
+                    }));
+                }
+            });
+        script.run(5 * SECOND);
+        assertThat(rounds)
+                .as("only the leader begins a round, and one at a time")
+                .hasSize(1);
+        Host next = depose(old);
+        script.until("a round of the next leader", () -> rounds.size() == 2);
+
+        rounds.getFirst().accept("old");
+        rounds.getLast().accept("next");
+        script.until("both outcomes", () -> outcomes.size() == 2);
+
+        assertThat(outcomes).contains(new Outcome.Refused(Refusal.PROPOSAL_DROPPED));
+        assertThat(script.core.value(next, "old")).isNull();
+        assertThat(script.core.value(next, "next")).isEqualTo("v");
+    }
+
+    /** Gives a duty that the member does not have a turn in every millisecond. */
+    private void drive(Duty duty) {
+        try {
+            duty.doWork();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        script.world.after(MILLI, () -> drive(duty));
+    }
+}

@@ -1,0 +1,88 @@
+package io.binnacle.sim;
+
+import static io.binnacle.sim.Script.MILLI;
+import static io.binnacle.sim.Script.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.base.Seed;
+import io.binnacle.raft.Message;
+import io.binnacle.raft.MessageType;
+import io.binnacle.raft.confchange.ConfChangeType;
+import io.binnacle.sim.world.Host;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** Tests how long a cluster stays leaderless after its leader dies, and how soon a member is back. */
+class FailoverTest {
+
+    private static final long SEED = Seed.value();
+    private static final int KILLS = Seed.count(100, 500);
+    /** 1.5 times the one-second election timeout. */
+    private static final long MOST_NANOS = TimeUnit.MILLISECONDS.toNanos(1500);
+
+    private final Script script = Script.strict(SEED);
+
+    @Test
+    void theTwoThatAreLeftNeverSplitTheirVotes() throws Exception {
+        kill(3);
+    }
+
+    @Test
+    void norDoTheFourThatAreLeftOfFive() throws Exception {
+        kill(5);
+    }
+
+    @Test
+    void aStartingMemberSoonRepeatsAPublicationThatNeverReachedTheLeader() throws Exception {
+        script.found(3);
+        Host follower = script.follower();
+        follower.kill(false);
+        List<Message> lost = new ArrayList<>();
+        script.net.overrides.drops = message -> message.type() == MessageType.PROP && lost.add(message);
+        script.start(follower);
+        script.run(500 * MILLI);
+        assertThat(script.member(follower).health().isReady()).isFalse();
+        assertThat(lost).isNotEmpty();
+
+        script.net.overrides.drops = _ -> false;
+        script.run(2 * SECOND);
+
+        assertThat(script.member(follower).health().isReady()).isTrue();
+    }
+
+    @Test
+    void aNewMemberJoinsAlthoughTheFirstOneItAsksLagsBehind() throws Exception {
+        script.found(3);
+        script.isolate(script.host(1), true);
+        script.run(5 * SECOND);
+        long id = 0x4444;
+        script.core.change(script.host(2), ConfChangeType.ADD_LEARNER_NODE, id, CoreCalls.learner(id, 4));
+
+        script.net.overrides.firstPeerResponds = true;
+        Host joined = script.join();
+
+        assertThat(script.member(joined).id()).isEqualTo(id);
+    }
+
+    private void kill(int members) throws Exception {
+        script.net.overrides.latencyNanos = 5 * MILLI;
+        script.found(members);
+        for (int kill = 1; kill <= KILLS; kill++) {
+            Host leader = script.leader();
+            script.core.settle();
+            long diedNanos = script.world.now();
+            leader.kill(false);
+
+            Host next = script.leader();
+
+            assertThat(script.world.now() - diedNanos)
+                    .as("-Dtest.seed=%d, kill %d", SEED, kill)
+                    .isLessThan(MOST_NANOS);
+            long term = script.core.leadership(next).term();
+            script.start(leader);
+            script.untilAll("all follow", member -> member.raft().leadership().term() == term);
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package io.binnacle.sim;
+
+import static io.binnacle.sim.Script.MILLI;
+import static io.binnacle.sim.Script.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.binnacle.base.Check;
+import io.binnacle.base.Seed;
+import io.binnacle.member.consensus.ConsensusProbe;
+import io.binnacle.member.log.KeptLog;
+import io.binnacle.member.setup.MemberLimits;
+import io.binnacle.member.transport.SnapshotSource;
+import io.binnacle.mvcc.StoreLimits;
+import io.binnacle.sim.world.Bounds;
+import io.binnacle.sim.world.Host;
+import io.binnacle.wal.WalConfig;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The leader's log retains the entries that follow a snapshot sent to a member. */
+class KeptLogTest {
+
+    private final Script script = Script.strict(Seed.value());
+
+    @Test
+    void oneSnapshotIsEnoughHoweverMuchIsWrittenWhileItIsOnItsWay() throws Exception {
+        script.keepLog(50, 20, 40_000);
+        script.found(3, host -> host.logConfig(new WalConfig(8192, 1024)));
+        Host leader = script.leader();
+        Host away = script.others(leader).getFirst();
+        away.kill(false);
+        write(leader, 30);
+
+        script.net.overrides.beforeSnapshot = (_, transfer) -> script.world.after(20 * SECOND, transfer);
+        script.start(away);
+        for (int second = 0; second < 60 && script.core.applied(away) < script.core.applied(leader); second++) {
+            write(leader, 10);
+            script.run(900 * MILLI);
+        }
+        script.core.settle();
+
+        assertThat(Check.present(away.life()).snapshotsInstalled())
+                .as("snapshots taken")
+                .isEqualTo(1);
+        assertThat(script.net.snapshots()).isEqualTo(1);
+        assertThat(script.core.hash(away)).isEqualTo(script.core.hash(leader));
+    }
+
+    @Test
+    void aTransferThatTheLogOutgrowsIsAbortedAndRepeated() throws Exception {
+        MemberLimits limits = new MemberLimits(StoreLimits.DEFAULT, 256, 1 << 20, 5000, 10_000);
+        script.found(3, host -> host.bounds(new Bounds(limits, 10_000, 1 << 20, MILLI)));
+        Host leader = script.leader();
+        Host away = script.others(leader).getFirst();
+        away.kill(false);
+        write(leader, 30);
+        List<SnapshotSource> transfers = new ArrayList<>();
+        List<Runnable> held = new ArrayList<>();
+        script.net.overrides.beforeSnapshot = (source, transfer) -> {
+            transfers.add(source);
+            held.add(transfer);
+        };
+        script.start(away);
+        script.until("a transfer", () -> !transfers.isEmpty());
+
+        SnapshotSource slow = transfers.getFirst();
+        int batchesPerDatabase = (int) (slow.length() / 2000);
+        write(leader, batchesPerDatabase);
+        slow.read(0, ByteBuffer.allocate(100)); // still within the limit
+
+        write(leader, batchesPerDatabase + 10);
+
+        assertThatThrownBy(() -> slow.read(100, ByteBuffer.allocate(100)))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("exceeded the size of a new snapshot");
+        script.net.overrides.beforeSnapshot = (_, transfer) -> transfer.run();
+        held.forEach(Runnable::run);
+        script.core.settle();
+        assertThat(Check.present(away.life()).snapshotsInstalled()).isEqualTo(1);
+        assertThat(script.core.hash(away)).isEqualTo(script.core.hash(leader));
+    }
+
+    @Test
+    void entriesStayInMemoryOnlyWhileAFollowerLacksThem() throws Exception {
+        script.keepLog(10_000, 5000, 256 << 20);
+        script.found(3);
+        Host leader = script.leader();
+        List<Host> followers = script.others(leader);
+        Host away = followers.getFirst();
+        Host other = followers.getLast();
+        exceedSpareBytes(leader);
+        assertThat(script.running()).allMatch(host -> bytesInMemory(host) <= KeptLog.SPARE_BYTES);
+
+        away.kill(false);
+        exceedSpareBytes(leader);
+        assertThat(bytesInMemory(leader)).isGreaterThan(KeptLog.SPARE_BYTES);
+        assertThat(bytesInMemory(other)).isLessThanOrEqualTo(KeptLog.SPARE_BYTES);
+
+        // The next leader reads them back from its disk.
+        leader.kill(false);
+        script.start(away);
+        assertThat(script.leader()).isSameAs(other);
+        script.core.settle();
+        assertThat(script.core.hash(away)).isEqualTo(script.core.hash(other));
+        assertThat(script.net.snapshots()).isZero();
+    }
+
+    private void exceedSpareBytes(Host leader) {
+        write(leader, 150);
+        // Entries go when a later one is applied, once the leader has heard from its followers.
+        for (int last = 0; last < 2; last++) {
+            write(leader, 1);
+            script.core.settle();
+            script.run(500 * MILLI);
+        }
+    }
+
+    private long bytesInMemory(Host host) {
+        return ConsensusProbe.logBytesInMemory(script.member(host));
+    }
+
+    private void write(Host through, int batches) {
+        for (int batch = 0; batch < batches; batch++) script.core.putAll(through, 10, "-".repeat(198));
+    }
+}

@@ -1,0 +1,109 @@
+package io.binnacle.sim;
+
+import static io.binnacle.sim.Script.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.backend.Bucket;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Seed;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.consensus.ConsensusProbe;
+import io.binnacle.raft.confchange.ConfChangeType;
+import io.binnacle.sim.world.Host;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A learner becomes a voter only through promotion, and then stays one. */
+class LearnersTest {
+
+    private static final long ID = 0x4444;
+
+    private final long seed = Seed.value();
+    private final Script script = Script.strict(seed);
+
+    private Host join() throws Exception {
+        script.found(3);
+        script.core.change(script.leader(), ConfChangeType.ADD_LEARNER_NODE, ID, CoreCalls.learner(ID, 4));
+        script.core.settle();
+
+        Host joined = script.join();
+        script.awaitReady();
+        script.core.settle();
+        return joined;
+    }
+
+    /** Updating a learner's peer URLs must not promote it, a problem reported against etcd. */
+    @Test
+    void oneThatMovesStaysALearner() throws Exception {
+        Host joined = join();
+
+        // as encoded by a member update request
+        Member moved = new Member(ID, List.of("http://127.0.0.1:9999"), false, "", List.of());
+        script.core.change(script.leader(), ConfChangeType.UPDATE_NODE, ID, moved.toJson());
+        script.core.settle();
+
+        for (Host host : script.running()) {
+            Member known = script.member(host).membership().member(ID);
+            assertThat(known).isEqualTo(script.core.listing(joined));
+            assertThat(ConsensusProbe.raft(script.member(host)).confState().learners())
+                    .containsExactly(ID);
+        }
+        assertThat(script.core.listing(joined).learner()).isTrue();
+        assertThat(script.core.listing(joined).peerUrls()).containsExactly("http://127.0.0.1:9999");
+        assertThat(script.core.listing(joined).name()).isEqualTo("m4");
+    }
+
+    /** Forcing a new cluster must also remove learners, a problem reported against etcd. */
+    @Test
+    void aMemberThatIsForcedToBeAloneDropsThemToo() throws Exception {
+        join();
+        Host alone = script.host(1);
+        for (Host host : script.running()) host.kill(false);
+
+        script.force(alone);
+        script.until("it serves", script.member(alone).health()::isReady);
+
+        assertThat(script.member(alone).membership().members())
+                .extracting(Member::name)
+                .containsExactly("m1");
+        assertThat(script.member(alone).membership().removed()).hasSize(3).contains(ID);
+        assertThat(ConsensusProbe.raft(script.member(alone)).confState().learners())
+                .isEmpty();
+        CoreCalls.Write put = script.core.put(alone, "k", "v");
+        script.until("it writes alone", put::done);
+        assertThat(put.succeeded()).isTrue();
+    }
+
+    /** etcd 3.5 releases did not always persist a promotion in the database. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 10_000})
+    void whoseDatabaseNeverLearntOfThePromotionCountsItsVoteByTheLog(long snapshotCount) throws Exception {
+        script.keepLog(snapshotCount, 5, 1 << 20);
+        script.found(1);
+        Host host = script.host(1);
+        Bytes record = CoreCalls.learner(ID, 2);
+        script.core.change(host, ConfChangeType.ADD_LEARNER_NODE, ID, record);
+        script.join();
+        script.awaitReady();
+        script.core.change(host, ConfChangeType.ADD_NODE, ID, CoreCalls.promotion(ID));
+        CoreCalls.Write put = script.core.put(host, "k", "v");
+        script.until("it is written", put::done);
+        script.run(SECOND); // snapshots are taken
+        script.member(host).applying().onApply(() -> {
+            script.member(host).database().backend().put(Bucket.MEMBERS, Bytes.utf8(Member.hex(ID)), record);
+            script.member(host).database().backend().maintained();
+        });
+        script.run(SECOND);
+        host.stop();
+
+        script.start(host);
+
+        assertThat(ConsensusProbe.raft(script.member(host)).confState().voters())
+                .as("snapshots after %d", snapshotCount)
+                .containsExactlyInAnyOrder(script.member(host).id(), ID);
+        assertThat(script.member(host).membership().voters()).isEqualTo(2);
+        script.awaitReady();
+    }
+}

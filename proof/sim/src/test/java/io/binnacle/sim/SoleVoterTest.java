@@ -1,0 +1,94 @@
+package io.binnacle.sim;
+
+import static io.binnacle.sim.Script.MILLI;
+import static io.binnacle.sim.Script.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.base.Seed;
+import io.binnacle.member.consensus.ConsensusProbe;
+import io.binnacle.raft.confchange.ConfChange;
+import io.binnacle.raft.confchange.ConfChangeType;
+import io.binnacle.raft.core.RaftNode;
+import io.binnacle.sim.world.Host;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+
+/** A sole voter serves reads locally, but another current or former member may already have acknowledged a write. */
+class SoleVoterTest {
+
+    private final long seed = Seed.value();
+    private final Script script = Script.strict(seed);
+
+    @Test
+    void whoIsLeftOfTwoReadsWhatTheOtherHadAcknowledged() throws Exception {
+        script.net.overrides.latencyNanos = 5 * MILLI;
+        script.found(2);
+        script.core.settle();
+        Host leaves = script.leader();
+        Host stays = script.others(leaves).getFirst();
+        long id = script.member(leaves).id();
+
+        RaftNode old = ConsensusProbe.raft(script.member(leaves));
+        long last = old.lastIndex();
+        // The member appends its own removal while still leader, as happens when the other member cannot take over in
+        // time.
+        old.proposeConfChange(new ConfChange(77, true, ConfChangeType.REMOVE_NODE, id, null));
+        script.member(leaves).agents().wakeCore();
+        script.until("its removal is in the log", () -> old.lastIndex() > last);
+        CoreCalls.Write put = script.core.put(leaves, "k", "new");
+        script.until(
+                "the other has applied it",
+                () -> script.member(stays).membership().removed().contains(id));
+        withoutApply(
+                stays,
+                "it leads alone",
+                () -> script.core.leadership(stays).local()
+                        && script.core.leadership(stays).soleVoter());
+        CoreCalls.Read read = script.core.read(stays, "k");
+        boolean atOnce = read.done;
+        stays.resume();
+        script.until("both are answered", () -> read.done && put.done());
+
+        assertThat(put.succeeded()).isTrue();
+        assertThat(atOnce)
+                .as("seed %d: what is committed is not applied yet", seed)
+                .isFalse();
+        assertThat(read.value).isEqualTo("new");
+        script.until("it reads by itself", () -> script.core.read(stays, "k").done);
+    }
+
+    @Test
+    void whoPromotesALearnerReadsWhatThatOneHasAcknowledged() throws Exception {
+        script.found(1);
+        Host alone = script.leader();
+        long id = 0x2222;
+
+        script.core.change(alone, ConfChangeType.ADD_LEARNER_NODE, id, CoreCalls.learner(id, 2));
+        Host joined = script.join();
+        script.awaitReady();
+        script.core.settle();
+        assertThat(script.core.read(alone, "k").done)
+                .as("with a learner beside it")
+                .isTrue();
+
+        script.core.proposeChange(alone, ConfChangeType.ADD_NODE, id, CoreCalls.promotion(id));
+        withoutApply(
+                alone,
+                "the other has a vote",
+                () -> !script.core.listing(joined).learner());
+        CoreCalls.Write put = script.core.put(joined, "k", "new");
+        withoutApply(alone, "the other has answered", put::done);
+        assertThat(put.succeeded()).isTrue();
+        CoreCalls.Read read = script.core.read(alone, "k");
+        alone.resume();
+        script.until("the read is answered", () -> read.done);
+
+        assertThat(read.value).isEqualTo("new");
+    }
+
+    /** Runs everything except one member's apply loop, and leaves that loop stalled. */
+    private void withoutApply(Host host, String what, BooleanSupplier done) {
+        script.core.stall(host, "apply", 600 * SECOND);
+        script.until(what, done);
+    }
+}
