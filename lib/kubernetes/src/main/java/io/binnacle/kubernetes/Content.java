@@ -8,10 +8,10 @@ import io.binnacle.base.Bytes;
  * @param tree null unless the format has a structure
  * @param note why a value that began like a structure has none, or empty
  */
-record Content(Format format, Bytes bytes, Node tree, String note) {
+record Content(ValueFormat format, Bytes bytes, Node tree, String note) {
 
     static Content read(Bytes value) {
-        Format format = claimed(value);
+        ValueFormat format = claimed(value);
         try {
             return switch (format) {
                 case PROTOBUF -> new Content(format, value, ProtobufReader.read(value), "");
@@ -24,20 +24,20 @@ record Content(Format format, Bytes bytes, Node tree, String note) {
         }
     }
 
-    /** The structure that the first bytes announce; {@link Format#BINARY} for none. */
-    static Format claimed(Bytes value) {
-        if (value.startsWith(ProtobufReader.MAGIC)) return Format.PROTOBUF;
-        if (value.startsWith(CborReader.MAGIC)) return Format.CBOR;
-        return !value.isEmpty() && (value.at(0) == '{' || value.at(0) == '[') ? Format.JSON : Format.BINARY;
+    /** The structure that the first bytes announce; {@link ValueFormat#BINARY} for none. */
+    static ValueFormat claimed(Bytes value) {
+        if (value.startsWith(ProtobufReader.MAGIC)) return ValueFormat.PROTOBUF;
+        if (value.startsWith(CborReader.MAGIC)) return ValueFormat.CBOR;
+        return !value.isEmpty() && (value.at(0) == '{' || value.at(0) == '[') ? ValueFormat.JSON : ValueFormat.BINARY;
     }
 
     private static Content plain(Bytes value, String note) {
-        return new Content(Plain.isText(value) ? Format.TEXT : Format.BINARY, value, new Node.Null(), note);
+        return new Content(Plain.isText(value) ? ValueFormat.TEXT : ValueFormat.BINARY, value, new Node.Null(), note);
     }
 
     boolean isObject() {
         return tree.get("apiVersion") instanceof Node.Text
                 && tree.get("kind") instanceof Node.Text
-                && (format == Format.PROTOBUF || tree.get("metadata") instanceof Node.Mapping);
+                && (format == ValueFormat.PROTOBUF || tree.get("metadata") instanceof Node.Mapping);
     }
 }

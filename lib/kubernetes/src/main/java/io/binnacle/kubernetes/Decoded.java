@@ -30,7 +30,7 @@ public final class Decoded {
         shown = mask(new Node.Null());
     }
 
-    public Format format() {
+    public ValueFormat format() {
         return content.format();
     }
 
@@ -89,7 +89,7 @@ public final class Decoded {
      * folding, and without {@code managedFields}.
      */
     public String searchText() {
-        if (secrecy == Secrecy.WHOLE || format() == Format.ENCRYPTED) return "";
+        if (secrecy == Secrecy.WHOLE || format() == ValueFormat.ENCRYPTED) return "";
         if (!shown.exists()) return content.bytes().toUtf8();
         StringBuilder text = new StringBuilder();
         flatten(withoutManagedFields(shown), text);

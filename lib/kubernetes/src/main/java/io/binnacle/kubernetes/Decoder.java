@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 /** Decodes any value, in bounded time and memory. Thread-safe. */
 public final class Decoder {
     private final String prefix;
-    private final Keyring keyring;
+    private final EncryptionConfig keyring;
 
     /** Takes the API server's {@code --etcd-prefix} with a slash at its end, and the keys that open values. */
-    public Decoder(String prefix, Keyring keyring) {
+    public Decoder(String prefix, EncryptionConfig keyring) {
         this.prefix = prefix;
         this.keyring = keyring;
     }
@@ -42,18 +42,18 @@ public final class Decoder {
      * @param modRevision becomes an object's {@code resourceVersion}
      */
     public Decoded decode(Bytes key, Bytes value, long modRevision) {
-        String encryption = Keyring.label(value);
+        String encryption = EncryptionConfig.label(value);
         Content content;
         try {
             content = Content.read(encryption.isEmpty() ? value : keyring.open(key, value));
         } catch (Undecodable closed) {
-            content = new Content(Format.ENCRYPTED, value, new Node.Null(), String.valueOf(closed.getMessage()));
+            content = new Content(ValueFormat.ENCRYPTED, value, new Node.Null(), String.valueOf(closed.getMessage()));
         }
         return new Decoded(content, encryption, modRevision, secrecy(key, content, !encryption.isEmpty()));
     }
 
     private Decoded.Secrecy secrecy(Bytes key, Content content, boolean encrypted) {
-        if (content.format() == Format.ENCRYPTED) return Decoded.Secrecy.NONE;
+        if (content.format() == ValueFormat.ENCRYPTED) return Decoded.Secrecy.NONE;
         if (content.isObject()) {
             KubernetesKey parts = key(key);
             return parts != null && parts.kind().equals("secrets") ? Decoded.Secrecy.SECRET : Decoded.Secrecy.PARTS;

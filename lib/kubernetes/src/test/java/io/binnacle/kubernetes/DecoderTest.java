@@ -26,7 +26,7 @@ final class DecoderTest {
     @Test
     void aPodLooksAsKubectlPrintsIt() {
         Decoded pod = decode(protobuf(POD));
-        assertThat(pod.format()).isEqualTo(Format.PROTOBUF);
+        assertThat(pod.format()).isEqualTo(ValueFormat.PROTOBUF);
         assertThat(pod.text(View.YAML)).isEqualTo("""
             apiVersion: v1
             kind: Pod
@@ -112,7 +112,7 @@ final class DecoderTest {
     @Test
     void cborHasByteStringsAndShortFloats() {
         Decoded decoded = decode(hex("d9d9f7 a4 4161 f93e00 4162 82 3863 f6 4163 1b0020000000000001 4164 d6 42ff00"));
-        assertThat(decoded.format()).isEqualTo(Format.CBOR);
+        assertThat(decoded.format()).isEqualTo(ValueFormat.CBOR);
         assertThat(JsonPrinter.compact(decoded.tree()))
                 .isEqualTo("{\"a\":1.5,\"b\":[-100,null],\"c\":9007199254740993,\"d\":\"/wA=\"}");
     }
@@ -125,7 +125,7 @@ final class DecoderTest {
         assertThat(json("{} {}").note()).contains("not well-formed JSON");
         assertThat(json("grüß\n").language(View.YAML)).isEqualTo("text");
         assertThat(json("a\033[2J").text(View.YAML)).isEqualTo("00000000  61 1b 5b 32 4a" + " ".repeat(35) + "a.[2J\n");
-        assertThat(json("k8s\0\n").format()).isEqualTo(Format.BINARY);
+        assertThat(json("k8s\0\n").format()).isEqualTo(ValueFormat.BINARY);
         assertThat(json("").text(View.JSON)).isEmpty();
     }
 

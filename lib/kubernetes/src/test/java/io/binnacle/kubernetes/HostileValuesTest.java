@@ -39,7 +39,7 @@ final class HostileValuesTest {
                 List.of(Bytes.utf8("[" + "{},".repeat(300_000) + "0]"), envelope("v1", "Pod", emptyContainers))) {
             assertThat(bounded(value).note()).contains("more than 200000 parts");
         }
-        assertThat(bounded(hex("d9d9f7 9b7fffffffffffffff")).format()).isEqualTo(Format.BINARY);
+        assertThat(bounded(hex("d9d9f7 9b7fffffffffffffff")).format()).isEqualTo(ValueFormat.BINARY);
     }
 
     @Test
@@ -59,7 +59,7 @@ final class HostileValuesTest {
                 "1e999999999999",
                 "\"" + "1:".repeat(MEGABYTE / 2) + "\"",
                 "\"Secret" + "kind: ".repeat(MEGABYTE / 6) + "\"")) {
-            assertThat(bounded(Bytes.utf8(OBJECT.formatted(spec))).format()).isEqualTo(Format.JSON);
+            assertThat(bounded(Bytes.utf8(OBJECT.formatted(spec))).format()).isEqualTo(ValueFormat.JSON);
         }
     }
 

@@ -50,7 +50,7 @@ final class KeyringTest {
         Decoder decoder = decoder(provider, RIGHT);
         for (int length = 0; length < 100; length++) {
             Bytes value = Bytes.utf8("k8s:enc:" + provider + ":v1:k:" + "x".repeat(length));
-            assertThat(decoder.decode(KEY, value, 1).format()).isEqualTo(Format.ENCRYPTED);
+            assertThat(decoder.decode(KEY, value, 1).format()).isEqualTo(ValueFormat.ENCRYPTED);
         }
     }
 
@@ -59,7 +59,7 @@ final class KeyringTest {
         assertThatThrownBy(() -> decoder("aescbc", "c2hvcnQ="))
                 .hasMessageEndingWith("the secret of the aescbc key \"k\" must be 16, 24 or 32 bytes in Base64");
         Files.writeString(file, "secret: *" + RIGHT);
-        assertThatThrownBy(() -> Keyring.read(file))
+        assertThatThrownBy(() -> EncryptionConfig.read(file))
                 .hasMessageContaining("is no EncryptionConfiguration")
                 .hasMessageNotContaining("AAAA");
     }
@@ -68,7 +68,7 @@ final class KeyringTest {
         StringBuilder text = new StringBuilder("kind: EncryptionConfiguration\nresources:\n- providers:\n");
         for (String secret : secrets)
             text.append("  - %s: {keys: [{name: k, secret: %s}]}\n".formatted(provider, secret));
-        return new Decoder(KubernetesKey.USUAL_PREFIX, Keyring.read(Files.writeString(file, text)));
+        return new Decoder(KubernetesKey.USUAL_PREFIX, EncryptionConfig.read(Files.writeString(file, text)));
     }
 
     private static Bytes seal(String provider) throws GeneralSecurityException {

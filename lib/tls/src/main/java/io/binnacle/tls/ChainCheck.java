@@ -206,7 +206,7 @@ public final class ChainCheck {
     /** The checks that apply at every position in a path: extensions, key and dates. Returns null if they pass. */
     private static @Nullable Flaw unusable(X509Certificate certificate, Instant now) {
         String flaw = extensionFlaw(certificate);
-        if (flaw.isEmpty()) flaw = Signatures.keyFlaw(certificate.getPublicKey());
+        if (flaw.isEmpty()) flaw = CertificateSignatures.keyFlaw(certificate.getPublicKey());
         if (!flaw.isEmpty()) return rejected(flaw);
         boolean early = now.isBefore(certificate.getNotBefore().toInstant());
         if (!early && !now.isAfter(certificate.getNotAfter().toInstant())) return null;
@@ -246,7 +246,7 @@ public final class ChainCheck {
         // Before version 3, a certificate could not say that it is a CA.
         boolean authority = issuer.getBasicConstraints() >= 0 || (trusted && issuer.getVersion() < 3);
         return authority && maySign(issuer.getKeyUsage())
-                ? Signatures.flaw(certificate, issuer.getPublicKey())
+                ? CertificateSignatures.flaw(certificate, issuer.getPublicKey())
                 : "x509: invalid signature: parent certificate cannot sign this kind of certificate";
     }
 

@@ -133,9 +133,9 @@ class LenientCertificate extends X509Certificate {
 
     private void verify(PublicKey key, Signature signature) throws InvalidKeyException, SignatureException {
         signature.initVerify(key);
-        if (getSigAlgName().equals(Signatures.PSS)) {
+        if (getSigAlgName().equals(CertificateSignatures.PSS)) {
             try {
-                AlgorithmParameters parameters = AlgorithmParameters.getInstance(Signatures.PSS);
+                AlgorithmParameters parameters = AlgorithmParameters.getInstance(CertificateSignatures.PSS);
                 parameters.init(getSigAlgParams());
                 signature.setParameter(parameters.getParameterSpec(PSSParameterSpec.class));
             } catch (GeneralSecurityException | IOException malformed) {

@@ -16,7 +16,7 @@ import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.RevisionView;
 import io.binnacle.console.source.Source;
 import io.binnacle.kubernetes.Decoded;
-import io.binnacle.kubernetes.Format;
+import io.binnacle.kubernetes.ValueFormat;
 import io.binnacle.kubernetes.View;
 import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
@@ -63,7 +63,7 @@ final class GetCommand {
         } catch (IOException failure) {
             throw CommandFailure.of(1, Log.describe(failure));
         }
-        if (decoded.format() == Format.ENCRYPTED) {
+        if (decoded.format() == ValueFormat.ENCRYPTED) {
             throw CommandFailure.of(1, "the value is encrypted as " + decoded.encryption() + ". " + decoded.note());
         }
         if (flags.bool(SECRETS.name())) decoded = decoded.revealed();

@@ -12,7 +12,8 @@ import java.time.Instant;
  * @param count how many there were
  * @param requested when the API server says that it began, if it does; otherwise the time of {@code first}
  */
-public record Burst(Entry.Kind kind, Group group, Stamp first, Stamp last, long count, Instant requested) {
+public record Burst(
+        ChangeLogEntry.Kind kind, Group group, RevisionTime first, RevisionTime last, long count, Instant requested) {
 
     /**
      * Keys that belong together.
@@ -34,20 +35,20 @@ public record Burst(Entry.Kind kind, Group group, Stamp first, Stamp last, long 
         WHOLE_NAMESPACE
     }
 
-    static Burst of(Entry.Kind kind, Group group, Stamp first, Stamp last, long count) {
+    static Burst of(ChangeLogEntry.Kind kind, Group group, RevisionTime first, RevisionTime last, long count) {
         return new Burst(kind, group, first, last, count, first.time());
     }
 
     /** Begins a deletion with an object's mark. */
-    static Burst marked(Group group, Entry.Edit mark) {
+    static Burst marked(Group group, ChangeLogEntry.Edit mark) {
         ObjectMeta meta = ObjectMeta.read(mark.pair().value());
         Instant requested = meta == null ? null : meta.deletionRequested();
-        Stamp at = mark.at();
-        return new Burst(Entry.Kind.DELETED, group, at, at, 0, requested == null ? at.time() : requested);
+        RevisionTime at = mark.at();
+        return new Burst(ChangeLogEntry.Kind.DELETED, group, at, at, 0, requested == null ? at.time() : requested);
     }
 
     /** This burst with one more change. */
-    Burst and(Stamp change) {
+    Burst and(RevisionTime change) {
         return new Burst(kind, group, first, change, count + 1, requested);
     }
 

@@ -21,7 +21,7 @@ final class BurstDetector {
     private static final double LULL_SECONDS_MAX = 60;
     private static final double RATE_RATIO_MIN = 1.5;
 
-    private final Entry.Kind kind;
+    private final ChangeLogEntry.Kind kind;
     private final Burst.Group group;
     private final Consumer<Burst> bursts;
     private long total;
@@ -34,7 +34,7 @@ final class BurstDetector {
 
     private @Nullable Burst runBefore;
 
-    BurstDetector(Entry.Kind kind, Burst.Group group, Consumer<Burst> bursts) {
+    BurstDetector(ChangeLogEntry.Kind kind, Burst.Group group, Consumer<Burst> bursts) {
         this.kind = kind;
         this.group = group;
         this.bursts = bursts;
@@ -46,7 +46,7 @@ final class BurstDetector {
     }
 
     /** Adds a change. For a graceful deletion, {@code origin} is its mark; otherwise it equals {@code at}. */
-    void add(Stamp origin, Stamp at) {
+    void add(RevisionTime origin, RevisionTime at) {
         if (rising != null && run != null) {
             double usual = total / Math.max(at.elapsedSeconds(), HORIZON_SECONDS_MIN);
             double pause = at.elapsedSeconds() - rising.last().elapsedSeconds();
@@ -55,7 +55,8 @@ final class BurstDetector {
         }
         total++;
         if (rising == null) runBefore = run;
-        Stamp first = rising == null || origin.revision() < rising.first().revision() ? origin : rising.first();
+        RevisionTime first =
+                rising == null || origin.revision() < rising.first().revision() ? origin : rising.first();
         rising = Burst.of(kind, group, first, at, rising == null ? 1 : rising.count() + 1);
         score++;
         if (score > peak) {

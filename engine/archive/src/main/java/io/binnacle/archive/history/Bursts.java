@@ -36,7 +36,7 @@ public final class Bursts {
     private static final Comparator<Burst> BY_WEIGHT =
             Comparator.comparingLong(Bursts::weight).thenComparing(BY_END);
 
-    private record Subject(Entry.Kind kind, Burst.Group group) {}
+    private record Subject(ChangeLogEntry.Kind kind, Burst.Group group) {}
 
     private final String kubernetesPrefix;
     private final Map<Subject, BurstDetector> series = new HashMap<>();
@@ -44,7 +44,7 @@ public final class Bursts {
     private final PriorityQueue<Burst> found = new PriorityQueue<>(BY_WEIGHT);
     private final NamespaceDeletions namespaces = new NamespaceDeletions(this::keep);
     /** When each terminating object was first marked, oldest first. */
-    private final Map<Bytes, Stamp> marks = new LinkedHashMap<>();
+    private final Map<Bytes, RevisionTime> marks = new LinkedHashMap<>();
 
     private long marksBytes;
 
@@ -52,20 +52,20 @@ public final class Bursts {
         kubernetesPrefix = scope.kubernetesPrefix();
     }
 
-    public void add(Entry.Edit edit) {
+    public void add(ChangeLogEntry.Edit edit) {
         KubernetesKey object = edit.object();
         if (object != null && !object.namespace().isEmpty() && namespaces.add(edit, object)) return;
         if (object != null && isRoutine(object, edit.kind())) return;
         Bytes key = edit.pair().key();
-        if (edit.kind() == Entry.Kind.TERMINATING) {
+        if (edit.kind() == ChangeLogEntry.Kind.TERMINATING) {
             mark(key, edit.at());
             return;
         }
-        Stamp mark = marks.remove(key);
+        RevisionTime mark = marks.remove(key);
         if (mark != null) marksBytes -= MARK_BYTES + key.length();
-        Stamp origin = edit.at();
+        RevisionTime origin = edit.at();
         if (mark != null
-                && edit.kind() == Entry.Kind.DELETED
+                && edit.kind() == ChangeLogEntry.Kind.DELETED
                 && origin.elapsedSeconds() - mark.elapsedSeconds() <= GRACE_SECONDS_MAX) {
             origin = mark;
         }
@@ -76,22 +76,23 @@ public final class Bursts {
     }
 
     /** Offsets a deleted pod against one created in its namespace, so that a rollout is no burst of deletions. */
-    private void followPods(Burst.Group group, Entry.Kind kind) {
-        BurstDetector deletions = series.get(new Subject(Entry.Kind.DELETED, group));
+    private void followPods(Burst.Group group, ChangeLogEntry.Kind kind) {
+        BurstDetector deletions = series.get(new Subject(ChangeLogEntry.Kind.DELETED, group));
         if (deletions == null) return;
-        if (kind == Entry.Kind.DELETED) podsGone.merge(group, 1L, Long::sum);
-        if (kind != Entry.Kind.CREATED || !podsGone.containsKey(group)) return;
+        if (kind == ChangeLogEntry.Kind.DELETED) podsGone.merge(group, 1L, Long::sum);
+        if (kind != ChangeLogEntry.Kind.CREATED || !podsGone.containsKey(group)) return;
         podsGone.computeIfPresent(group, (unused, count) -> count == 1 ? null : count - 1);
         deletions.offset();
-        Check.present(series.get(new Subject(Entry.Kind.DELETED, Burst.Group.ALL)))
+        Check.present(series.get(new Subject(ChangeLogEntry.Kind.DELETED, Burst.Group.ALL)))
                 .offset();
     }
 
-    private static boolean isRoutine(KubernetesKey object, Entry.Kind kind) {
-        return object.kind().equals("events") || (kind == Entry.Kind.UPDATED && RENEWED.contains(object.kind()));
+    private static boolean isRoutine(KubernetesKey object, ChangeLogEntry.Kind kind) {
+        return object.kind().equals("events")
+                || (kind == ChangeLogEntry.Kind.UPDATED && RENEWED.contains(object.kind()));
     }
 
-    private void mark(Bytes key, Stamp at) {
+    private void mark(Bytes key, RevisionTime at) {
         if (marks.containsKey(key)) return;
         marks.put(Bytes.of(key.toByteArray()), at);
         marksBytes += MARK_BYTES + key.length();
@@ -112,7 +113,7 @@ public final class Bursts {
     }
 
     /** Groups beyond the bounds are counted only among all keys. */
-    private void count(Burst.Group group, Entry.Edit edit, Stamp origin) {
+    private void count(Burst.Group group, ChangeLogEntry.Edit edit, RevisionTime origin) {
         Subject subject = new Subject(edit.kind(), group);
         boolean fits = series.size() < SERIES_MAX && group.name().length() <= NAME_CHARS_MAX;
         if (fits || group.equals(Burst.Group.ALL) || series.containsKey(subject)) {
@@ -152,7 +153,7 @@ public final class Bursts {
     /** Ends the log and lists the deleted namespaces and the bursts of deletions over all keys, by their ends. */
     List<Burst> deletions(ChangeLog.Extent extent) {
         return end(extent).stream()
-                .filter(burst -> burst.kind() == Entry.Kind.DELETED)
+                .filter(burst -> burst.kind() == ChangeLogEntry.Kind.DELETED)
                 .filter(burst -> burst.isWholeNamespace() || burst.group().equals(Burst.Group.ALL))
                 .sorted(BY_END)
                 .toList();
@@ -160,7 +161,7 @@ public final class Bursts {
 
     /** The last two runs of deletions outside a namespace's, however small. */
     List<Burst> lastDeletions() {
-        BurstDetector deletions = series.get(new Subject(Entry.Kind.DELETED, Burst.Group.ALL));
+        BurstDetector deletions = series.get(new Subject(ChangeLogEntry.Kind.DELETED, Burst.Group.ALL));
         return deletions == null ? List.of() : deletions.lastRuns();
     }
 

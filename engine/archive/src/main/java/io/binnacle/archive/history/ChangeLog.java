@@ -21,7 +21,7 @@ public final class ChangeLog {
     /** Receives entries. */
     @FunctionalInterface
     public interface Visitor {
-        void accept(Entry entry) throws IOException;
+        void accept(ChangeLogEntry entry) throws IOException;
     }
 
     /**
@@ -41,7 +41,8 @@ public final class ChangeLog {
      * @param first the first change, or null if there was none
      * @param last the last change, or null if there was none
      */
-    public record Extent(@Nullable Stamp first, @Nullable Stamp last) {}
+    public record Extent(
+            @Nullable RevisionTime first, @Nullable RevisionTime last) {}
 
     private final ArchiveReader reader;
     private final Timeline timeline;

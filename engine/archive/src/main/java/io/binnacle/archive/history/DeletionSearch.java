@@ -35,11 +35,11 @@ public final class DeletionSearch {
      * @param lesser the other bursts of deletions in the same time
      * @param gap the newest place where changes are missing, if any
      */
-    public record Result(List<Burst> candidates, List<Burst> lesser, Entry.@Nullable Gap gap) {}
+    public record Result(List<Burst> candidates, List<Burst> lesser, ChangeLogEntry.@Nullable Gap gap) {}
 
     private final Scope scope;
     private final Bursts bursts;
-    private Entry.@Nullable Gap gap;
+    private ChangeLogEntry.@Nullable Gap gap;
     /** A single key's last deletion. */
     private @Nullable Burst ofKey;
 
@@ -96,18 +96,18 @@ public final class DeletionSearch {
                 gap);
     }
 
-    private void add(Entry entry) {
+    private void add(ChangeLogEntry entry) {
         switch (entry) {
-            case Entry.Edit edit when scope.shape() == Scope.Shape.KEY -> follow(edit);
-            case Entry.Edit edit -> bursts.add(edit);
-            case Entry.Gap missing -> gap = missing;
-            case Entry.Undated unused -> {} // the stamps tell
+            case ChangeLogEntry.Edit edit when scope.shape() == Scope.Shape.KEY -> follow(edit);
+            case ChangeLogEntry.Edit edit -> bursts.add(edit);
+            case ChangeLogEntry.Gap missing -> gap = missing;
+            case ChangeLogEntry.Undated unused -> {} // the stamps tell
         }
     }
 
-    private void follow(Entry.Edit edit) {
-        boolean terminating = edit.kind() == Entry.Kind.TERMINATING;
-        if (terminating || edit.kind() == Entry.Kind.DELETED) {
+    private void follow(ChangeLogEntry.Edit edit) {
+        boolean terminating = edit.kind() == ChangeLogEntry.Kind.TERMINATING;
+        if (terminating || edit.kind() == ChangeLogEntry.Kind.DELETED) {
             if (ofKey == null || !keyTerminating) ofKey = Burst.marked(Burst.Group.ALL, edit);
             if (!terminating) ofKey = ofKey.and(edit.at());
         }

@@ -15,10 +15,10 @@ final class EntryEmitter {
     private final ChangeLog.Span span;
     private final Scope scope;
     private final ChangeLog.Visitor visitor;
-    private @Nullable Stamp first;
-    private @Nullable Stamp last;
+    private @Nullable RevisionTime first;
+    private @Nullable RevisionTime last;
     /** Held back until an undated change proves to lie in the span. */
-    private Entry.@Nullable Undated undated;
+    private ChangeLogEntry.@Nullable Undated undated;
 
     private boolean ended;
 
@@ -28,12 +28,12 @@ final class EntryEmitter {
         this.visitor = visitor;
     }
 
-    void gap(Entry.Gap gap) throws IOException {
+    void gap(ChangeLogEntry.Gap gap) throws IOException {
         if (!ended) visitor.accept(gap);
     }
 
     void undated(long revision, Instant latest, String reason) {
-        undated = new Entry.Undated(revision, latest, reason);
+        undated = new ChangeLogEntry.Undated(revision, latest, reason);
     }
 
     void change(boolean delete, KeyValue pair, Instant time, boolean dated) throws IOException {
@@ -42,14 +42,14 @@ final class EntryEmitter {
         if (last == null || last.revision() != pair.modRevision()) {
             ended = dated && time.isAfter(span.until());
             if (ended || (last == null && time.isBefore(span.since()))) return;
-            last = new Stamp(pair.modRevision(), time, dated, elapsedSeconds(time, dated));
+            last = new RevisionTime(pair.modRevision(), time, dated, elapsedSeconds(time, dated));
             if (first == null) first = last;
         }
         if (undated != null && !dated) visitor.accept(undated);
         undated = null;
         if (!scope.keys().test(pair.key())) return;
         KubernetesKey object = KubernetesKey.parse(pair.key(), scope.kubernetesPrefix());
-        visitor.accept(new Entry.Edit(last, kind(delete, pair, object), pair, object));
+        visitor.accept(new ChangeLogEntry.Edit(last, kind(delete, pair, object), pair, object));
     }
 
     private double elapsedSeconds(Instant time, boolean dated) {
@@ -59,10 +59,10 @@ final class EntryEmitter {
         return last.elapsedSeconds() + seconds + (dated ? 0 : REVISION_SECONDS);
     }
 
-    private static Entry.Kind kind(boolean delete, KeyValue pair, @Nullable KubernetesKey object) {
-        if (delete) return Entry.Kind.DELETED;
-        if (object != null && ObjectMeta.isTerminating(pair.value())) return Entry.Kind.TERMINATING;
-        return pair.version() == 1 ? Entry.Kind.CREATED : Entry.Kind.UPDATED;
+    private static ChangeLogEntry.Kind kind(boolean delete, KeyValue pair, @Nullable KubernetesKey object) {
+        if (delete) return ChangeLogEntry.Kind.DELETED;
+        if (object != null && ObjectMeta.isTerminating(pair.value())) return ChangeLogEntry.Kind.TERMINATING;
+        return pair.version() == 1 ? ChangeLogEntry.Kind.CREATED : ChangeLogEntry.Kind.UPDATED;
     }
 
     ChangeLog.Extent extent() {

@@ -14,7 +14,7 @@ final class NamespaceDeletions {
     private static final int OPEN_MAX = 100_000;
     private static final double UPDATE_PAUSE_SECONDS_MAX = 600;
 
-    private record Suspect(Burst deletion, Stamp updated) {}
+    private record Suspect(Burst deletion, RevisionTime updated) {}
 
     private final Consumer<Burst> deletions;
     private final Map<String, Burst> marked = new HashMap<>();
@@ -25,16 +25,16 @@ final class NamespaceDeletions {
     }
 
     /** Takes a change in a namespace, and says whether it is known to be part of that namespace's deletion. */
-    boolean add(Entry.Edit edit, KubernetesKey object) {
+    boolean add(ChangeLogEntry.Edit edit, KubernetesKey object) {
         String name = object.namespace();
-        if (edit.kind() == Entry.Kind.DELETED) {
+        if (edit.kind() == ChangeLogEntry.Kind.DELETED) {
             marked.computeIfPresent(name, (unused, deletion) -> deletion.and(edit.at()));
             encrypted.computeIfPresent(name, (unused, old) -> new Suspect(old.deletion.and(edit.at()), old.updated));
         }
         if (!object.isNamespace()) return marked.containsKey(name);
         Burst.Group group = new Burst.Group(Burst.Type.WHOLE_NAMESPACE, name);
         boolean fits = marked.size() + encrypted.size() < OPEN_MAX;
-        if (edit.kind() == Entry.Kind.TERMINATING) {
+        if (edit.kind() == ChangeLogEntry.Kind.TERMINATING) {
             if (fits) marked.computeIfAbsent(name, unused -> Burst.marked(group, edit));
             return true;
         }
@@ -43,8 +43,8 @@ final class NamespaceDeletions {
         boolean leadsUp = suspect != null
                 && edit.at().elapsedSeconds() - suspect.updated.elapsedSeconds() <= UPDATE_PAUSE_SECONDS_MAX;
         Burst begun = suspect != null && leadsUp ? suspect.deletion : null;
-        if (edit.kind() == Entry.Kind.DELETED && ended == null) ended = begun;
-        if (edit.kind() == Entry.Kind.UPDATED
+        if (edit.kind() == ChangeLogEntry.Kind.DELETED && ended == null) ended = begun;
+        if (edit.kind() == ChangeLogEntry.Kind.UPDATED
                 && fits
                 && ObjectMeta.isEncrypted(edit.pair().value())) {
             encrypted.put(name, new Suspect(begun == null ? Burst.marked(group, edit) : begun, edit.at()));

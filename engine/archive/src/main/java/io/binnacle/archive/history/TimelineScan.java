@@ -121,7 +121,7 @@ final class TimelineScan {
 
     private void gap(long last, String reason) throws IOException {
         if (next > last) return;
-        emitter.gap(new Entry.Gap(next, last, damage == null ? reason : damage));
+        emitter.gap(new ChangeLogEntry.Gap(next, last, damage == null ? reason : damage));
         next = last + 1;
     }
 }

@@ -30,10 +30,10 @@ final class ChangeLogTest {
                 Story.ALL,
                 entry -> lines.add(
                         switch (entry) {
-                            case Entry.Edit edit ->
+                            case ChangeLogEntry.Edit edit ->
                                 edit.at().revision() + (edit.at().dated() ? " " : "? ") + edit.kind();
-                            case Entry.Gap gap -> "gap " + gap.first() + "-" + gap.last() + " " + gap.reason();
-                            case Entry.Undated undated -> "undated " + undated.first();
+                            case ChangeLogEntry.Gap gap -> "gap " + gap.first() + "-" + gap.last() + " " + gap.reason();
+                            case ChangeLogEntry.Undated undated -> "undated " + undated.first();
                         }));
         return lines;
     }

@@ -36,7 +36,7 @@ final class DeletionsTest {
         Bursts bursts = new Bursts(Story.ALL);
         ChangeLog log = story.log();
         ChangeLog.Extent extent = log.read(log.span(null, new Target.Latest()), Story.ALL, entry -> {
-            if (entry instanceof Entry.Edit edit) bursts.add(edit);
+            if (entry instanceof ChangeLogEntry.Edit edit) bursts.add(edit);
         });
         return bursts.largest(extent, 20);
     }

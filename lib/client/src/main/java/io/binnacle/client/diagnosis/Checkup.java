@@ -20,7 +20,7 @@ public record Checkup(
         ClusterStatus status,
         @Nullable ClusterStatus earlier,
         List<Space.Prefix> prefixes,
-        @Nullable Backup backup) {
+        @Nullable BackupStatus backup) {
     /** With fewer recent syncs than this, the mean since the member started is the better estimate. */
     private static final int RECENT_SYNCS_MIN = 3;
 
@@ -31,15 +31,15 @@ public record Checkup(
     }
 
     /** What is wrong or about to be, worst first. It includes the findings of the status. */
-    public List<Finding> findings() {
+    public List<HealthFinding> findings() {
         return Stream.concat(status.findings().stream(), Prognosis.of(this).stream())
-                .sorted(Finding.WORST_FIRST)
+                .sorted(HealthFinding.WORST_FIRST)
                 .toList();
     }
 
     /** The worst finding's verdict. */
-    public Verdict verdict() {
-        return Verdict.of(findings());
+    public ClusterHealth verdict() {
+        return ClusterHealth.of(findings());
     }
 
     /** The member with the least room: the one that will raise the alarm. */
@@ -50,34 +50,35 @@ public record Checkup(
     }
 
     private static long roomBytes(MemberStatus member) {
-        Sample sample = member.sample();
+        MemberReport sample = member.sample();
         if (sample == null) return Long.MAX_VALUE;
         return (sample.quotaBytes() == 0 ? Long.MAX_VALUE : sample.quotaBytes()) - sample.chargedBytes();
     }
 
     /** How fast the {@link #fullest} member grows: by its own measurement, or else since the earlier status. */
-    public Optional<Trend> trend() {
+    public Optional<QuotaTrend> trend() {
         MemberStatus member = fullest().orElse(null);
-        Sample now = member == null ? null : member.sample();
+        MemberReport now = member == null ? null : member.sample();
         if (member == null || now == null) return Optional.empty();
         Space space = now.space();
-        if (space.trend().isPositive()) return Optional.of(Trend.of(now, space.growthBytesPerHour(), space.trend()));
+        if (space.trend().isPositive())
+            return Optional.of(QuotaTrend.of(now, space.growthBytesPerHour(), space.trend()));
         MemberStatus before = before(member);
-        Sample then = before == null ? null : before.sample();
+        MemberReport then = before == null ? null : before.sample();
         if (earlier == null || before == null || then == null) return Optional.empty();
         Duration measured = before.vitals() == null || member.vitals() == null
                 ? Duration.between(earlier.time(), status.time())
                 : Duration.between(before.vitals().time(), member.vitals().time());
         if (measured.toMillis() <= 0) return Optional.empty();
         long grownBytes = now.chargedBytes() - then.chargedBytes();
-        return Optional.of(Trend.of(now, (long) (HOUR_MILLIS * grownBytes / measured.toMillis()), measured));
+        return Optional.of(QuotaTrend.of(now, (long) (HOUR_MILLIS * grownBytes / measured.toMillis()), measured));
     }
 
     /** The mean time of a sync of the member's log: since the earlier status, or else since the member started. */
     public OptionalDouble syncSeconds(MemberStatus member) {
-        Vitals vitals = member.vitals();
+        MemberMetrics vitals = member.vitals();
         if (vitals == null || vitals.logSyncs().count() == 0) return OptionalDouble.empty();
-        Vitals.Timing all = vitals.logSyncs();
+        MemberMetrics.Timing all = vitals.logSyncs();
         MemberStatus before = before(member);
         if (before != null && before.vitals() != null) {
             long count = all.count() - before.vitals().logSyncs().count();

@@ -23,7 +23,7 @@ public record ClusterStatus(
         List<MemberStatus> members,
         List<Alarm> alarms,
         List<Certificate> certificates,
-        List<Finding> gaps) {
+        List<HealthFinding> gaps) {
     /** A lag up to this is ignored, since a busy cluster commits that much while its members are being asked. */
     private static final long CAUGHT_UP_ENTRIES_MAX = 1_000;
 
@@ -55,17 +55,17 @@ public record ClusterStatus(
     public long leader() {
         return samples().stream()
                 .filter(sample -> sample.leader() != 0)
-                .max(Comparator.comparingLong(Sample::committedIndex))
-                .map(Sample::leader)
+                .max(Comparator.comparingLong(MemberReport::committedIndex))
+                .map(MemberReport::leader)
                 .orElse(0L);
     }
 
     /** How many committed entries a member has yet to apply; empty if it did not answer. */
     public OptionalLong lag(MemberStatus member) {
-        Sample own = member.sample();
+        MemberReport own = member.sample();
         if (own == null) return OptionalLong.empty();
         long committed =
-                samples().stream().mapToLong(Sample::committedIndex).max().orElse(0);
+                samples().stream().mapToLong(MemberReport::committedIndex).max().orElse(0);
         return OptionalLong.of(Math.max(0, committed - own.appliedIndex()));
     }
 
@@ -92,19 +92,19 @@ public record ClusterStatus(
     }
 
     /** What is wrong, worst first. */
-    public List<Finding> findings() {
+    public List<HealthFinding> findings() {
         return Diagnosis.of(this);
     }
 
     /** The worst finding's verdict. */
-    public Verdict verdict() {
-        return Verdict.of(findings());
+    public ClusterHealth verdict() {
+        return ClusterHealth.of(findings());
     }
 
-    private List<Sample> samples() {
+    private List<MemberReport> samples() {
         return members.stream()
-                .<Sample>mapMulti((member, samples) -> {
-                    Sample sample = member.sample();
+                .<MemberReport>mapMulti((member, samples) -> {
+                    MemberReport sample = member.sample();
                     if (sample != null) samples.accept(sample);
                 })
                 .toList();

@@ -1,6 +1,6 @@
 package io.binnacle.client.diagnosis;
 
-import static io.binnacle.base.text.Words.forShell;
+import static io.binnacle.base.text.ReportText.forShell;
 
 import io.binnacle.api.status.Space;
 import io.binnacle.client.diagnosis.MemberStatus.State;

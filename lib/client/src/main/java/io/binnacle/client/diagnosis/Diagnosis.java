@@ -20,14 +20,14 @@ final class Diagnosis {
     private static final String DISARM = "etcdctl alarm disarm";
 
     private final ClusterStatus status;
-    private final List<Finding> findings = new ArrayList<>();
+    private final List<HealthFinding> findings = new ArrayList<>();
 
     private Diagnosis(ClusterStatus status) {
         this.status = status;
     }
 
     /** The findings, worst first. */
-    static List<Finding> of(ClusterStatus status) {
+    static List<HealthFinding> of(ClusterStatus status) {
         Diagnosis diagnosis = new Diagnosis(status);
         diagnosis.quorum();
         diagnosis.leaders();
@@ -37,20 +37,20 @@ final class Diagnosis {
         status.members().forEach(diagnosis::lagAndQuota);
         diagnosis.refusedPrefixes();
         status.certificates().forEach(diagnosis::certificate);
-        return diagnosis.findings.stream().sorted(Finding.WORST_FIRST).toList();
+        return diagnosis.findings.stream().sorted(HealthFinding.WORST_FIRST).toList();
     }
 
     private void quorum() {
         if (status.healthyVoters() > 0) return;
         if (!any(State.UNCHECKED) && (any(State.LEADERLESS) || any(State.STALLED))) {
             add(
-                    Verdict.CRITICAL,
+                    ClusterHealth.CRITICAL,
                     "quorum",
                     "no quorum: no member that answers can commit a write. Bring back a majority of the voters."
                             + " Only if they are lost for good, recover from a survivor's directory",
                     "binnacle recover --data-dir=DIRECTORY");
         } else if (status.gaps().stream().noneMatch(gap -> gap.check().equals("quorum"))) {
-            add(Verdict.UNKNOWN, "quorum", "no voter could be checked");
+            add(ClusterHealth.UNKNOWN, "quorum", "no voter could be checked");
         }
     }
 
@@ -68,7 +68,7 @@ final class Diagnosis {
                 .toList();
         if (leaders.size() < 2) return;
         add(
-                Verdict.CRITICAL,
+                ClusterHealth.CRITICAL,
                 "leaders",
                 String.join(" and ", leaders) + " each lead and commit writes. If that lasts, the cluster has split:"
                         + " stop the member that has lost its data",
@@ -82,26 +82,26 @@ final class Diagnosis {
                 List<String> cure = new ArrayList<>(Cures.reclaim(status));
                 cure.add(DISARM);
                 String advice = ": writes are refused. Delete keys, compact, defragment, then run " + DISARM;
-                findings.add(new Finding(Verdict.CRITICAL, "alarm", text + advice, cure));
+                findings.add(new HealthFinding(ClusterHealth.CRITICAL, "alarm", text + advice, cure));
             }
             case "CORRUPT" ->
                 add(
-                        Verdict.CRITICAL,
+                        ClusterHealth.CRITICAL,
                         "alarm",
                         text + ": writes are refused. Compare the hashes, then stop and replace the member that differs"
                                 + " from the majority. The alarm may name another",
                         "etcdctl endpoint hashkv --cluster",
                         "binnacle member replace NAME",
                         DISARM);
-            default -> add(Verdict.DEGRADED, "alarm", text, DISARM);
+            default -> add(ClusterHealth.DEGRADED, "alarm", text, DISARM);
         }
     }
 
     private void state(MemberStatus member) {
-        Vitals vitals = member.vitals();
+        MemberMetrics vitals = member.vitals();
         if (vitals != null && vitals.shedsClients()) {
             add(
-                    Verdict.DEGRADED,
+                    ClusterHealth.DEGRADED,
                     vitals.damaged() ? "damage" : "disk",
                     member.label() + (vitals.damaged() ? " has a damaged database" : " has a stalled disk")
                             + ". If that lasts, stop and replace it",
@@ -130,16 +130,18 @@ final class Diagnosis {
             text += ". Start it, and read its log. Replace it only if it is lost";
         }
         // Without a quorum, the membership cannot change.
-        findings.add(new Finding(Verdict.DEGRADED, "member", text, status.healthyVoters() > 0 ? cure : List.of()));
+        findings.add(new HealthFinding(
+                ClusterHealth.DEGRADED, "member", text, status.healthyVoters() > 0 ? cure : List.of()));
     }
 
     private void lagAndQuota(MemberStatus member) {
         long lag = status.lag(member).orElse(0);
-        if (lag > LAG_ENTRIES_MAX) add(Verdict.DEGRADED, "lag", member.label() + " is " + lag + " entries behind");
-        Sample sample = member.sample();
+        if (lag > LAG_ENTRIES_MAX)
+            add(ClusterHealth.DEGRADED, "lag", member.label() + " is " + lag + " entries behind");
+        MemberReport sample = member.sample();
         if (sample == null || sample.quotaPercent() < QUOTA_PERCENT_FULL) return;
-        findings.add(new Finding(
-                Verdict.DEGRADED,
+        findings.add(new HealthFinding(
+                ClusterHealth.DEGRADED,
                 "quota",
                 member.label() + " has used " + sample.quotaPercent()
                         + "% of its quota. Compact and defragment, or raise --quota-backend-bytes",
@@ -155,8 +157,8 @@ final class Diagnosis {
                 if (!prefix.refused() || !named.add(prefix.name())) continue;
                 List<String> cure = new ArrayList<>(List.of(Cures.list(prefix)));
                 if (prefix.limitBytes() == 0) cure.addAll(Cures.reclaim(status));
-                findings.add(new Finding(
-                        Verdict.DEGRADED,
+                findings.add(new HealthFinding(
+                        ClusterHealth.DEGRADED,
                         "prefix",
                         member.label() + " refuses new keys under the prefix \"" + prefix.name()
                                 + "\", which holds about " + HumanBytes.format(prefix.bytes())
@@ -175,13 +177,13 @@ final class Diagnosis {
         };
         if (problem.isEmpty()) return;
         add(
-                Verdict.DEGRADED,
+                ClusterHealth.DEGRADED,
                 "certificate",
                 "certificate " + certificate.subject() + " (" + String.join(", ", certificate.holders()) + ") "
                         + problem);
     }
 
-    private void add(Verdict verdict, String check, String text, String... cure) {
-        findings.add(new Finding(verdict, check, text, cure));
+    private void add(ClusterHealth verdict, String check, String text, String... cure) {
+        findings.add(new HealthFinding(verdict, check, text, cure));
     }
 }

@@ -21,8 +21,8 @@ public record MemberStatus(
         String endpoint,
         State state,
         String error,
-        @Nullable Sample sample,
-        @Nullable Vitals vitals) {
+        @Nullable MemberReport sample,
+        @Nullable MemberMetrics vitals) {
 
     public MemberStatus {
         peerUrls = List.copyOf(peerUrls);

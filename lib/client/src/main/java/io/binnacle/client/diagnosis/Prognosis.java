@@ -1,10 +1,10 @@
 package io.binnacle.client.diagnosis;
 
-import static io.binnacle.client.diagnosis.Verdict.DEGRADED;
+import static io.binnacle.client.diagnosis.ClusterHealth.DEGRADED;
 
 import io.binnacle.api.status.Space;
 import io.binnacle.base.text.HumanBytes;
-import io.binnacle.base.text.Words;
+import io.binnacle.base.text.ReportText;
 import io.binnacle.client.diagnosis.MemberStatus.State;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ import java.util.TreeSet;
 
 /** The rules that a {@link Checkup} adds to those of its status: what is about to go wrong, and why. */
 final class Prognosis {
-    private static final Verdict NOTE = Verdict.HEALTHY;
+    private static final ClusterHealth NOTE = ClusterHealth.HEALTHY;
     /** The sync latency that etcd's manual recommends staying under. */
     private static final double SYNC_SECONDS_GOOD = 0.01;
     /** A sync that takes the default heartbeat interval degrades the cluster. */
@@ -34,14 +34,14 @@ final class Prognosis {
 
     private final Checkup checkup;
     private final ClusterStatus status;
-    private final List<Finding> findings = new ArrayList<>();
+    private final List<HealthFinding> findings = new ArrayList<>();
 
     private Prognosis(Checkup checkup) {
         this.checkup = checkup;
         this.status = checkup.status();
     }
 
-    static List<Finding> of(Checkup checkup) {
+    static List<HealthFinding> of(Checkup checkup) {
         Prognosis prognosis = new Prognosis(checkup);
         prognosis.tolerance();
         checkup.trend().ifPresent(prognosis::trend);
@@ -80,21 +80,21 @@ final class Prognosis {
                 "etcdctl member promote " + Long.toHexString(member.id()));
     }
 
-    private void trend(Trend trend) {
+    private void trend(QuotaTrend trend) {
         Duration left = trend.untilFull();
         if (left == null || left.isZero() || left.compareTo(FULL_IN_SIGHT) > 0) return;
-        findings.add(new Finding(
+        findings.add(new HealthFinding(
                 left.compareTo(FULL_SOON) < 0 ? DEGRADED : NOTE,
                 "trend",
-                "at the rate of the last " + Words.of(trend.measured()) + ", the quota is full in " + Words.of(left)
-                        + ". Stop what writes, compact, or raise --quota-backend-bytes",
+                "at the rate of the last " + ReportText.of(trend.measured()) + ", the quota is full in "
+                        + ReportText.of(left) + ". Stop what writes, compact, or raise --quota-backend-bytes",
                 Cures.reclaim(status)));
     }
 
     /** Once half of the quota is used, reports whether one prefix or the history takes most of it. */
-    private void contents(Sample fullest) {
+    private void contents(MemberReport fullest) {
         boolean tight = fullest.quotaPercent() >= 50;
-        Verdict verdict = fullest.quotaPercent() >= Diagnosis.QUOTA_PERCENT_FULL ? DEGRADED : NOTE;
+        ClusterHealth verdict = fullest.quotaPercent() >= Diagnosis.QUOTA_PERCENT_FULL ? DEGRADED : NOTE;
         long listedBytes = 0;
         for (Space.Prefix prefix : checkup.prefixes()) {
             listedBytes += prefix.bytes();
@@ -109,7 +109,7 @@ final class Prognosis {
         long liveBytes = fullest.space().liveBytes() > 0 ? fullest.space().liveBytes() : listedBytes;
         boolean mostlyHistory = liveBytes > 0 && liveBytes < fullest.inUseBytes() / 4;
         if (!mostlyHistory || fullest.quotaBytes() == 0 || fullest.inUseBytes() < fullest.quotaBytes() / 2) return;
-        findings.add(new Finding(
+        findings.add(new HealthFinding(
                 verdict,
                 "history",
                 "most of the " + HumanBytes.format(fullest.inUseBytes()) + " in use is history: the keys take about "
@@ -117,7 +117,7 @@ final class Prognosis {
                 Cures.reclaim(status)));
     }
 
-    private void fragmentation(MemberStatus member, Sample sample) {
+    private void fragmentation(MemberStatus member, MemberReport sample) {
         long freeBytes = sample.fileBytes() - sample.inUseBytes();
         long worthBytes =
                 sample.quotaBytes() == 0 ? WASTE_BYTES_MIN : Math.min(WASTE_BYTES_MIN, sample.quotaBytes() / 4);
@@ -126,13 +126,13 @@ final class Prognosis {
                 NOTE,
                 "fragmentation",
                 member.label() + " could give back " + HumanBytes.format(freeBytes) + " of its file"
-                        + (sample.server() == Sample.Server.BINNACLE ? "" : ". etcd stops serving while it does"),
+                        + (sample.server() == MemberReport.Server.BINNACLE ? "" : ". etcd stops serving while it does"),
                 Cures.at(member, "defrag"));
     }
 
     private void disk(MemberStatus member, double seconds) {
         if (seconds < SYNC_SECONDS_GOOD) return;
-        Verdict verdict = seconds < SYNC_SECONDS_BAD ? NOTE : DEGRADED;
+        ClusterHealth verdict = seconds < SYNC_SECONDS_BAD ? NOTE : DEGRADED;
         String text = member.label() + " takes " + Math.round(seconds * 1000) + " ms to sync its log";
         MemberStatus faster = status.members().stream()
                 .filter(each -> each.commits() && checkup.syncSeconds(each).orElse(seconds) * FASTER < seconds)
@@ -147,7 +147,7 @@ final class Prognosis {
         }
     }
 
-    private void vitals(MemberStatus member, Vitals vitals) {
+    private void vitals(MemberStatus member, MemberMetrics vitals) {
         if (vitals.hashMismatch()) {
             add(
                     DEGRADED,
@@ -187,7 +187,7 @@ final class Prognosis {
     private void versions() {
         Set<String> versions = new TreeSet<>();
         for (MemberStatus member : status.members()) {
-            Sample sample = member.sample();
+            MemberReport sample = member.sample();
             if (sample == null) continue;
             versions.add(sample.release());
             if (!UNSAFE_VERSIONS.contains(sample.version())) continue;
@@ -204,11 +204,11 @@ final class Prognosis {
                 "binnacle check takeover");
     }
 
-    private void backup(Backup backup) {
+    private void backup(BackupStatus backup) {
         Duration age = backup.age();
         String problem = backup.problem();
         if (problem.isEmpty() && age != null && age.compareTo(BACKUP_AGE_MAX) > 0) {
-            problem = "a restore would lose the last " + Words.of(age);
+            problem = "a restore would lose the last " + ReportText.of(age);
         }
         if (problem.isEmpty()) return;
         add(
@@ -219,7 +219,7 @@ final class Prognosis {
                 "etcdctl snapshot save FILE");
     }
 
-    private void add(Verdict verdict, String check, String text, String... cure) {
-        findings.add(new Finding(verdict, check, text, cure));
+    private void add(ClusterHealth verdict, String check, String text, String... cure) {
+        findings.add(new HealthFinding(verdict, check, text, cure));
     }
 }

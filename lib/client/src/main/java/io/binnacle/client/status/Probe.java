@@ -14,10 +14,10 @@ import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.Code;
 import io.binnacle.client.HttpPage;
 import io.binnacle.client.diagnosis.ClusterStatus.Alarm;
+import io.binnacle.client.diagnosis.MemberReport;
+import io.binnacle.client.diagnosis.MemberReport.Server;
 import io.binnacle.client.diagnosis.MemberStatus;
 import io.binnacle.client.diagnosis.MemberStatus.State;
-import io.binnacle.client.diagnosis.Sample;
-import io.binnacle.client.diagnosis.Sample.Server;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.client.etcd.Rpc;
@@ -134,7 +134,7 @@ final class Probe implements AutoCloseable {
     }
 
     private boolean mayCommit() {
-        Sample sample = sample();
+        MemberReport sample = sample();
         return sample == null || (sample.hasLeader() && !learner());
     }
 
@@ -218,10 +218,10 @@ final class Probe implements AutoCloseable {
     }
 
     @Nullable
-    Sample sample() {
-        Sample scraped = scrape == null ? null : scrape.sample().with(autopilot);
+    MemberReport sample() {
+        MemberReport scraped = scrape == null ? null : scrape.sample().with(autopilot);
         if (status == null) return scraped;
-        return new Sample(
+        return new MemberReport(
                 scraped == null ? Server.UNKNOWN : scraped.server(),
                 status.getVersion(),
                 status.getLeader() != 0,
@@ -236,7 +236,7 @@ final class Probe implements AutoCloseable {
     }
 
     State state() {
-        Sample sample = sample();
+        MemberReport sample = sample();
         if (sample == null) return State.UNREACHABLE;
         if (!sample.hasLeader()) return State.LEADERLESS;
         if (failure != null) return REFUSALS.contains(failure.code()) ? State.UNCHECKED : State.STALLED;

@@ -1,10 +1,10 @@
 package io.binnacle.client.status;
 
 import io.binnacle.api.status.Certificate;
-import io.binnacle.client.diagnosis.Backup;
-import io.binnacle.client.diagnosis.Sample;
-import io.binnacle.client.diagnosis.Sample.Server;
-import io.binnacle.client.diagnosis.Vitals;
+import io.binnacle.client.diagnosis.BackupStatus;
+import io.binnacle.client.diagnosis.MemberMetrics;
+import io.binnacle.client.diagnosis.MemberReport;
+import io.binnacle.client.diagnosis.MemberReport.Server;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -70,9 +70,9 @@ public final class Scrape {
         return gauge("etcd_server_is_learner") == 1;
     }
 
-    Sample sample() {
+    MemberReport sample() {
         boolean binnacle = series.keySet().stream().anyMatch(name -> name.startsWith("binnacle_"));
-        return new Sample(
+        return new MemberReport(
                 binnacle ? Server.BINNACLE : Server.ETCD,
                 info("etcd_server_version", "server_version"),
                 gauge("etcd_server_has_leader") == 1,
@@ -86,12 +86,12 @@ public final class Scrape {
                 null);
     }
 
-    Vitals vitals() {
+    MemberMetrics vitals() {
         long descriptors = gauge("process_max_fds");
-        return new Vitals(
+        return new MemberMetrics(
                 read,
                 gauge("binnacle_damaged_copy_bytes"),
-                new Vitals.Timing(gauge(LOG_SYNCS + "_count"), sum(LOG_SYNCS + "_sum")),
+                new MemberMetrics.Timing(gauge(LOG_SYNCS + "_count"), sum(LOG_SYNCS + "_sum")),
                 gauge("binnacle_disk_stalled") == 1,
                 gauge("binnacle_damaged") == 1,
                 gauge("binnacle_hash_mismatch") == 1,
@@ -105,11 +105,11 @@ public final class Scrape {
 
     /** What a page of {@code etcdbrctl} says; null unless that process takes the backups. */
     @Nullable
-    Backup backup(String source) {
+    BackupStatus backup(String source) {
         if (sum("etcdbr_backup_writer") != 1) return null;
         String problem = sum("etcdbr_backup_healthy") == 1 ? "" : "it lags, or its newest state cannot be restored";
         if (sum("etcdbr_verification_failed") == 1) problem = "its last trial restore failed";
-        return new Backup(source, Duration.ofSeconds((long) sum("etcdbr_backup_age_seconds")), problem);
+        return new BackupStatus(source, Duration.ofSeconds((long) sum("etcdbr_backup_age_seconds")), problem);
     }
 
     /** The sum of all series with this name. */

@@ -2,15 +2,15 @@ package io.binnacle.client.status;
 
 import io.binnacle.api.status.Certificate;
 import io.binnacle.base.json.JsonWriter;
-import io.binnacle.base.text.Words;
-import io.binnacle.client.diagnosis.Backup;
+import io.binnacle.base.text.ReportText;
+import io.binnacle.client.diagnosis.BackupStatus;
 import io.binnacle.client.diagnosis.Checkup;
+import io.binnacle.client.diagnosis.ClusterHealth;
 import io.binnacle.client.diagnosis.ClusterStatus;
-import io.binnacle.client.diagnosis.Finding;
+import io.binnacle.client.diagnosis.HealthFinding;
+import io.binnacle.client.diagnosis.MemberReport;
 import io.binnacle.client.diagnosis.MemberStatus;
-import io.binnacle.client.diagnosis.Sample;
-import io.binnacle.client.diagnosis.Trend;
-import io.binnacle.client.diagnosis.Verdict;
+import io.binnacle.client.diagnosis.QuotaTrend;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,14 +22,14 @@ public final class StatusJson {
     private StatusJson() {}
 
     /** One object, with these findings. */
-    public static String of(ClusterStatus status, List<Finding> findings) {
+    public static String of(ClusterStatus status, List<HealthFinding> findings) {
         return begin(status, status.verdict(), findings, null).close('}').toString();
     }
 
     /** The object of its status, with the checkup's verdict, these findings and some more fields. */
-    public static String of(Checkup checkup, List<Finding> findings) {
+    public static String of(Checkup checkup, List<HealthFinding> findings) {
         JsonWriter json = begin(checkup.status(), checkup.verdict(), findings, checkup);
-        Trend trend = checkup.trend().orElse(null);
+        QuotaTrend trend = checkup.trend().orElse(null);
         if (trend == null) {
             json.field("trend", null);
         } else {
@@ -50,7 +50,7 @@ public final class StatusJson {
                         .field("refused", prefix.refused())
                         .close('}'));
         json.close(']');
-        Backup backup = checkup.backup();
+        BackupStatus backup = checkup.backup();
         if (backup == null) return json.field("backup", null).close('}').toString();
         return json.name("backup")
                 .open('{')
@@ -67,10 +67,10 @@ public final class StatusJson {
     }
 
     private static JsonWriter begin(
-            ClusterStatus status, Verdict verdict, List<Finding> findings, @Nullable Checkup checkup) {
+            ClusterStatus status, ClusterHealth verdict, List<HealthFinding> findings, @Nullable Checkup checkup) {
         JsonWriter json = new JsonWriter(new StringBuilder())
                 .open('{')
-                .field("verdict", Words.of(verdict))
+                .field("verdict", ReportText.of(verdict))
                 .field("time", status.time())
                 .field("clusterId", id(status.clusterId()))
                 .field("leader", id(status.leader()))
@@ -96,14 +96,14 @@ public final class StatusJson {
                     .field("subject", certificate.subject())
                     .field("notBefore", certificate.notBefore())
                     .field("notAfter", certificate.notAfter())
-                    .field("state", Words.of(certificate.age(status.time())))
+                    .field("state", ReportText.of(certificate.age(status.time())))
                     .field("holders", certificate.holders())
                     .close('}');
         }
         json.close(']').name("findings").open('[');
-        for (Finding finding : findings) {
+        for (HealthFinding finding : findings) {
             json.open('{')
-                    .field("verdict", Words.of(finding.verdict()))
+                    .field("verdict", ReportText.of(finding.verdict()))
                     .field("text", finding.text())
                     .field("check", finding.check())
                     .field("cure", finding.cure())
@@ -118,11 +118,11 @@ public final class StatusJson {
                 .field("name", member.name())
                 .field("endpoint", member.endpoint())
                 .field("learner", member.learner())
-                .field("state", Words.of(member.state()))
+                .field("state", ReportText.of(member.state()))
                 .field("error", member.error());
-        Sample sample = member.sample();
+        MemberReport sample = member.sample();
         if (sample != null) {
-            json.field("server", Words.of(sample.server()))
+            json.field("server", ReportText.of(sample.server()))
                     .field("version", sample.version())
                     .field("committedIndex", sample.committedIndex())
                     .field("appliedIndex", sample.appliedIndex())

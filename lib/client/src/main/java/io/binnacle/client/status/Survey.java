@@ -2,12 +2,12 @@ package io.binnacle.client.status;
 
 import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.client.Endpoint;
+import io.binnacle.client.diagnosis.ClusterHealth;
 import io.binnacle.client.diagnosis.ClusterStatus;
-import io.binnacle.client.diagnosis.Finding;
+import io.binnacle.client.diagnosis.HealthFinding;
+import io.binnacle.client.diagnosis.MemberReport;
 import io.binnacle.client.diagnosis.MemberStatus;
 import io.binnacle.client.diagnosis.MemberStatus.State;
-import io.binnacle.client.diagnosis.Sample;
-import io.binnacle.client.diagnosis.Verdict;
 import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.command.CommandFailure;
 import java.time.Instant;
@@ -149,7 +149,7 @@ final class Survey implements AutoCloseable {
     }
 
     private static long appliedIndex(Probe probe) {
-        Sample sample = probe.sample();
+        MemberReport sample = probe.sample();
         return sample == null ? 0 : sample.appliedIndex();
     }
 
@@ -211,15 +211,16 @@ final class Survey implements AutoCloseable {
     }
 
     /** What is wrong with the given endpoints, as far as the members do not show it. */
-    private List<Finding> gaps(List<MemberStatus> members) {
-        List<Finding> gaps = new ArrayList<>();
+    private List<HealthFinding> gaps(List<MemberStatus> members) {
+        List<HealthFinding> gaps = new ArrayList<>();
         for (Probe probe : given) {
             if (probe.memberId() == 0) {
                 if (members.stream().anyMatch(each -> address(each.endpoint()).equals(address(probe.endpoint())))) {
                     continue;
                 }
-                Verdict verdict = members.isEmpty() ? Verdict.UNKNOWN : Verdict.DEGRADED;
-                gaps.add(new Finding(verdict, "endpoint", "no status from " + probe.endpoint() + ": " + probe.error()));
+                ClusterHealth verdict = members.isEmpty() ? ClusterHealth.UNKNOWN : ClusterHealth.DEGRADED;
+                gaps.add(new HealthFinding(
+                        verdict, "endpoint", "no status from " + probe.endpoint() + ": " + probe.error()));
             } else if (answered().noneMatch(probe::equals)
                     || members.stream().noneMatch(each -> each.id() == probe.memberId())) {
                 gaps.add(foreign(probe, members));
@@ -228,8 +229,8 @@ final class Survey implements AutoCloseable {
         if (members.isEmpty() && given.stream().anyMatch(Probe::isMute)) gaps.add(unstarted());
         if (listed().isEmpty() && !members.isEmpty()) {
             boolean learners = members.stream().allMatch(MemberStatus::learner);
-            gaps.add(new Finding(
-                    Verdict.UNKNOWN,
+            gaps.add(new HealthFinding(
+                    ClusterHealth.UNKNOWN,
                     "endpoint",
                     "the member list is unknown, so only the given endpoints are shown"
                             + (learners ? ". Add a voter to --endpoints" : "")));
@@ -241,7 +242,7 @@ final class Survey implements AutoCloseable {
      * Reports an endpoint of another cluster. If both clusters list the same peer URL and both commit, one cluster has
      * split. Otherwise the endpoint is probably mistyped.
      */
-    private Finding foreign(Probe probe, List<MemberStatus> members) {
+    private HealthFinding foreign(Probe probe, List<MemberStatus> members) {
         String text = probe.endpoint() + " is not of this cluster: " + stranger(probe);
         boolean related = probe.members().stream()
                 .anyMatch(theirs -> members.stream()
@@ -249,15 +250,16 @@ final class Survey implements AutoCloseable {
         boolean split =
                 related && probe.state() == State.HEALTHY && members.stream().anyMatch(MemberStatus::commits);
         return split
-                ? new Finding(Verdict.CRITICAL, "leaders", text + ". Both take writes: stop the one that is not wanted")
-                : new Finding(Verdict.UNKNOWN, "endpoint", text + ". Check --endpoints");
+                ? new HealthFinding(
+                        ClusterHealth.CRITICAL, "leaders", text + ". Both take writes: stop the one that is not wanted")
+                : new HealthFinding(ClusterHealth.UNKNOWN, "endpoint", text + ". Check --endpoints");
     }
 
     /** Reports ports that accept and never answer. A single one may merely be cut off, so it is not critical. */
-    private Finding unstarted() {
+    private HealthFinding unstarted() {
         String mute = given.stream().filter(Probe::isMute).map(Probe::endpoint).collect(Collectors.joining(", "));
-        return new Finding(
-                given.size() > 1 ? Verdict.CRITICAL : Verdict.UNKNOWN,
+        return new HealthFinding(
+                given.size() > 1 ? ClusterHealth.CRITICAL : ClusterHealth.UNKNOWN,
                 "quorum",
                 "connections to " + mute
                         + " open, but get no answer. A member does that from its start until it finds a quorum. Bring"

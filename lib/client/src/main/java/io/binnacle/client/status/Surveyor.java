@@ -4,11 +4,11 @@ import io.binnacle.api.status.Space;
 import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.Endpoint;
 import io.binnacle.client.HttpPage;
-import io.binnacle.client.diagnosis.Backup;
+import io.binnacle.client.diagnosis.BackupStatus;
 import io.binnacle.client.diagnosis.Checkup;
 import io.binnacle.client.diagnosis.ClusterStatus;
+import io.binnacle.client.diagnosis.MemberReport;
 import io.binnacle.client.diagnosis.MemberStatus;
-import io.binnacle.client.diagnosis.Sample;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.client.etcd.RpcFailure;
@@ -64,7 +64,7 @@ public record Surveyor(ClientConfig config, Transports transports, Console conso
     }
 
     /** Two looks, this far apart. Without a quorum nothing changes, and there is only one. */
-    public Checkup checkup(Duration pause, @Nullable Backup backup) throws CommandFailure, InterruptedException {
+    public Checkup checkup(Duration pause, @Nullable BackupStatus backup) throws CommandFailure, InterruptedException {
         try (Survey survey = new Survey(this)) {
             ClusterStatus first = survey.ask();
             long began = System.nanoTime();
@@ -83,7 +83,7 @@ public record Surveyor(ClientConfig config, Transports transports, Console conso
         List<Space.Prefix> refused = new ArrayList<>();
         List<MemberStatus> readable = new ArrayList<>();
         for (MemberStatus member : status.members()) {
-            Sample sample = member.sample();
+            MemberReport sample = member.sample();
             if (sample == null) continue;
             List<Space.Prefix> own = sample.space().prefixes();
             // With authentication, a member lists only those that it limits.
@@ -103,12 +103,12 @@ public record Surveyor(ClientConfig config, Transports transports, Console conso
     }
 
     /** Asks {@code etcdbrctl} at each address until one takes the backups. An address without a scheme is HTTP. */
-    public Backup backup(List<String> addresses) throws CommandFailure, InterruptedException {
+    public BackupStatus backup(List<String> addresses) throws CommandFailure, InterruptedException {
         List<String> problems = new ArrayList<>();
         for (String address : addresses) {
             String url = address.contains("://") ? address : "http://" + address;
             try {
-                Backup backup = Scrape.parse(HttpPage.get(transport(url), "/metrics", reachNanos))
+                BackupStatus backup = Scrape.parse(HttpPage.get(transport(url), "/metrics", reachNanos))
                         .backup(address);
                 if (backup != null) return backup;
                 problems.add(address + " takes no backups");
@@ -116,7 +116,7 @@ public record Surveyor(ClientConfig config, Transports transports, Console conso
                 problems.add(address + " does not answer");
             }
         }
-        return new Backup(String.join(",", addresses), null, String.join(", ", problems));
+        return new BackupStatus(String.join(",", addresses), null, String.join(", ", problems));
     }
 
     /** A client of one member, which has neither connected nor logged in. */

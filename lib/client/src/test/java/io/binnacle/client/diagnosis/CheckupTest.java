@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.api.status.AutopilotStatus;
 import io.binnacle.api.status.Space;
 import io.binnacle.api.status.Space.Prefix;
+import io.binnacle.client.diagnosis.MemberReport.Server;
 import io.binnacle.client.diagnosis.MemberStatus.State;
-import io.binnacle.client.diagnosis.Sample.Server;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ class CheckupTest {
         long fileBytes = 100 * MB;
         long inUseBytes = 100 * MB;
         Instant time = NOW;
-        Vitals.Timing syncs = new Vitals.Timing(1000, 1);
+        MemberMetrics.Timing syncs = new MemberMetrics.Timing(1000, 1);
         boolean stalled;
         long keptBytes;
         Set<Long> peers = Set.of();
@@ -44,7 +44,7 @@ class CheckupTest {
 
         MemberStatus status() {
             boolean silent = state == State.UNREACHABLE;
-            Sample sample = new Sample(
+            MemberReport sample = new MemberReport(
                     Server.ETCD,
                     version,
                     true,
@@ -56,7 +56,8 @@ class CheckupTest {
                     1000 * MB,
                     70 + id,
                     space == null ? null : new AutopilotStatus("self", Duration.ZERO, List.of(), space));
-            Vitals vitals = new Vitals(time, keptBytes, syncs, stalled, false, false, 1, peers, List.of());
+            MemberMetrics vitals =
+                    new MemberMetrics(time, keptBytes, syncs, stalled, false, false, 1, peers, List.of());
             return new MemberStatus(
                     id,
                     "m" + id,
@@ -75,7 +76,7 @@ class CheckupTest {
     private final Draft m3 = new Draft(3);
     private final List<Prefix> prefixes = new ArrayList<>();
     private @Nullable ClusterStatus earlier;
-    private @Nullable Backup backup;
+    private @Nullable BackupStatus backup;
 
     private ClusterStatus status() {
         return new ClusterStatus(
@@ -93,7 +94,7 @@ class CheckupTest {
     void aHealthyClusterHasNotEvenANote() {
         earlier = status();
         prefixes.add(new Prefix("/a/", 9, 90 * MB, 0, false));
-        backup = new Backup("b:1", Duration.ofMinutes(10), "");
+        backup = new BackupStatus("b:1", Duration.ofMinutes(10), "");
 
         assertThat(findings()).isEmpty();
     }
@@ -118,7 +119,7 @@ class CheckupTest {
         m3.learner = true;
 
         assertThat(findings()).startsWith("DEGRADED learner [etcdctl member promote 3]");
-        assertThat(status().verdict()).isEqualTo(Verdict.HEALTHY);
+        assertThat(status().verdict()).isEqualTo(ClusterHealth.HEALTHY);
     }
 
     @ParameterizedTest
@@ -150,7 +151,7 @@ class CheckupTest {
         m1.space = new Space(0, 100 * MB, Duration.ofHours(1), List.of());
 
         assertThat(new Checkup(status(), null, prefixes, null).trend())
-                .hasValue(new Trend(100 * MB, Duration.ofHours(1), Duration.ofHours(9)));
+                .hasValue(new QuotaTrend(100 * MB, Duration.ofHours(1), Duration.ofHours(9)));
     }
 
     @Test
@@ -169,12 +170,12 @@ class CheckupTest {
 
     @Test
     void aDiskIsJudgedByItsRecentSyncsAndASlowLeaderHandsOverToTheFastest() {
-        m2.syncs = new Vitals.Timing(1000, 2);
+        m2.syncs = new MemberMetrics.Timing(1000, 2);
         earlier = status();
-        m1.syncs = new Vitals.Timing(1005, 3);
+        m1.syncs = new MemberMetrics.Timing(1005, 3);
         assertThat(findings()).containsExactly("DEGRADED disk [etcdctl --endpoints=h1:1 move-leader 3]");
 
-        m2.syncs = new Vitals.Timing(1005, 4);
+        m2.syncs = new MemberMetrics.Timing(1005, 4);
         m3.syncs = m1.syncs;
         assertThat(findings()).hasSize(3).containsOnly("DEGRADED disk []");
     }
@@ -184,7 +185,7 @@ class CheckupTest {
         m1.fileBytes = 300 * MB;
         m2.version = "3.5.2";
         m3.stalled = true;
-        backup = new Backup("b:1", Duration.ofMinutes(11), "");
+        backup = new BackupStatus("b:1", Duration.ofMinutes(11), "");
 
         assertThat(findings())
                 .containsExactly(

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.status.Certificate;
 import io.binnacle.client.diagnosis.ClusterStatus.Alarm;
+import io.binnacle.client.diagnosis.MemberReport.Server;
 import io.binnacle.client.diagnosis.MemberStatus.State;
-import io.binnacle.client.diagnosis.Sample.Server;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,11 +17,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClusterStatusTest {
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
-    private static Sample sample(long leader, long committed, long applied) {
-        return new Sample(Server.ETCD, "3.7.4", leader != 0, leader, committed, applied, 10, 10, 100);
+    private static MemberReport sample(long leader, long committed, long applied) {
+        return new MemberReport(Server.ETCD, "3.7.4", leader != 0, leader, committed, applied, 10, 10, 100);
     }
 
-    private static MemberStatus voter(long id, State state, Sample sample) {
+    private static MemberStatus voter(long id, State state, MemberReport sample) {
         return new MemberStatus(id, "m" + id, false, List.of(), "", state, "", sample, null);
     }
 
@@ -50,7 +50,7 @@ class ClusterStatusTest {
         "UNCHECKED UNCHECKED LEADERLESS, 0, UNKNOWN",
         "UNREACHABLE, 0, UNKNOWN"
     })
-    void theVotersDecideToleranceAndVerdictAndALearnerAddsNothing(String states, int tolerance, Verdict verdict) {
+    void theVotersDecideToleranceAndVerdictAndALearnerAddsNothing(String states, int tolerance, ClusterHealth verdict) {
         List<MemberStatus> members = new ArrayList<>();
         for (String state : states.split(" ", -1)) {
             members.add(voter(members.size() + 1, State.valueOf(state), sample(1, 9, 9)));
@@ -71,7 +71,7 @@ class ClusterStatusTest {
         assertThat(status.leader()).isEqualTo(2);
         assertThat(status.lag(follower)).hasValue(5000);
         assertThat(status.findings())
-                .extracting(Finding::text)
+                .extracting(HealthFinding::text)
                 .containsExactly("m1 has a leader, but committed nothing in time", "m1 is 5910 entries behind");
     }
 
@@ -80,7 +80,7 @@ class ClusterStatusTest {
         ClusterStatus status =
                 cluster(voter(1, State.HEALTHY, sample(1, 5, 5)), voter(2, State.HEALTHY, sample(2, 50, 50)));
 
-        assertThat(status.verdict()).isEqualTo(Verdict.CRITICAL);
+        assertThat(status.verdict()).isEqualTo(ClusterHealth.CRITICAL);
         assertThat(status.findings().getFirst().text()).startsWith("m1 and m2 each lead");
     }
 
@@ -93,8 +93,8 @@ class ClusterStatusTest {
         "UNKNOWN, 90, 10, 100, DEGRADED",
         "ETCD, 90, 90, 0, HEALTHY"
     })
-    void spaceIsCountedAsEachServerCountsIt(Server server, long file, long inUse, long quota, Verdict verdict) {
-        Sample sample = new Sample(server, "3.7.4", true, 1, 9, 9, file, inUse, quota);
+    void spaceIsCountedAsEachServerCountsIt(Server server, long file, long inUse, long quota, ClusterHealth verdict) {
+        MemberReport sample = new MemberReport(server, "3.7.4", true, 1, 9, 9, file, inUse, quota);
 
         assertThat(cluster(voter(1, State.HEALTHY, sample)).verdict()).isEqualTo(verdict);
     }
@@ -123,6 +123,6 @@ class ClusterStatusTest {
 
         assertThat(certificate.age(NOW)).isEqualTo(age);
         assertThat(loneMember(List.of(), List.of(certificate)).verdict())
-                .isEqualTo(age == Certificate.Age.VALID ? Verdict.HEALTHY : Verdict.DEGRADED);
+                .isEqualTo(age == Certificate.Age.VALID ? ClusterHealth.HEALTHY : ClusterHealth.DEGRADED);
     }
 }

@@ -3,8 +3,8 @@ package io.binnacle.client.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.status.Certificate;
-import io.binnacle.client.diagnosis.Sample;
-import io.binnacle.client.diagnosis.Vitals;
+import io.binnacle.client.diagnosis.MemberMetrics;
+import io.binnacle.client.diagnosis.MemberReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -34,8 +34,8 @@ class ScrapeTest {
             """);
 
         assertThat(scrape.sample())
-                .isEqualTo(new Sample(
-                        Sample.Server.ETCD, "3.5.36", true, 0x8e9e05c52164694dL, 1_234_567, 12, 1L << 31, 0, 0));
+                .isEqualTo(new MemberReport(
+                        MemberReport.Server.ETCD, "3.5.36", true, 0x8e9e05c52164694dL, 1_234_567, 12, 1L << 31, 0, 0));
     }
 
     @Test
@@ -44,7 +44,7 @@ class ScrapeTest {
         Scrape scrape = scrape(ID + "binnacle_certificate_not_before_seconds" + labels + "5\n"
                 + "binnacle_certificate_not_after_seconds" + labels + "1.8e+09\n");
 
-        assertThat(scrape.sample().server()).isEqualTo(Sample.Server.BINNACLE);
+        assertThat(scrape.sample().server()).isEqualTo(MemberReport.Server.BINNACLE);
         assertThat(scrape.certificates())
                 .containsExactly(new Certificate(
                         "CN=c\\,d\n",
@@ -55,7 +55,7 @@ class ScrapeTest {
 
     @Test
     void vitalsKeepFractionsAndOnlyThePeersThatAreConnected() {
-        Vitals vitals = scrape(ID + """
+        MemberMetrics vitals = scrape(ID + """
             etcd_disk_wal_fsync_duration_seconds_sum 0.25
             etcd_disk_wal_fsync_duration_seconds_count 5
             etcd_network_active_peers{Local="1",Remote="ff"} 1
@@ -64,7 +64,7 @@ class ScrapeTest {
             process_max_fds 100
             """).vitals();
 
-        assertThat(vitals.logSyncs()).isEqualTo(new Vitals.Timing(5, 0.25));
+        assertThat(vitals.logSyncs()).isEqualTo(new MemberMetrics.Timing(5, 0.25));
         assertThat(vitals.connectedPeers()).containsExactly(0xffL);
         assertThat(vitals.descriptorsPercent()).isEqualTo(95);
     }

@@ -11,7 +11,7 @@ import io.binnacle.command.Program;
 import io.binnacle.etcdbrctl.backup.Backup;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.etcdbrctl.backup.Backups;
-import io.binnacle.etcdbrctl.backup.Stored;
+import io.binnacle.etcdbrctl.backup.StoredSnapshot;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.etcdbrctl.schedule.SystemScheduler;
 import io.binnacle.etcdbrctl.snapshot.BackupFlags;
@@ -63,7 +63,7 @@ final class EmbeddedWriter implements Closeable {
         });
     }
 
-    Stored full(boolean isFinal) throws IOException, InterruptedException {
+    StoredSnapshot full(boolean isFinal) throws IOException, InterruptedException {
         return backup.full(isFinal, "it was requested");
     }
 

@@ -26,7 +26,7 @@ import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.Waiting;
 import io.binnacle.prove.wire.Http1;
 import io.binnacle.toolkit.cli.Log;
-import io.binnacle.toolkit.cluster.Cluster;
+import io.binnacle.toolkit.cluster.ClusterConnection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -157,7 +157,7 @@ final class Pod implements AutoCloseable {
         Output nowhere = new Output(OutputStream.nullOutputStream());
         Console console = new Console(Map.of(), folder, InputStream.nullInputStream(), nowhere, nowhere, false);
         try {
-            Cluster cluster = ClusterFlags.read(Program.parse(
+            ClusterConnection cluster = ClusterFlags.read(Program.parse(
                     new Command("test", "").flags(ClusterFlags.flags()),
                     List.of("--endpoints=" + clientUrl()),
                     console));

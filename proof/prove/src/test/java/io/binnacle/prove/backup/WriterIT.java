@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
-import io.binnacle.etcdbrctl.backup.Stored;
+import io.binnacle.etcdbrctl.backup.StoredSnapshot;
 import io.binnacle.objects.sim.FaultyStore;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.process.Directories;
@@ -188,7 +188,7 @@ final class WriterIT {
     void aFinalBaseIsTakenOnceAndTheNextWriterTakesAnother() throws Exception {
         try (EmbeddedWriter writer = new EmbeddedWriter(folder, address)) {
             long revision = history.steps(1).revision();
-            Stored base = writer.full(true);
+            StoredSnapshot base = writer.full(true);
             assertThat(base.name()).endsWith(".final");
             assertThat(base.lastRevision()).isEqualTo(revision);
             assertThat(writer.full(true)).isEqualTo(base);

@@ -7,7 +7,7 @@ import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.peer.PeerAnswer;
-import io.binnacle.member.transport.Caller;
+import io.binnacle.member.transport.DiallingPeer;
 import io.binnacle.member.transport.RemoteCluster;
 import io.binnacle.member.transport.SnapshotSource;
 import io.binnacle.member.transport.Transport;
@@ -159,7 +159,7 @@ public final class PeerNet {
             LocalMember from = port.life().member();
             port.transport().dialled.forEach((to, urls) -> {
                 if (Collections.disjoint(urls, address)) return;
-                var caller = new Caller(
+                var caller = new DiallingPeer(
                         from.id(), from.clusterId(), to, from.setup().cluster().advertisePeerUrls());
                 world.after(random.nextLong(REDIAL_NANOS), () -> called.inbox().called(caller));
             });

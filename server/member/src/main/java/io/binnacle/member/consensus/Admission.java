@@ -3,7 +3,7 @@ package io.binnacle.member.consensus;
 import io.binnacle.io.Waker;
 import io.binnacle.member.health.Health;
 import io.binnacle.member.health.LogEnd;
-import io.binnacle.member.transport.Caller;
+import io.binnacle.member.transport.DiallingPeer;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
 import io.binnacle.raft.NodeId;
@@ -132,7 +132,7 @@ public final class Admission {
     }
 
     /** The next caller, or null. */
-    public @Nullable Caller nextCaller() {
+    public @Nullable DiallingPeer nextCaller() {
         return inbox.nextCaller();
     }
 

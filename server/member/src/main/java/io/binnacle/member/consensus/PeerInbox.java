@@ -3,7 +3,7 @@ package io.binnacle.member.consensus;
 import io.binnacle.base.HeapShares;
 import io.binnacle.io.Waker;
 import io.binnacle.member.snapshots.SnapshotInstall;
-import io.binnacle.member.transport.Caller;
+import io.binnacle.member.transport.DiallingPeer;
 import io.binnacle.member.transport.TransportInbox;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
@@ -41,7 +41,7 @@ final class PeerInbox implements TransportInbox {
     private final SnapshotInstall install;
     private final Queue<Message> messages = new MpscVarHandleArrayQueue<>(MESSAGES_MAX);
     private final Queue<Message> proposals = new MpscVarHandleArrayQueue<>(PROPOSALS_MAX);
-    private final Queue<Caller> callers = new MpscVarHandleArrayQueue<>(CALLERS_MAX);
+    private final Queue<DiallingPeer> callers = new MpscVarHandleArrayQueue<>(CALLERS_MAX);
     /** One report per transfer, so there are few. None may be dropped, because the core waits for each. */
     private final Queue<SnapshotReport> snapshots = new ConcurrentLinkedQueue<>();
 
@@ -79,7 +79,7 @@ final class PeerInbox implements TransportInbox {
     }
 
     @Override
-    public void called(Caller caller) {
+    public void called(DiallingPeer caller) {
         if (callers.offer(caller)) waker.wake();
     }
 
@@ -112,7 +112,7 @@ final class PeerInbox implements TransportInbox {
     // Called by the consensus agent.
 
     @Nullable
-    Caller nextCaller() {
+    DiallingPeer nextCaller() {
         return callers.poll();
     }
 

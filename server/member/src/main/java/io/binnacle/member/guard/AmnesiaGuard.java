@@ -10,7 +10,7 @@ import io.binnacle.member.health.LogEnd;
 import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.member.start.Remedy;
 import io.binnacle.member.start.StartError;
-import io.binnacle.member.transport.Caller;
+import io.binnacle.member.transport.DiallingPeer;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -138,7 +138,8 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
         if (!isNeeded()) return;
         if (!started) startedNanos = member.clock().nanoTime();
         started = true;
-        for (Caller caller = admission.nextCaller(); caller != null; caller = admission.nextCaller()) called(caller);
+        for (DiallingPeer caller = admission.nextCaller(); caller != null; caller = admission.nextCaller())
+            called(caller);
         if (!caughtUp && member.health().isReady()) {
             caughtUp = true;
             saveNanos = member.clock().nanoTime();
@@ -200,7 +201,7 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
         return started || member.published().appliedIndex() >= replayIndex;
     }
 
-    private void called(Caller caller) {
+    private void called(DiallingPeer caller) {
         if (caughtUp || listens) formerPeers.called(caller);
         if (caughtUp ? file.restore() != 0 && !admission.isSoleVoter() : !forced) peers.called(caller);
     }

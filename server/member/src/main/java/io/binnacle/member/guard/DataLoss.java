@@ -9,7 +9,7 @@ import io.binnacle.member.start.Loss;
 import io.binnacle.member.start.Losses;
 import io.binnacle.member.start.Remedy;
 import io.binnacle.member.start.StartError;
-import io.binnacle.member.transport.Caller;
+import io.binnacle.member.transport.DiallingPeer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,7 +31,7 @@ record DataLoss(LocalMember member, GuardFile file) {
     }
 
     /** For a member that took itself to be alone. */
-    RuntimeException ofSoleVoter(Caller caller, String evidence) {
+    RuntimeException ofSoleVoter(DiallingPeer caller, String evidence) {
         return store(new Loss(caller.clusterId(), caller.to(), caller.peerUrls(), evidence), PeerReport.NONE);
     }
 

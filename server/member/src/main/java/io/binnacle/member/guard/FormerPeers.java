@@ -5,7 +5,7 @@ import io.binnacle.member.apply.Membership;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.start.Losses;
-import io.binnacle.member.transport.Caller;
+import io.binnacle.member.transport.DiallingPeer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ final class FormerPeers {
     private final Map<Long, Long> strangers = new HashMap<>();
 
     /** The caller that is yet to be judged. */
-    private @Nullable Caller suspect;
+    private @Nullable DiallingPeer suspect;
 
     private boolean asking;
     private long nextNanos;
@@ -51,7 +51,7 @@ final class FormerPeers {
         this.nextNanos = member.clock().nanoTime();
     }
 
-    void called(Caller caller) {
+    void called(DiallingPeer caller) {
         if (asking || !isSuspect(caller) || (!member.health().isReady() && strangers.containsKey(caller.id()))) return;
         suspect = caller;
         ask();
@@ -59,13 +59,13 @@ final class FormerPeers {
 
     /** Whom a member that has not served yet must wait for; empty for nobody. */
     String waitsFor() {
-        Caller caller = suspect;
+        DiallingPeer caller = suspect;
         return caller == null ? "" : evidence(caller) + ". It waits until that member says whether it has lost data";
     }
 
     /** Asks the suspect for its members, unless that is under way or was just done. */
     void ask() {
-        Caller caller = suspect;
+        DiallingPeer caller = suspect;
         if (caller == null || asking || member.clock().nanoTime() - nextNanos < 0) return;
         asking = true;
         queries.members(caller.clusterId(), caller.peerUrls(), members -> {
@@ -85,7 +85,7 @@ final class FormerPeers {
      * Judges a suspect when this member was restored. Old members are ignored, unless they still have a quorum, so that
      * two clusters would serve. The member then stops, but records nothing, since its data is not at fault.
      */
-    private void askAboutRestore(Caller caller) {
+    private void askAboutRestore(DiallingPeer caller) {
         queries.report(caller.id(), caller.peerUrls(), report -> {
             if (report != null && !report.progress().missesRestore(member.id(), file.restore())) throw lost(caller);
             if (report == null || report.starting()) {
@@ -102,14 +102,14 @@ final class FormerPeers {
         });
     }
 
-    private RuntimeException lost(Caller caller) {
+    private RuntimeException lost(DiallingPeer caller) {
         String kept = member.health().isReady()
                 ? ". What it has accepted alone is not in that cluster; keep its directory"
                 : "";
         return dataLoss.ofSoleVoter(caller, evidence(caller) + kept);
     }
 
-    private void end(Caller caller, boolean harmless) {
+    private void end(DiallingPeer caller, boolean harmless) {
         MemberSetup.Timing timing = member.setup().timing();
         asking = false;
         nextNanos =
@@ -122,7 +122,7 @@ final class FormerPeers {
     /**
      * Whether the operator meant to found a new cluster: the token is not the default, and yields none of these ids.
      */
-    private boolean hasNewToken(Caller caller, List<Member> members) {
+    private boolean hasNewToken(DiallingPeer caller, List<Member> members) {
         return caller.clusterId() != member.clusterId()
                 && !member.setup().cluster().initialClusterToken().equals(DEFAULT_TOKEN)
                 && !new Losses(member.setup()).tokenExplains(members);
@@ -132,7 +132,7 @@ final class FormerPeers {
      * Whether a caller may be a forgotten peer. It may expect other ids: a wiped member whose flags name only itself
      * founds a new cluster, with ids that differ from those it had.
      */
-    private boolean isSuspect(Caller caller) {
+    private boolean isSuspect(DiallingPeer caller) {
         if (!member.raft().admission().isSoleVoter()) return false;
         if (caller.clusterId() != member.clusterId() || caller.to() != member.id()) return file.foundedAlone();
         Membership.State known = member.membership();
@@ -143,7 +143,7 @@ final class FormerPeers {
      * Whether the caller lists this member by name. A list that includes a member which this one has removed does not
      * count: that caller was left behind by {@code --force-new-cluster}.
      */
-    private boolean namesThisMember(Caller caller, List<Member> members) {
+    private boolean namesThisMember(DiallingPeer caller, List<Member> members) {
         String name = member.setup().attributes().name();
         return members.stream()
                         .anyMatch(
@@ -152,7 +152,7 @@ final class FormerPeers {
                         .noneMatch(each -> member.membership().removed().contains(each.id()));
     }
 
-    private static String evidence(Caller caller) {
+    private static String evidence(DiallingPeer caller) {
         return "member " + Member.hex(caller.id()) + " of cluster " + Member.hex(caller.clusterId()) + " at "
                 + String.join(",", caller.peerUrls()) + " calls it as a peer, but its data says that it is alone";
     }

@@ -8,7 +8,7 @@ import io.binnacle.member.health.LogEnd;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.start.Losses;
 import io.binnacle.member.start.Remedy;
-import io.binnacle.member.transport.Caller;
+import io.binnacle.member.transport.DiallingPeer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -103,7 +103,7 @@ final class PeerCheck {
     }
 
     /** Asks a peer that has just dialled in, also at the URLs it gives: it may have joined or moved meanwhile. */
-    void called(Caller caller) {
+    void called(DiallingPeer caller) {
         Peer peer = caller.clusterId() == member.clusterId() ? peer(caller.id()) : null;
         if (peer == null || peer.verified) return;
         if (peer.advertised.isEmpty()) peer.nextNanos = member.clock().nanoTime();

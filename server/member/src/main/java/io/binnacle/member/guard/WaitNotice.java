@@ -1,6 +1,6 @@
 package io.binnacle.member.guard;
 
-import io.binnacle.base.text.Words;
+import io.binnacle.base.text.ReportText;
 import io.binnacle.io.Disk;
 import io.binnacle.member.consensus.LocalMember;
 import java.io.IOException;
@@ -51,7 +51,7 @@ final class WaitNotice {
                 reason.isEmpty() || released
                         ? reason
                         : reason + ". To go on at the risk of losing writes, run: touch "
-                                + Words.forShell(signal.toAbsolutePath().toString()));
+                                + ReportText.forShell(signal.toAbsolutePath().toString()));
     }
 
     /** Shows a wait, or its end if the reason is empty. */

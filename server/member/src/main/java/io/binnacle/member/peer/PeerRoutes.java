@@ -3,7 +3,7 @@ package io.binnacle.member.peer;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.member.apply.Member;
-import io.binnacle.member.transport.Caller;
+import io.binnacle.member.transport.DiallingPeer;
 import io.binnacle.raft.Message;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpRoutes;
@@ -153,7 +153,7 @@ public final class PeerRoutes {
         Long cluster = idOf(headers.get("X-Etcd-Cluster-ID"));
         Long to = idOf(headers.get("X-Raft-To"));
         if (from == null || cluster == null || to == null) return;
-        around.incoming().inbox().called(new Caller(from, cluster, to, peerUrls(headers)));
+        around.incoming().inbox().called(new DiallingPeer(from, cluster, to, peerUrls(headers)));
     }
 
     private static List<String> peerUrls(Metadata headers) {

@@ -1,6 +1,6 @@
 package io.binnacle.member.start;
 
-import io.binnacle.base.text.Words;
+import io.binnacle.base.text.ReportText;
 import io.binnacle.io.DataLayout;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.setup.MemberSetup;
@@ -21,7 +21,7 @@ public final class Remedy {
     public static String command(long id, MemberSetup setup) {
         return "binnacle member replace "
                 + (id == 0 || id == Loss.UNKNOWN
-                        ? Words.forShell(setup.attributes().name())
+                        ? ReportText.forShell(setup.attributes().name())
                         : Member.hex(id));
     }
 

@@ -24,7 +24,7 @@ public interface TransportInbox {
     void arrived(long index, Path file);
 
     /** Reports that a member of any cluster has asked for a stream, whether or not it was given one. */
-    void called(Caller caller);
+    void called(DiallingPeer caller);
 
     /** A message to this member could not be sent. */
     void unreachable(long id);

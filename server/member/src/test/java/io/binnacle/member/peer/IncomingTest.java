@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.member.apply.SemVer;
-import io.binnacle.member.transport.Caller;
+import io.binnacle.member.transport.DiallingPeer;
 import io.binnacle.member.transport.TransportInbox;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.EntrySlice;
@@ -62,7 +62,7 @@ class IncomingTest implements TransportInbox {
     public void arrived(long index, Path file) {}
 
     @Override
-    public void called(Caller caller) {}
+    public void called(DiallingPeer caller) {}
 
     @Override
     public void unreachable(long id) {}

@@ -6,7 +6,7 @@ import io.binnacle.io.SystemClock;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.io.VirtualThreadOffload;
 import io.binnacle.member.apply.SemVer;
-import io.binnacle.member.transport.Caller;
+import io.binnacle.member.transport.DiallingPeer;
 import io.binnacle.member.transport.Transport;
 import io.binnacle.member.transport.TransportInbox;
 import io.binnacle.raft.Message;
@@ -102,7 +102,7 @@ final class TestMember implements AutoCloseable {
     private TransportInbox inbox() {
         return new TransportInbox() {
             @Override
-            public void called(Caller caller) {
+            public void called(DiallingPeer caller) {
                 // these tests are about messages
             }
 

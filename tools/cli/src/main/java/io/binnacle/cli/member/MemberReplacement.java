@@ -1,13 +1,13 @@
 package io.binnacle.cli.member;
 
-import static io.binnacle.base.text.Words.forShell;
-import static io.binnacle.base.text.Words.printable;
+import static io.binnacle.base.text.ReportText.forShell;
+import static io.binnacle.base.text.ReportText.printable;
 
+import io.binnacle.client.diagnosis.ClusterHealth;
 import io.binnacle.client.diagnosis.ClusterStatus;
-import io.binnacle.client.diagnosis.Finding;
+import io.binnacle.client.diagnosis.HealthFinding;
 import io.binnacle.client.diagnosis.MemberStatus;
 import io.binnacle.client.diagnosis.MemberStatus.State;
-import io.binnacle.client.diagnosis.Verdict;
 import io.binnacle.command.CommandFailure;
 import java.util.Collections;
 import java.util.List;
@@ -60,12 +60,12 @@ record MemberReplacement(String name, long oldId, List<String> peerUrls, boolean
 
     /** Why the status cannot be acted on; null if it can. */
     private static @Nullable String doubt(ClusterStatus status) {
-        List<Finding> doubts = status.findings().stream()
-                .filter(each -> each.verdict() == Verdict.UNKNOWN
+        List<HealthFinding> doubts = status.findings().stream()
+                .filter(each -> each.verdict() == ClusterHealth.UNKNOWN
                         || Set.of("quorum", "leaders").contains(each.check()))
                 .toList();
         if (doubts.isEmpty()) return null;
-        return doubts.stream().map(Finding::text).collect(Collectors.joining("; ")) + ". See binnacle doctor";
+        return doubts.stream().map(HealthFinding::text).collect(Collectors.joining("; ")) + ". See binnacle doctor";
     }
 
     private static @Nullable MemberStatus old(List<MemberStatus> members, String word, List<String> peerUrls)

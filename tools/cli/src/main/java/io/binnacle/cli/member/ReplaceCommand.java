@@ -1,7 +1,7 @@
 package io.binnacle.cli.member;
 
-import static io.binnacle.base.text.Words.forShell;
-import static io.binnacle.base.text.Words.printable;
+import static io.binnacle.base.text.ReportText.forShell;
+import static io.binnacle.base.text.ReportText.printable;
 
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
 import io.binnacle.api.etcdserverpb.MemberPromoteRequest;

@@ -1,6 +1,6 @@
 package io.binnacle.cli.status;
 
-import io.binnacle.client.diagnosis.Verdict;
+import io.binnacle.client.diagnosis.ClusterHealth;
 import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.client.status.Surveyor;
 import io.binnacle.command.CommandFailure;
@@ -14,7 +14,7 @@ public final class ClusterCommands {
 
     /** Queries the cluster, prints a report and returns the cluster's health. */
     interface Examiner {
-        Verdict examine(Surveyor surveyor, boolean json) throws CommandFailure, InterruptedException;
+        ClusterHealth examine(Surveyor surveyor, boolean json) throws CommandFailure, InterruptedException;
     }
 
     private ClusterCommands() {}
@@ -28,7 +28,7 @@ public final class ClusterCommands {
     }
 
     static void run(Invocation call, Examiner examiner) throws CommandFailure, InterruptedException {
-        Verdict verdict;
+        ClusterHealth verdict;
         try {
             verdict = examiner.examine(surveyor(call), wantsJson(call));
         } catch (CommandFailure failure) { // etcdctl's exit codes mean something else here

@@ -1,7 +1,7 @@
 package io.binnacle.cli.status;
 
 import io.binnacle.client.diagnosis.Checkup;
-import io.binnacle.client.diagnosis.Finding;
+import io.binnacle.client.diagnosis.HealthFinding;
 import io.binnacle.client.status.StatusJson;
 import io.binnacle.client.status.Surveyor;
 import io.binnacle.command.Command;
@@ -46,7 +46,7 @@ public final class DoctorCommand {
             Surveyor surveyor = patient.hasty();
             List<String> writers = call.flags().strings("backup-metrics");
             Checkup checkup = surveyor.checkup(observe, writers.isEmpty() ? null : surveyor.backup(writers));
-            List<Finding> findings = new PastedFlags(call).inCures(checkup.findings());
+            List<HealthFinding> findings = new PastedFlags(call).inCures(checkup.findings());
             call.out().print(json ? StatusJson.of(checkup, findings) + "\n" : DoctorText.of(checkup, findings));
             return checkup.verdict();
         });

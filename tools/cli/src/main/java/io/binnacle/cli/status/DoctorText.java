@@ -1,17 +1,17 @@
 package io.binnacle.cli.status;
 
-import static io.binnacle.base.text.Words.printable;
+import static io.binnacle.base.text.ReportText.printable;
 
 import io.binnacle.base.text.HumanBytes;
-import io.binnacle.base.text.Words;
-import io.binnacle.client.diagnosis.Backup;
+import io.binnacle.base.text.ReportText;
+import io.binnacle.client.diagnosis.BackupStatus;
 import io.binnacle.client.diagnosis.Checkup;
+import io.binnacle.client.diagnosis.ClusterHealth;
 import io.binnacle.client.diagnosis.ClusterStatus;
-import io.binnacle.client.diagnosis.Finding;
+import io.binnacle.client.diagnosis.HealthFinding;
+import io.binnacle.client.diagnosis.MemberReport;
 import io.binnacle.client.diagnosis.MemberStatus;
-import io.binnacle.client.diagnosis.Sample;
-import io.binnacle.client.diagnosis.Trend;
-import io.binnacle.client.diagnosis.Verdict;
+import io.binnacle.client.diagnosis.QuotaTrend;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -32,7 +32,7 @@ final class DoctorText {
         this.status = checkup.status();
     }
 
-    static String of(Checkup checkup, List<Finding> findings) {
+    static String of(Checkup checkup, List<HealthFinding> findings) {
         DoctorText report = new DoctorText(checkup);
         report.text
                 .append(StatusText.summary(checkup.status(), checkup.verdict()))
@@ -42,10 +42,10 @@ final class DoctorText {
         return report.text.toString();
     }
 
-    private void findings(List<Finding> findings) {
+    private void findings(List<HealthFinding> findings) {
         Set<String> given = new HashSet<>();
-        for (Finding finding : findings) {
-            String word = finding.verdict() == Verdict.HEALTHY ? "note" : Words.of(finding.verdict());
+        for (HealthFinding finding : findings) {
+            String word = finding.verdict() == ClusterHealth.HEALTHY ? "note" : ReportText.of(finding.verdict());
             text.append("\n" + word + ": " + printable(finding.text()) + "\n");
             if (given.containsAll(finding.cure())) continue; // one cure often serves several findings
             for (String command : finding.cure()) {
@@ -56,7 +56,7 @@ final class DoctorText {
         }
     }
 
-    private void figures(Sample fullest) {
+    private void figures(MemberReport fullest) {
         text.append('\n');
         line(
                 "space",
@@ -91,16 +91,16 @@ final class DoctorText {
         line("backup", List.of(backup()));
     }
 
-    private static String trend(Trend trend) {
+    private static String trend(QuotaTrend trend) {
         String rate =
                 trend.bytesPerHour() <= 0 ? "no growth" : HumanBytes.format(trend.bytesPerHour()) + " more an hour";
-        return ", " + rate + " in the last " + Words.of(trend.measured());
+        return ", " + rate + " in the last " + ReportText.of(trend.measured());
     }
 
     private String backup() {
-        Backup backup = checkup.backup();
+        BackupStatus backup = checkup.backup();
         if (backup == null) return "not checked; give --backup-metrics";
-        return backup.age() == null ? "unknown" : Words.of(backup.age()) + " old";
+        return backup.age() == null ? "unknown" : ReportText.of(backup.age()) + " old";
     }
 
     private void line(String name, List<String> parts) {

@@ -1,8 +1,8 @@
 package io.binnacle.cli.status;
 
-import static io.binnacle.base.text.Words.forShell;
+import static io.binnacle.base.text.ReportText.forShell;
 
-import io.binnacle.client.diagnosis.Finding;
+import io.binnacle.client.diagnosis.HealthFinding;
 import io.binnacle.command.Invocation;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +60,7 @@ public final class PastedFlags implements UnaryOperator<String> {
                 .collect(Collectors.joining("", head.group(), rest));
     }
 
-    List<Finding> inCures(List<Finding> findings) {
+    List<HealthFinding> inCures(List<HealthFinding> findings) {
         return findings.stream().map(each -> each.withCure(this)).toList();
     }
 }

@@ -1,7 +1,7 @@
 package io.binnacle.cli.status;
 
 import io.binnacle.client.diagnosis.ClusterStatus;
-import io.binnacle.client.diagnosis.Finding;
+import io.binnacle.client.diagnosis.HealthFinding;
 import io.binnacle.client.status.StatusJson;
 import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
@@ -34,7 +34,7 @@ public final class StatusCommand {
     private static void run(Invocation call) throws CommandFailure, InterruptedException {
         ClusterCommands.run(call, (surveyor, json) -> {
             ClusterStatus status = surveyor.status();
-            List<Finding> findings = new PastedFlags(call).inCures(status.findings());
+            List<HealthFinding> findings = new PastedFlags(call).inCures(status.findings());
             call.out().print(json ? StatusJson.of(status, findings) + "\n" : StatusText.of(status));
             return status.verdict();
         });

@@ -1,16 +1,16 @@
 package io.binnacle.cli.status;
 
-import static io.binnacle.base.text.Words.printable;
+import static io.binnacle.base.text.ReportText.printable;
 
 import io.binnacle.api.status.AutopilotStatus;
 import io.binnacle.api.status.Certificate;
 import io.binnacle.base.text.HumanBytes;
-import io.binnacle.base.text.Words;
+import io.binnacle.base.text.ReportText;
+import io.binnacle.client.diagnosis.ClusterHealth;
 import io.binnacle.client.diagnosis.ClusterStatus;
-import io.binnacle.client.diagnosis.Finding;
+import io.binnacle.client.diagnosis.HealthFinding;
+import io.binnacle.client.diagnosis.MemberReport;
 import io.binnacle.client.diagnosis.MemberStatus;
-import io.binnacle.client.diagnosis.Sample;
-import io.binnacle.client.diagnosis.Verdict;
 import io.binnacle.command.TextTable;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -32,16 +32,16 @@ final class StatusText {
         if (!status.members().isEmpty()) text.append(members(status));
         if (!status.certificates().isEmpty()) text.append(certificates(status));
         text.append(actions(status));
-        for (Finding finding : status.findings()) {
-            text.append(Words.of(finding.verdict()) + ": " + printable(finding.text()) + "\n");
+        for (HealthFinding finding : status.findings()) {
+            text.append(ReportText.of(finding.verdict()) + ": " + printable(finding.text()) + "\n");
         }
         return text.toString();
     }
 
-    static String summary(ClusterStatus status, Verdict judged) {
+    static String summary(ClusterStatus status, ClusterHealth judged) {
         String verdict = "The cluster "
                 + switch (judged) {
-                    case HEALTHY, DEGRADED, CRITICAL -> "is " + Words.of(judged);
+                    case HEALTHY, DEGRADED, CRITICAL -> "is " + ReportText.of(judged);
                     case UNKNOWN -> "could not be judged";
                 };
         if (!status.complete()) return verdict + ".";
@@ -54,12 +54,12 @@ final class StatusText {
     private static String members(ClusterStatus status) {
         TextTable table = new TextTable("member", "endpoint", "role", "state", "server", "lag", "space");
         for (MemberStatus member : status.members()) {
-            Sample sample = member.sample();
+            MemberReport sample = member.sample();
             table.row(
                     printable(member.label()),
                     printable(member.endpoint()),
                     member.learner() ? "learner" : member.id() == status.leader() ? "leader" : "voter",
-                    Words.of(member.state()),
+                    ReportText.of(member.state()),
                     sample == null ? "" : printable(sample.release()),
                     sample == null ? "" : Long.toString(status.lag(member).orElseThrow()),
                     sample == null ? "" : space(sample));
@@ -67,7 +67,7 @@ final class StatusText {
         return table.text();
     }
 
-    static String space(Sample sample) {
+    static String space(MemberReport sample) {
         String charged = HumanBytes.format(sample.chargedBytes());
         if (sample.quotaBytes() == 0) return charged;
         return charged + " of " + HumanBytes.format(sample.quotaBytes()) + " (" + sample.quotaPercent() + "%)";
@@ -79,7 +79,7 @@ final class StatusText {
             Duration left = Duration.between(status.time(), each.notAfter());
             table.row(
                     printable(each.subject()),
-                    each.holders().stream().map(Words::printable).collect(Collectors.joining("\n")),
+                    each.holders().stream().map(ReportText::printable).collect(Collectors.joining("\n")),
                     each.notAfter().toString(),
                     left.isNegative() ? "expired" : Long.toString(left.toDays()));
         }

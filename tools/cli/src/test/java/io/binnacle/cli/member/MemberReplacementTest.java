@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.client.diagnosis.ClusterStatus;
+import io.binnacle.client.diagnosis.MemberMetrics;
+import io.binnacle.client.diagnosis.MemberReport;
 import io.binnacle.client.diagnosis.MemberStatus;
 import io.binnacle.client.diagnosis.MemberStatus.State;
-import io.binnacle.client.diagnosis.Sample;
-import io.binnacle.client.diagnosis.Vitals;
 import io.binnacle.command.CommandFailure;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,8 +40,8 @@ class MemberReplacementTest {
                                     ? State.STALLED
                                     : traits.contains("n") ? State.LEADERLESS : State.HEALTHY;
             boolean silent = state == State.UNSTARTED || state == State.UNREACHABLE;
-            Sample sample = new Sample(
-                    Sample.Server.ETCD,
+            MemberReport sample = new MemberReport(
+                    MemberReport.Server.ETCD,
                     "3.7.4",
                     true,
                     traits.contains("x") ? id : 1,
@@ -50,8 +50,8 @@ class MemberReplacementTest {
                     1,
                     1,
                     0);
-            Vitals vitals =
-                    new Vitals(Instant.EPOCH, 0, new Vitals.Timing(0, 0), false, false, false, 0, connected, List.of());
+            MemberMetrics vitals = new MemberMetrics(
+                    Instant.EPOCH, 0, new MemberMetrics.Timing(0, 0), false, false, false, 0, connected, List.of());
             members.add(new MemberStatus(
                     id,
                     parts[0],

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.api.status.AutopilotStatus;
 import io.binnacle.api.status.Certificate;
 import io.binnacle.api.status.Space;
-import io.binnacle.client.diagnosis.Backup;
+import io.binnacle.client.diagnosis.BackupStatus;
 import io.binnacle.client.diagnosis.Checkup;
+import io.binnacle.client.diagnosis.ClusterHealth;
 import io.binnacle.client.diagnosis.ClusterStatus;
-import io.binnacle.client.diagnosis.Finding;
+import io.binnacle.client.diagnosis.HealthFinding;
+import io.binnacle.client.diagnosis.MemberReport;
 import io.binnacle.client.diagnosis.MemberStatus;
 import io.binnacle.client.diagnosis.MemberStatus.State;
-import io.binnacle.client.diagnosis.Sample;
-import io.binnacle.client.diagnosis.Verdict;
 import io.binnacle.client.status.StatusJson;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 
 class StatusFormatsTest {
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
-    private static final Sample SAMPLE = new Sample(Sample.Server.BINNACLE, "3.7.4", true, -1, 9, 7, 900, 250, 1000);
+    private static final MemberReport SAMPLE =
+            new MemberReport(MemberReport.Server.BINNACLE, "3.7.4", true, -1, 9, 7, 900, 250, 1000);
     private static final ClusterStatus STATUS = new ClusterStatus(
             NOW,
             0xc1,
@@ -59,7 +60,8 @@ class StatusFormatsTest {
     @Test
     void bothFormatsListWhatTheAutopilotsDid() {
         var taken = new AutopilotStatus.Taken(NOW.plusMillis(5), "hand-over", "slow");
-        Sample acted = SAMPLE.with(new AutopilotStatus("self", Duration.ofMinutes(5), List.of(taken), Space.UNKNOWN));
+        MemberReport acted =
+                SAMPLE.with(new AutopilotStatus("self", Duration.ofMinutes(5), List.of(taken), Space.UNKNOWN));
         List<MemberStatus> members =
                 List.of(new MemberStatus(-1, "a", false, List.of(), "a:1", State.HEALTHY, "", acted, null));
         ClusterStatus status = new ClusterStatus(NOW, 0xc1, true, members, List.of(), List.of(), List.of());
@@ -73,7 +75,7 @@ class StatusFormatsTest {
 
     @Test
     void theDoctorLeavesNoCureToPasteThatHasControlCharacters() {
-        var finding = new Finding(Verdict.DEGRADED, "member", "down", "binnacle member replace 'b\u001b'");
+        var finding = new HealthFinding(ClusterHealth.DEGRADED, "member", "down", "binnacle member replace 'b\u001b'");
 
         assertThat(DoctorText.of(new Checkup(STATUS, null, List.of(), null), List.of(finding)))
                 .contains("    # \"binnacle member replace 'b\\x1b'\"\n");
@@ -82,7 +84,7 @@ class StatusFormatsTest {
     @Test
     void theDoctorGivesEachCure() {
         List<Space.Prefix> prefixes = List.of(new Space.Prefix("/a/", 2, 200, 0, false));
-        Checkup checkup = new Checkup(STATUS, null, prefixes, new Backup("c:1", Duration.ofMinutes(3), ""));
+        Checkup checkup = new Checkup(STATUS, null, prefixes, new BackupStatus("c:1", Duration.ofMinutes(3), ""));
 
         assertThat(DoctorText.of(checkup, checkup.findings())).isEqualTo("""
             The cluster is degraded. Voters serving: 1 of 1, and none may fail.

@@ -3,7 +3,7 @@ package io.binnacle.console.api;
 import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.kv.Range;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.text.Words;
+import io.binnacle.base.text.ReportText;
 import io.binnacle.console.contract.Contract;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.source.Store.Access;
@@ -34,7 +34,7 @@ public record AccessRoute(Source source) implements Route.Answer {
         if (open && key.equals(end)) key = Bytes.EMPTY;
         boolean prefix = key.isEmpty() ? open : end.equals(Range.prefixEnd(key));
         return new Contract.Permission(
-                Words.of(permission.getPermType()),
+                ReportText.of(permission.getPermType()),
                 end.isEmpty() ? "key" : prefix ? "prefix" : "range",
                 key,
                 end.isEmpty() || prefix || open ? null : end);

@@ -19,9 +19,9 @@ import io.binnacle.console.source.RevisionView;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.web.Query;
 import io.binnacle.kubernetes.Decoded;
-import io.binnacle.kubernetes.Format;
 import io.binnacle.kubernetes.Metadata;
 import io.binnacle.kubernetes.Plain;
+import io.binnacle.kubernetes.ValueFormat;
 import io.binnacle.kubernetes.View;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.restore.LiveCluster;
@@ -69,7 +69,7 @@ public record KeyRoutes(Source source, Log log) {
 
     /** The value as text, if a page may edit it. A text field would turn a carriage return into a line feed. */
     private @Nullable String editable(KeyValue pair, Decoded shown) {
-        boolean plain = (shown.format() == Format.TEXT || shown.format() == Format.JSON)
+        boolean plain = (shown.format() == ValueFormat.TEXT || shown.format() == ValueFormat.JSON)
                 && shown.encryption().isEmpty()
                 && !shown.isMasked()
                 && !isKubernetes(pair.key());

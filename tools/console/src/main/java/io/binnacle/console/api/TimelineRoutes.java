@@ -4,12 +4,12 @@ import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.history.Burst;
 import io.binnacle.archive.history.Bursts;
 import io.binnacle.archive.history.ChangeLog;
-import io.binnacle.archive.history.Entry;
+import io.binnacle.archive.history.ChangeLogEntry;
+import io.binnacle.archive.history.RevisionTime;
 import io.binnacle.archive.history.Scope;
-import io.binnacle.archive.history.Stamp;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.text.RawText;
-import io.binnacle.base.text.Words;
+import io.binnacle.base.text.ReportText;
 import io.binnacle.console.contract.Contract;
 import io.binnacle.console.source.Backups;
 import io.binnacle.console.source.Edit;
@@ -54,7 +54,7 @@ public record TimelineRoutes(Source source) {
         String kind = query.word("kind", "", "created", "updated", "terminating", "deleted");
         List<Edit> found = source.edits(query.number("after", 0, Long.MAX_VALUE - 1) + 1, last).reversed().stream()
                 .filter(edit -> edit.key().startsWith(prefix))
-                .filter(edit -> kind.isEmpty() || kind.equals(Words.of(edit.kind())))
+                .filter(edit -> kind.isEmpty() || kind.equals(ReportText.of(edit.kind())))
                 .limit(limit + 1)
                 .toList();
         Problem stall = source.stalled();
@@ -88,7 +88,7 @@ public record TimelineRoutes(Source source) {
             int deletions = 0;
             for (; at < edits.size() && edits.get(at).revision() <= to; at++) {
                 changes++;
-                if (edits.get(at).kind() == Entry.Kind.DELETED) deletions++;
+                if (edits.get(at).kind() == ChangeLogEntry.Kind.DELETED) deletions++;
             }
             boolean unread = changes == 0 && to + 1 < firstEdited;
             buckets.add(new Contract.Bucket(from, to, source.time(to), unread ? null : changes, deletions));
@@ -100,19 +100,19 @@ public record TimelineRoutes(Source source) {
     private List<Burst> bursts(List<Edit> edits) {
         Decoder decoder = source.decoder();
         Bursts bursts = new Bursts(new Scope(_ -> true, Scope.Shape.RANGE, decoder.prefix()));
-        Stamp first = null;
-        Stamp last = null;
+        RevisionTime first = null;
+        RevisionTime last = null;
         for (Edit edit : edits) {
             if (last == null || last.revision() != edit.revision()) last = stamp(edit, last);
             if (first == null) first = last;
             KeyValue pair =
                     new KeyValue(edit.key(), 0, edit.revision(), edit.after().version(), Bytes.EMPTY, 0);
-            bursts.add(new Entry.Edit(last, edit.kind(), pair, decoder.key(edit.key())));
+            bursts.add(new ChangeLogEntry.Edit(last, edit.kind(), pair, decoder.key(edit.key())));
         }
         return bursts.largest(new ChangeLog.Extent(first, last), BURSTS_MAX);
     }
 
-    private static Stamp stamp(Edit edit, @Nullable Stamp before) {
+    private static RevisionTime stamp(Edit edit, @Nullable RevisionTime before) {
         Instant time = edit.time();
         double seconds = before == null ? 0 : before.elapsedSeconds();
         if (time != null && before != null && before.dated()) {
@@ -120,7 +120,7 @@ public record TimelineRoutes(Source source) {
         } else if (before != null) {
             seconds += REVISION_SECONDS;
         }
-        return new Stamp(edit.revision(), time == null ? Instant.EPOCH : time, time != null, seconds);
+        return new RevisionTime(edit.revision(), time == null ? Instant.EPOCH : time, time != null, seconds);
     }
 
     private Contract.Burst describe(Burst burst) {

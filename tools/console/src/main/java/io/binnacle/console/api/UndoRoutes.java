@@ -1,7 +1,7 @@
 package io.binnacle.console.api;
 
 import io.binnacle.api.kv.KeyValue;
-import io.binnacle.archive.history.Entry;
+import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.archive.history.Scope;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
@@ -132,7 +132,8 @@ public final class UndoRoutes implements Closeable {
         long began = 0;
         for (Edit edit : source.edits(1, source.revision("")).reversed()) {
             if (!edit.key().equals(key)) continue;
-            boolean ending = edit.kind() == Entry.Kind.TERMINATING || (edit.kind() == Entry.Kind.DELETED && began == 0);
+            boolean ending = edit.kind() == ChangeLogEntry.Kind.TERMINATING
+                    || (edit.kind() == ChangeLogEntry.Kind.DELETED && began == 0);
             if (ending) {
                 began = edit.revision();
             } else if (began != 0) {

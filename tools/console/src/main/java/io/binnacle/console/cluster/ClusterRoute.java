@@ -3,13 +3,13 @@ package io.binnacle.console.cluster;
 import io.binnacle.api.status.AutopilotStatus;
 import io.binnacle.api.status.Space;
 import io.binnacle.archive.catalog.Timeline;
-import io.binnacle.client.diagnosis.Backup;
+import io.binnacle.client.diagnosis.BackupStatus;
 import io.binnacle.client.diagnosis.Checkup;
+import io.binnacle.client.diagnosis.ClusterHealth;
 import io.binnacle.client.diagnosis.ClusterStatus;
+import io.binnacle.client.diagnosis.MemberReport;
 import io.binnacle.client.diagnosis.MemberStatus;
-import io.binnacle.client.diagnosis.Sample;
-import io.binnacle.client.diagnosis.Trend;
-import io.binnacle.client.diagnosis.Verdict;
+import io.binnacle.client.diagnosis.QuotaTrend;
 import io.binnacle.client.status.StatusJson;
 import io.binnacle.console.contract.Contract;
 import io.binnacle.console.contract.Contract.Action;
@@ -43,7 +43,7 @@ public record ClusterRoute(Source source, ClusterMonitor monitor) implements Rou
         LastBackup last = backups == null ? null : lastBackup(holdings);
         if (file != null) return snapshot(file, last);
         ClusterMonitor.Statuses statuses = monitor.statuses();
-        Backup backup = backups == null || holdings == null ? null : backup(backups, holdings);
+        BackupStatus backup = backups == null || holdings == null ? null : backup(backups, holdings);
         return cluster(new Checkup(statuses.latest(), statuses.earlier(), prefixes(statuses.latest()), backup), last);
     }
 
@@ -55,10 +55,10 @@ public record ClusterRoute(Source source, ClusterMonitor monitor) implements Rou
                 holdings == null || holdings.fault().isEmpty() ? null : holdings.fault());
     }
 
-    private static Backup backup(Backups backups, Backups.Holdings holdings) {
+    private static BackupStatus backup(Backups backups, Backups.Holdings holdings) {
         Timeline timeline = holdings.timeline();
         Duration age = timeline == null ? null : Duration.between(timeline.lastSign(), Instant.now());
-        return new Backup(backups.location(), age, holdings.fault());
+        return new BackupStatus(backups.location(), age, holdings.fault());
     }
 
     private static List<Space.Prefix> prefixes(ClusterStatus status) {
@@ -68,7 +68,7 @@ public record ClusterRoute(Source source, ClusterMonitor monitor) implements Rou
                 .orElse(List.of());
     }
 
-    private static Stream<Sample> samples(ClusterStatus status) {
+    private static Stream<MemberReport> samples(ClusterStatus status) {
         return status.members().stream().flatMap(member -> Stream.ofNullable(member.sample()));
     }
 
@@ -76,7 +76,7 @@ public record ClusterRoute(Source source, ClusterMonitor monitor) implements Rou
         String sentence = "This is a file that ends at revision " + file.revision() + ". No member is running.";
         var facts = new Contract.SnapshotFile(file.sizeBytes(), file.revision(), Math.max(0, file.compactRevision()));
         return new Contract.Cluster(
-                Verdict.HEALTHY, sentence, null, facts, List.of(), null, Map.of(), List.of(), backup);
+                ClusterHealth.HEALTHY, sentence, null, facts, List.of(), null, Map.of(), List.of(), backup);
     }
 
     private static Contract.Cluster cluster(Checkup checkup, @Nullable LastBackup backup) {
@@ -120,20 +120,22 @@ public record ClusterRoute(Source source, ClusterMonitor monitor) implements Rou
     }
 
     private static Contract.@Nullable Space space(Checkup checkup) {
-        Sample fullest = checkup.fullest().map(MemberStatus::sample).orElse(null);
+        MemberReport fullest = checkup.fullest().map(MemberStatus::sample).orElse(null);
         if (fullest == null) return null;
-        Optional<Trend> trend = checkup.trend();
+        Optional<QuotaTrend> trend = checkup.trend();
         return new Contract.Space(
                 fullest.chargedBytes(),
                 fullest.quotaBytes() == 0 ? null : fullest.quotaBytes(),
-                trend.map(Trend::bytesPerHour).orElse(null),
-                trend.map(Trend::untilFull).map(checkup.status().time()::plus).orElse(null));
+                trend.map(QuotaTrend::bytesPerHour).orElse(null),
+                trend.map(QuotaTrend::untilFull)
+                        .map(checkup.status().time()::plus)
+                        .orElse(null));
     }
 
     private static List<Action> actions(ClusterStatus status) {
         List<Action> actions = new ArrayList<>();
         for (MemberStatus member : status.members()) {
-            Sample sample = member.sample();
+            MemberReport sample = member.sample();
             AutopilotStatus autopilot = sample == null ? null : sample.autopilot();
             if (autopilot == null) continue;
             for (AutopilotStatus.Taken taken : autopilot.actions()) {

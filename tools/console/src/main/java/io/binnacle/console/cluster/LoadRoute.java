@@ -4,8 +4,8 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.json.Json;
 import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.HttpPage;
+import io.binnacle.client.diagnosis.MemberReport;
 import io.binnacle.client.diagnosis.MemberStatus;
-import io.binnacle.client.diagnosis.Sample;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.console.contract.Contract;
 import io.binnacle.console.source.Connection;
@@ -38,9 +38,10 @@ public record LoadRoute(ClusterMonitor monitor) implements Route.Answer {
 
     private static String traffic(Connection connection, MemberStatus member)
             throws IOException, CommandFailure, InterruptedException {
-        Sample sample = member.sample();
+        MemberReport sample = member.sample();
         if (sample == null) throw new IOException("it does not answer");
-        if (sample.server() == Sample.Server.ETCD) throw new IOException("it runs etcd, which keeps no such counters");
+        if (sample.server() == MemberReport.Server.ETCD)
+            throw new IOException("it runs etcd, which keeps no such counters");
         ChannelSettings transport = connection.surveyor().transport(member.endpoint());
         String token = connection.token();
         try {

@@ -5,16 +5,16 @@ import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.binnacle.archive.history.Entry;
+import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.base.Bytes;
-import io.binnacle.client.diagnosis.Verdict;
+import io.binnacle.client.diagnosis.ClusterHealth;
 import io.binnacle.console.source.Edit;
 import io.binnacle.console.source.Keys;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.ProgressMeter.Progress;
 import io.binnacle.console.source.RevisionView.Shown;
 import io.binnacle.console.source.Span;
-import io.binnacle.kubernetes.Format;
+import io.binnacle.kubernetes.ValueFormat;
 import io.binnacle.toolkit.restore.Difference;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -73,7 +73,7 @@ public interface Contract {
      * @param backup null without a store
      */
     record Cluster(
-            Verdict verdict,
+            ClusterHealth verdict,
             String sentence,
             @JsonRawValue @TypeScript("Status") @Nullable String status,
             @Nullable SnapshotFile snapshot,
@@ -87,7 +87,7 @@ public interface Contract {
     record SnapshotFile(long fileBytes, long revision, long compactRevision) {}
 
     /** Something wrong, and the commands that cure it. A healthy one is only a note. */
-    record Finding(Verdict verdict, String text, List<String> cure) {}
+    record Finding(ClusterHealth verdict, String text, List<String> cure) {}
 
     /** How much of its quota a member uses, and how fast that grows. */
     record Space(
@@ -184,7 +184,7 @@ public interface Contract {
      * @param note why it is not shown better, and what to do
      */
     record Value(
-            Format format,
+            ValueFormat format,
             @TypeScript("'yaml' | 'json' | 'text' | 'hex'") String syntax,
             String text,
             boolean masked,
@@ -239,7 +239,7 @@ public interface Contract {
             @Nullable String stalled) {}
 
     /** One change of a key. The size is that of key and value, and 0 for a deletion. */
-    record Change(long revision, @Nullable Instant time, Bytes key, Entry.Kind kind, int bytes) {
+    record Change(long revision, @Nullable Instant time, Bytes key, ChangeLogEntry.Kind kind, int bytes) {
         public Change(Edit edit) {
             this(
                     edit.revision(),
@@ -366,7 +366,7 @@ public interface Contract {
 
     /** Many changes of one kind in the named namespace or prefix. The moment before them is {@code first - 1}. */
     record Burst(
-            Entry.Kind kind,
+            ChangeLogEntry.Kind kind,
             io.binnacle.archive.history.Burst.Type group,
             Bytes name,
             long first,

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.JsonWriter;
-import io.binnacle.base.text.Words;
+import io.binnacle.base.text.ReportText;
 import io.binnacle.console.source.Keys;
 import java.io.IOException;
 import java.time.Instant;
@@ -41,7 +41,7 @@ public final class ContractJson {
     /** A constant's name in lower camel case. */
     static String word(Enum<?> constant) {
         return NEXT_WORD
-                .matcher(Words.of(constant))
+                .matcher(ReportText.of(constant))
                 .replaceAll(next -> next.group(1).toUpperCase(Locale.ROOT));
     }
 

@@ -12,7 +12,7 @@ import io.binnacle.console.source.Source;
 import io.binnacle.embedded.EtcdCluster;
 import io.binnacle.etcdbrctl.Etcdbrctl;
 import io.binnacle.kubernetes.Decoder;
-import io.binnacle.kubernetes.Keyring;
+import io.binnacle.kubernetes.EncryptionConfig;
 import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.objects.FolderStore;
 import io.binnacle.toolkit.cli.Log;
@@ -83,7 +83,7 @@ public final class Demo implements Closeable {
                 new FolderStore(scratch.path().resolve("backups")),
                 new Archive.Settings(
                         Codec.GZIP, () -> io.binnacle.archive.format.Keyring.NONE, "demo", InstantSource.system()));
-        Decoder decoder = new Decoder(KubernetesKey.USUAL_PREFIX, Keyring.EMPTY);
+        Decoder decoder = new Decoder(KubernetesKey.USUAL_PREFIX, EncryptionConfig.EMPTY);
         return Source.of(connect(), archive, decoder, Scratch.in(scratch.path()), log);
     }
 

@@ -1,7 +1,7 @@
 package io.binnacle.console.kubernetes;
 
 import io.binnacle.api.kv.KeyValue;
-import io.binnacle.archive.history.Entry;
+import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.base.Bytes;
 import io.binnacle.console.contract.Contract;
 import io.binnacle.console.source.Change;
@@ -111,7 +111,7 @@ public record PodLifeRoute(Source source) {
         if (edited <= first) return events;
         try (OrderedPairs pairs = source.at(last).pairs(Keys.under(prefix), _ -> true)) {
             for (KeyValue pair; events.size() < CHANGES_MAX && (pair = pairs.next()) != null; ) {
-                if (pair.modRevision() < edited) events.add(new Change(Entry.Kind.UPDATED, pair, null));
+                if (pair.modRevision() < edited) events.add(new Change(ChangeLogEntry.Kind.UPDATED, pair, null));
             }
         }
         return events;

@@ -7,15 +7,15 @@ import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.catalog.Unrestorable;
 import io.binnacle.archive.history.ChangeLog;
-import io.binnacle.archive.history.Entry;
+import io.binnacle.archive.history.ChangeLogEntry;
+import io.binnacle.archive.history.RevisionTime;
 import io.binnacle.archive.history.Scope;
-import io.binnacle.archive.history.Stamp;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.base.Bytes;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.toolkit.cli.Log;
-import io.binnacle.toolkit.restore.Past;
+import io.binnacle.toolkit.restore.ArchiveHistory;
 import io.binnacle.toolkit.restore.Replayed;
 import io.binnacle.toolkit.store.Scratch;
 import java.io.Closeable;
@@ -143,7 +143,7 @@ public final class Backups implements Closeable {
     private void readJournal(Timeline timeline) throws IOException {
         long last = timeline.last();
         if (journaled == null) {
-            long usual = Past.log(archive, timeline, scratch)
+            long usual = ArchiveHistory.log(archive, timeline, scratch)
                     .span(null, new Target.Latest())
                     .first();
             journal.restart(Math.max(usual - 1, last - EditJournal.EDITS_MAX));
@@ -162,13 +162,13 @@ public final class Backups implements Closeable {
             throws IOException {
         if (first > last) return;
         try (Scratch directory = Scratch.in(scratch)) {
-            ChangeLog changes = Past.log(archive, timeline, directory.path());
+            ChangeLog changes = ArchiveHistory.log(archive, timeline, directory.path());
             changes.read(
                     changes.span(new Target.Revision(first), new Target.Revision(last)),
                     new Scope(keys, Scope.Shape.RANGE, decoder.prefix()),
                     entry -> {
-                        if (!(entry instanceof Entry.Edit edit)) return;
-                        Stamp at = edit.at();
+                        if (!(entry instanceof ChangeLogEntry.Edit edit)) return;
+                        RevisionTime at = edit.at();
                         visitor.accept(new Change(edit.kind(), edit.pair(), at.dated() ? at.time() : null));
                     });
         }
@@ -214,7 +214,7 @@ public final class Backups implements Closeable {
         }
         Scratch directory = Scratch.in(scratch);
         try {
-            Replayed past = Past.replay(archive, plan, directory.path(), told::set, log::warn);
+            Replayed past = ArchiveHistory.replay(archive, plan, directory.path(), told::set, log::warn);
             return new Replay(new FileStore(past.database(), past::leaseTtl, directory.path()), directory);
         } catch (IOException | RuntimeException failure) {
             directory.close();

@@ -1,7 +1,7 @@
 package io.binnacle.console.source;
 
 import io.binnacle.api.kv.KeyValue;
-import io.binnacle.archive.history.Entry;
+import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.base.Bytes;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param time null if it is unknown
  */
 public record Change(
-        Entry.Kind kind, KeyValue pair, @Nullable Instant time) {
+        ChangeLogEntry.Kind kind, KeyValue pair, @Nullable Instant time) {
     public long revision() {
         return pair.modRevision();
     }
@@ -23,7 +23,7 @@ public record Change(
     }
 
     public boolean deleted() {
-        return kind == Entry.Kind.DELETED;
+        return kind == ChangeLogEntry.Kind.DELETED;
     }
 
     /** The change without its value. */

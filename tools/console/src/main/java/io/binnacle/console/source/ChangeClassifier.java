@@ -1,7 +1,7 @@
 package io.binnacle.console.source;
 
 import io.binnacle.api.kv.KeyValue;
-import io.binnacle.archive.history.Entry;
+import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.archive.history.ObjectMeta;
 import io.binnacle.kubernetes.Decoded;
 import io.binnacle.kubernetes.Decoder;
@@ -25,10 +25,11 @@ record ChangeClassifier(Decoder decoder) {
         return new Change(kind(delete, pair), pair, renewal ? renewed(pair) : null);
     }
 
-    private Entry.Kind kind(boolean delete, KeyValue pair) {
-        if (delete) return Entry.Kind.DELETED;
-        if (decoder.key(pair.key()) != null && ObjectMeta.isTerminating(pair.value())) return Entry.Kind.TERMINATING;
-        return pair.version() == 1 ? Entry.Kind.CREATED : Entry.Kind.UPDATED;
+    private ChangeLogEntry.Kind kind(boolean delete, KeyValue pair) {
+        if (delete) return ChangeLogEntry.Kind.DELETED;
+        if (decoder.key(pair.key()) != null && ObjectMeta.isTerminating(pair.value()))
+            return ChangeLogEntry.Kind.TERMINATING;
+        return pair.version() == 1 ? ChangeLogEntry.Kind.CREATED : ChangeLogEntry.Kind.UPDATED;
     }
 
     private @Nullable Instant renewed(KeyValue lease) {

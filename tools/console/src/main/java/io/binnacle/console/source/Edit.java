@@ -1,6 +1,6 @@
 package io.binnacle.console.source;
 
-import io.binnacle.archive.history.Entry;
+import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.base.Bytes;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Edit(
         long revision,
-        Entry.Kind kind,
+        ChangeLogEntry.Kind kind,
         Stat after,
         @Nullable Stat before,
         long timeMillis) {

@@ -3,7 +3,7 @@ package io.binnacle.console.source;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.archive.history.Entry;
+import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.base.Bytes;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,7 +27,7 @@ class BoundsTest {
         journal.restart(1);
         Stat gone = Stat.absent(Bytes.utf8("key"));
         for (int at = 0; at < 3 * EditJournal.EDITS_MAX; at++) {
-            journal.add(new Edit(2 + at / 7, Entry.Kind.DELETED, gone, null, 0));
+            journal.add(new Edit(2 + at / 7, ChangeLogEntry.Kind.DELETED, gone, null, 0));
         }
         List<Edit> kept = journal.between(1, Long.MAX_VALUE);
         assertThat(kept.size()).isBetween(EditJournal.EDITS_MAX * 3 / 4, EditJournal.EDITS_MAX);

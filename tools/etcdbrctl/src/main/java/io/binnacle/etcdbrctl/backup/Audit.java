@@ -66,8 +66,10 @@ final class Audit implements Routine.Step {
             Item base = timeline.bases().getLast();
             Fact.Verified verdict = catalog.lastVerdict();
             context.report(new BackupEvent.Surveyed(
-                    Stored.of(base),
-                    timeline.deltasAfter(base.last()).stream().map(Stored::of).toList(),
+                    StoredSnapshot.of(base),
+                    timeline.deltasAfter(base.last()).stream()
+                            .map(StoredSnapshot::of)
+                            .toList(),
                     catalog.storedBytes(),
                     verdict != null && verdict.passed() ? verdict.time() : null));
             // A base that awaits its verification may be the cure already.

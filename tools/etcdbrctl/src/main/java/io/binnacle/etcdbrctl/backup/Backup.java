@@ -76,7 +76,7 @@ public final class Backup implements AutoCloseable {
      *
      * @param reason for the log
      */
-    public Stored full(boolean isFinal, String reason) throws IOException, InterruptedException {
+    public StoredSnapshot full(boolean isFinal, String reason) throws IOException, InterruptedException {
         delta();
         return bases.request(isFinal, reason, REQUEST_MAX);
     }
@@ -84,7 +84,7 @@ public final class Backup implements AutoCloseable {
     /**
      * Returns once all that the cluster has acknowledged is stored: with the last delta, or null if none was needed.
      */
-    public @Nullable Stored delta() throws IOException, InterruptedException {
+    public @Nullable StoredSnapshot delta() throws IOException, InterruptedException {
         return following == null ? null : wakeups.flushes().await(REQUEST_MAX);
     }
 

@@ -36,7 +36,7 @@ public sealed interface BackupEvent {
     }
 
     /** An object and its record are durable. */
-    record Saved(Stored object, long nanos) implements BackupEvent {}
+    record Saved(StoredSnapshot object, long nanos) implements BackupEvent {}
 
     /** Sent each period in which the cluster responds, even while the store does not. */
     record Observed(long clusterRevision, long storedRevision) implements BackupEvent {}
@@ -53,8 +53,8 @@ public sealed interface BackupEvent {
      * @param verified when the last verification passed; null if it failed or there was none
      */
     record Surveyed(
-            Stored base,
-            List<Stored> deltas,
+            StoredSnapshot base,
+            List<StoredSnapshot> deltas,
             long storedBytes,
             @Nullable Instant verified) implements BackupEvent {}
 

@@ -39,7 +39,7 @@ final class Bases implements Routine.Step {
     }
 
     /** Has a base taken and waits for it; for any thread. */
-    Stored request(boolean isFinal, String reason, Duration most) throws IOException, InterruptedException {
+    StoredSnapshot request(boolean isFinal, String reason, Duration most) throws IOException, InterruptedException {
         requestReason = reason;
         return Check.present((isFinal ? finals : ordinary).await(most));
     }
@@ -57,7 +57,7 @@ final class Bases implements Routine.Step {
         long ticket = requests.open();
         if (ticket == 0) return withMember(this::takeIfDue);
         try {
-            requests.stored(Stored.of(withMember(member -> takeRequested(member, requestReason, isFinal))));
+            requests.stored(StoredSnapshot.of(withMember(member -> takeRequested(member, requestReason, isFinal))));
             requests.serve(ticket);
             return Instant.EPOCH;
         } catch (IOException e) {

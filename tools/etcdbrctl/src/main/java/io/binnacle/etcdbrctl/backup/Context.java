@@ -86,8 +86,8 @@ record Context(
     }
 
     /** Reports an object whose making began at this {@link #nanoTime}. */
-    Stored saved(Item item, long beganNanos) {
-        Stored stored = Stored.of(item);
+    StoredSnapshot saved(Item item, long beganNanos) {
+        StoredSnapshot stored = StoredSnapshot.of(item);
         report(new BackupEvent.Saved(stored, nanoTime() - beganNanos));
         return stored;
     }

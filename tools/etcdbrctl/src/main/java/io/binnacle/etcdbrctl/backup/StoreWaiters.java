@@ -17,7 +17,7 @@ final class StoreWaiters {
     private long served;
     private long refused;
     private String refusal = "";
-    private @Nullable Stored newest;
+    private @Nullable StoredSnapshot newest;
     private long objects;
 
     StoreWaiters(Scheduler scheduler, Runnable wake) {
@@ -26,7 +26,7 @@ final class StoreWaiters {
     }
 
     /** Draws a ticket and waits. Returns the newest object that was stored meanwhile, or null. */
-    synchronized @Nullable Stored await(Duration most) throws IOException, InterruptedException {
+    synchronized @Nullable StoredSnapshot await(Duration most) throws IOException, InterruptedException {
         long ticket = ++drawn;
         long objectsBefore = objects;
         wake.run();
@@ -42,7 +42,7 @@ final class StoreWaiters {
         return drawn > Math.max(served, refused) ? drawn : 0;
     }
 
-    synchronized void stored(Stored object) {
+    synchronized void stored(StoredSnapshot object) {
         newest = object;
         objects++;
     }

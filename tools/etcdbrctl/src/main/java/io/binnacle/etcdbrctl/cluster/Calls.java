@@ -10,7 +10,7 @@ import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
-import io.binnacle.toolkit.cluster.Cluster;
+import io.binnacle.toolkit.cluster.ClusterConnection;
 import java.io.IOException;
 import java.util.List;
 
@@ -21,15 +21,15 @@ import java.util.List;
  * @param urls the members, of which any may serve a call
  * @param nanos the timeout of the login and of the call
  */
-public record Calls(Cluster cluster, List<String> urls, long nanos) {
-    public Calls(Cluster cluster, List<String> urls) {
+public record Calls(ClusterConnection cluster, List<String> urls, long nanos) {
+    public Calls(ClusterConnection cluster, List<String> urls) {
         this(cluster, urls, cluster.callNanos());
     }
 
     /** Makes one call. A failure says where, why and what to do, and has the {@link RpcFailure} as its cause. */
     public <Q extends MessageLite, R extends MessageLite> R call(Method<Q, R> method, Q request)
             throws IOException, InterruptedException {
-        Cluster those = new Cluster(urls, urls, cluster.identity(), nanos, nanos, nanos);
+        ClusterConnection those = new ClusterConnection(urls, urls, cluster.identity(), nanos, nanos, nanos);
         try (Client client = those.connect()) {
             return client.unary(method, request, nanos);
         } catch (RpcFailure e) {

@@ -8,8 +8,8 @@ import io.binnacle.command.Flag;
 import io.binnacle.command.FlagType;
 import io.binnacle.command.FlagValues;
 import io.binnacle.command.Invocation;
-import io.binnacle.toolkit.cluster.Cluster;
-import io.binnacle.toolkit.cluster.Identity;
+import io.binnacle.toolkit.cluster.ClientIdentity;
+import io.binnacle.toolkit.cluster.ClusterConnection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -46,7 +46,7 @@ public final class ClusterFlags {
     }
 
     /** Checks the flags and the files they name, without connecting. */
-    public static Cluster read(Invocation call) throws CommandFailure {
+    public static ClusterConnection read(Invocation call) throws CommandFailure {
         FlagValues flags = call.flags();
         long callNanos = timeout(flags, "connection");
         long snapshotNanos = timeout(flags, "snapshot");
@@ -59,10 +59,10 @@ public final class ClusterFlags {
         List<String> endpoints = endpoints(flags, "endpoints", tls);
         if (endpoints.isEmpty()) throw CommandFailure.of(1, "--endpoints is empty: give a member's client URL");
         List<String> service = endpoints(flags, "service-endpoints", tls);
-        return new Cluster(
+        return new ClusterConnection(
                 endpoints,
                 service.isEmpty() ? endpoints : service,
-                new Identity(call, tls),
+                new ClientIdentity(call, tls),
                 callNanos,
                 snapshotNanos,
                 timeout(flags, "defrag"));

@@ -16,7 +16,7 @@ import io.binnacle.etcdbrctl.report.Monitor;
 import io.binnacle.etcdbrctl.report.Worker;
 import io.binnacle.etcdbrctl.schedule.Schedule;
 import io.binnacle.toolkit.cli.Log;
-import io.binnacle.toolkit.cluster.Cluster;
+import io.binnacle.toolkit.cluster.ClusterConnection;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,11 +40,11 @@ public final class Defragmenter {
     private record Voter(long id, Calls calls, boolean leads) {}
 
     private final Schedule schedule;
-    private final Cluster cluster;
+    private final ClusterConnection cluster;
     private final Monitor monitor;
 
     /** Checks the schedule and starts nothing. */
-    public Defragmenter(Invocation call, Cluster cluster, Monitor monitor) throws CommandFailure {
+    public Defragmenter(Invocation call, ClusterConnection cluster, Monitor monitor) throws CommandFailure {
         this.schedule = Schedule.read(call, SCHEDULE);
         this.cluster = cluster;
         this.monitor = monitor;

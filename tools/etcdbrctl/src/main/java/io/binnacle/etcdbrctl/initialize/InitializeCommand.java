@@ -10,7 +10,7 @@ import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.etcdbrctl.report.Failure;
 import io.binnacle.etcdbrctl.report.Monitor;
 import io.binnacle.toolkit.cli.Log;
-import io.binnacle.toolkit.cluster.Cluster;
+import io.binnacle.toolkit.cluster.ClusterConnection;
 import io.binnacle.toolkit.store.ArchiveFlags;
 import io.binnacle.toolkit.store.StoreFlags;
 import java.io.IOException;
@@ -41,7 +41,7 @@ public final class InitializeCommand {
         if (!MODE.candidates().contains(mode)) {
             throw CommandFailure.of(1, "validation-mode can only be one of these values [full/sanity]");
         }
-        Cluster cluster = ClusterFlags.read(call);
+        ClusterConnection cluster = ClusterFlags.read(call);
         boolean hasStore = StoreFlags.PRIMARY.read(call.flags(), call.console()).isConfigured();
         try (Monitor monitor = Monitor.open(call)) {
             try (Archive archive = hasStore ? ArchiveFlags.open(call) : null) {

@@ -14,7 +14,7 @@ import io.binnacle.etcdbrctl.report.BackupMetrics;
 import io.binnacle.etcdbrctl.report.Metric;
 import io.binnacle.etcdbrctl.report.Monitor;
 import io.binnacle.toolkit.cli.Log;
-import io.binnacle.toolkit.cluster.Cluster;
+import io.binnacle.toolkit.cluster.ClusterConnection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -34,13 +34,13 @@ public final class OwnMembership {
     private static final int ADDITIONS_MAX = 30;
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    private final Cluster cluster;
+    private final ClusterConnection cluster;
     private final BackupMetrics metrics;
     private final Log log;
     private volatile boolean joining;
 
     /** Makes no call. */
-    public OwnMembership(Cluster cluster, Monitor monitor) {
+    public OwnMembership(ClusterConnection cluster, Monitor monitor) {
         this.cluster = cluster;
         this.metrics = monitor.metrics();
         this.log = monitor.log();

@@ -3,7 +3,7 @@ package io.binnacle.etcdbrctl.report;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.etcdbrctl.backup.BackupListener;
 import io.binnacle.etcdbrctl.backup.Readiness;
-import io.binnacle.etcdbrctl.backup.Stored;
+import io.binnacle.etcdbrctl.backup.StoredSnapshot;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -89,7 +89,7 @@ public final class BackupReport implements BackupListener {
         }
     }
 
-    private void saved(Stored object, long nanos) {
+    private void saved(StoredSnapshot object, long nanos) {
         newest(object);
         metrics.took(Metric.SNAPSHOT_DURATION_SECONDS, nanos, true, kindOf(object));
         metrics.add(Metric.SNAPSHOT_RAW_BYTES_TOTAL, object.rawBytes(), kindOf(object));
@@ -118,7 +118,7 @@ public final class BackupReport implements BackupListener {
         }
     }
 
-    private void newest(Stored object) {
+    private void newest(StoredSnapshot object) {
         if (object.full()) baseRevision = object.lastRevision();
         storedRevision = Math.max(storedRevision, object.lastRevision());
         metrics.set(Metric.SNAPSHOT_LATEST_REVISION, object.lastRevision(), kindOf(object));
@@ -135,7 +135,7 @@ public final class BackupReport implements BackupListener {
         }
     }
 
-    private static String kindOf(Stored object) {
+    private static String kindOf(StoredSnapshot object) {
         return object.full() ? FULL : DELTA;
     }
 

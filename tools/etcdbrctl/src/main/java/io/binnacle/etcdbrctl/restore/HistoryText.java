@@ -1,8 +1,8 @@
 package io.binnacle.etcdbrctl.restore;
 
 import io.binnacle.archive.history.Burst;
-import io.binnacle.archive.history.Entry;
-import io.binnacle.archive.history.Stamp;
+import io.binnacle.archive.history.ChangeLogEntry;
+import io.binnacle.archive.history.RevisionTime;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.text.RawText;
 import io.binnacle.toolkit.cli.Log;
@@ -27,7 +27,7 @@ final class HistoryText {
     }
 
     /** Such as "2026-05-04T03:14:07Z to 03:14:09Z". */
-    static String times(Stamp first, Stamp last) {
+    static String times(RevisionTime first, RevisionTime last) {
         String from = time(first.time());
         String to = time(last.time());
         String begin = first.dated() ? from : "before " + time(first.time().plusSeconds(1));
@@ -48,7 +48,7 @@ final class HistoryText {
             case PREFIX -> " under " + name;
             case NAMESPACE, WHOLE_NAMESPACE -> " of namespace " + name;
         };
-        if (burst.kind() == Entry.Kind.UPDATED) return burst.count() + " updates of keys" + where;
+        if (burst.kind() == ChangeLogEntry.Kind.UPDATED) return burst.count() + " updates of keys" + where;
         String keys = burst.count() + (burst.count() == 1 ? " key" : " keys");
         if (burst.group().type() == Burst.Type.WHOLE_NAMESPACE) {
             return "namespace " + name + " marked for deletion, and " + keys + " of it deleted";
@@ -56,15 +56,15 @@ final class HistoryText {
         return burst.count() == 0 ? "marked for deletion" : keys + where + " " + word(burst.kind());
     }
 
-    static String sentence(Entry.Gap gap) {
+    static String sentence(ChangeLogEntry.Gap gap) {
         return "no changes are known for " + revisions(gap.first(), gap.last()) + ": " + Log.printable(gap.reason());
     }
 
-    static JsonObject json(Stamp stamp) {
+    static JsonObject json(RevisionTime stamp) {
         return put(new JsonObject(), stamp);
     }
 
-    static JsonObject put(JsonObject json, Stamp stamp) {
+    static JsonObject put(JsonObject json, RevisionTime stamp) {
         return json.put("revision", stamp.revision())
                 .put(stamp.dated() ? "time" : "timeAtLatest", stamp.time().toString());
     }

@@ -8,9 +8,9 @@ import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.history.Burst;
 import io.binnacle.archive.history.Bursts;
 import io.binnacle.archive.history.ChangeLog;
-import io.binnacle.archive.history.Entry;
+import io.binnacle.archive.history.ChangeLogEntry;
+import io.binnacle.archive.history.RevisionTime;
 import io.binnacle.archive.history.Scope;
-import io.binnacle.archive.history.Stamp;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.text.RawText;
 import io.binnacle.command.Command;
@@ -23,8 +23,8 @@ import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.Options;
 import io.binnacle.toolkit.cli.OutputFormat;
+import io.binnacle.toolkit.restore.ArchiveHistory;
 import io.binnacle.toolkit.restore.KeySelection;
-import io.binnacle.toolkit.restore.Past;
 import io.binnacle.toolkit.restore.RestorePoint;
 import io.binnacle.toolkit.store.ArchiveFlags;
 import io.binnacle.toolkit.store.Scratch;
@@ -49,7 +49,7 @@ public final class LogCommand {
     private final boolean json;
     private final Scope scope;
     private final Bursts bursts;
-    private final Map<Entry.Kind, Long> counts = new EnumMap<>(Entry.Kind.class);
+    private final Map<ChangeLogEntry.Kind, Long> counts = new EnumMap<>(ChangeLogEntry.Kind.class);
     private boolean headed;
 
     private LogCommand(Invocation call) throws CommandFailure {
@@ -91,7 +91,7 @@ public final class LogCommand {
         if (isReversed(since, until)) throw Options.invalid("--since lies after --until");
         Timeline timeline = choose(timelines, until);
         try (Scratch scratch = Scratch.in(ArchiveAction.tempDirectory(call))) {
-            ChangeLog log = Past.log(archive, timeline, scratch.path());
+            ChangeLog log = ArchiveHistory.log(archive, timeline, scratch.path());
             ChangeLog.Span span = log.span(since, until);
             ChangeLog.Extent extent = log.read(span, scope, this::print);
             if (headed) call.out().line("");
@@ -125,23 +125,24 @@ public final class LogCommand {
         throw CommandFailure.of(1, "there is no timeline " + id + ": list shows those that there are");
     }
 
-    private void print(Entry entry) {
+    private void print(ChangeLogEntry entry) {
         switch (entry) {
-            case Entry.Edit edit -> {
+            case ChangeLogEntry.Edit edit -> {
                 counts.merge(edit.kind(), 1L, Long::sum);
                 bursts.add(edit);
-                boolean deletion = edit.kind() == Entry.Kind.DELETED || edit.kind() == Entry.Kind.TERMINATING;
+                boolean deletion =
+                        edit.kind() == ChangeLogEntry.Kind.DELETED || edit.kind() == ChangeLogEntry.Kind.TERMINATING;
                 if (flags.bool("summary") || (flags.bool("deletions") && !deletion)) return;
                 line(json ? json(edit).toString() : row(edit));
             }
-            case Entry.Gap gap -> {
+            case ChangeLogEntry.Gap gap -> {
                 JsonObject fields = new JsonObject()
                         .put("firstRevision", gap.first())
                         .put("lastRevision", gap.last())
                         .put("reason", gap.reason());
                 note("gap", fields, HistoryText.sentence(gap));
             }
-            case Entry.Undated(long first, Instant latest, String reason) -> {
+            case ChangeLogEntry.Undated(long first, Instant latest, String reason) -> {
                 JsonObject fields = new JsonObject()
                         .put("firstRevision", first)
                         .put("timeAtLatest", latest.toString())
@@ -163,8 +164,8 @@ public final class LogCommand {
         call.out().line(text);
     }
 
-    private static String row(Entry.Edit edit) {
-        Stamp at = edit.at();
+    private static String row(ChangeLogEntry.Edit edit) {
+        RevisionTime at = edit.at();
         return ROW.formatted(
                 at.dated()
                         ? MILLIS.format(at.time())
@@ -174,20 +175,20 @@ public final class LogCommand {
                 DiffRows.text(edit.pair().key()));
     }
 
-    private static JsonObject json(Entry.Edit edit) {
+    private static JsonObject json(ChangeLogEntry.Edit edit) {
         JsonObject json = HistoryText.put(DiffRows.json(edit.pair().key()), edit.at())
                 .put("change", HistoryText.word(edit.kind()));
         KubernetesKey object = edit.object();
         if (object != null) json.put("kind", RawText.shown(object.kind()));
         if (object != null && !object.namespace().isEmpty()) json.put("namespace", RawText.shown(object.namespace()));
-        if (edit.kind() == Entry.Kind.DELETED) return json;
+        if (edit.kind() == ChangeLogEntry.Kind.DELETED) return json;
         return json.put("valueBytes", edit.pair().value().length());
     }
 
     private void summarize(Timeline timeline, ChangeLog.Extent extent) throws CommandFailure {
         CommandResult summary = new CommandResult(call).put("timeline", timeline.id());
-        Stamp first = extent.first();
-        Stamp last = extent.last();
+        RevisionTime first = extent.first();
+        RevisionTime last = extent.last();
         if (first != null && last != null) {
             summary.put(
                     "searched",
@@ -196,7 +197,8 @@ public final class LogCommand {
                             + ")");
         }
         summary.time("backedUpUntil", timeline.time());
-        for (Entry.Kind kind : Entry.Kind.values()) summary.put(HistoryText.word(kind), counts.getOrDefault(kind, 0L));
+        for (ChangeLogEntry.Kind kind : ChangeLogEntry.Kind.values())
+            summary.put(HistoryText.word(kind), counts.getOrDefault(kind, 0L));
         List<Burst> largest = bursts.largest(extent, BURSTS_MAX);
         List<String> sentences = largest.stream().map(HistoryText::sentence).toList();
         summary.list(

@@ -6,8 +6,8 @@ import io.binnacle.archive.catalog.Plan;
 import io.binnacle.archive.catalog.Target;
 import io.binnacle.archive.catalog.Timeline;
 import io.binnacle.archive.history.Burst;
+import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.archive.history.DeletionSearch;
-import io.binnacle.archive.history.Entry;
 import io.binnacle.archive.history.Scope;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.base.Bytes;
@@ -22,11 +22,11 @@ import io.binnacle.restore.LeaseChanges;
 import io.binnacle.restore.OrderedPairs;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.Options;
+import io.binnacle.toolkit.restore.ArchiveHistory;
 import io.binnacle.toolkit.restore.KeySelection;
 import io.binnacle.toolkit.restore.LeasePolicy;
 import io.binnacle.toolkit.restore.LiveCluster;
 import io.binnacle.toolkit.restore.LivePairs;
-import io.binnacle.toolkit.restore.Past;
 import io.binnacle.toolkit.restore.PlanReplayer;
 import io.binnacle.toolkit.restore.PutBack;
 import io.binnacle.toolkit.restore.Replayed;
@@ -238,13 +238,13 @@ public final class PutBackCommand {
     /** Searches back from a plan's end for the deletion that {@code --before-deletion} means. Fails if in doubt. */
     private Burst findDeletion(Archive archive, Plan end, Path scratch) throws IOException {
         DeletionSearch.Result found = DeletionSearch.find(
-                Past.log(archive, Past.timeline(archive, end.timeline()), scratch),
+                ArchiveHistory.log(archive, ArchiveHistory.timeline(archive, end.timeline()), scratch),
                 scope,
                 end.revision(),
                 end.time(),
                 since -> log.info("looking for the deletion before " + HistoryText.time(since) + " too"));
         List<Burst> candidates = found.candidates();
-        Entry.Gap gap = found.gap();
+        ChangeLogEntry.Gap gap = found.gap();
         if (candidates.isEmpty()) {
             throw new IOException("timeline " + end.timeline() + " has no deletion of these keys up to revision "
                     + end.revision() + " of " + HistoryText.time(end.time())

@@ -17,7 +17,7 @@ import io.binnacle.restore.OrderedPairs;
 import io.binnacle.restore.Rewrite;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.Options;
-import io.binnacle.toolkit.cluster.Cluster;
+import io.binnacle.toolkit.cluster.ClusterConnection;
 import io.binnacle.toolkit.restore.KeySelection;
 import io.binnacle.toolkit.restore.LiveCluster;
 import io.binnacle.toolkit.restore.LivePairs;
@@ -120,7 +120,7 @@ public final class RestoreCommand {
 
     /** Does the work in a scratch directory, so that every figure is exact and the time is measured. */
     private void dryRun() throws IOException, CommandFailure {
-        Cluster live = call.flags().given("endpoints") ? ClusterFlags.read(call) : null;
+        ClusterConnection live = call.flags().given("endpoints") ? ClusterFlags.read(call) : null;
         InitialCluster cluster = restore.cluster();
         long beganNanos = System.nanoTime();
         try (Scratch scratch = Scratch.in(
@@ -137,7 +137,8 @@ public final class RestoreCommand {
         }
     }
 
-    private KeyBreakdown breakdown(Replayed past, @Nullable Cluster cluster, Path scratch) throws IOException {
+    private KeyBreakdown breakdown(Replayed past, @Nullable ClusterConnection cluster, Path scratch)
+            throws IOException {
         String prefix = KeySelection.kubernetesPrefix(call.flags());
         if (cluster != null) {
             try (LiveCluster live = new LiveCluster(cluster);

@@ -6,7 +6,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.etcdbrctl.cluster.Calls;
 import io.binnacle.etcdbrctl.http.WebClient;
 import io.binnacle.toolkit.cli.Log;
-import io.binnacle.toolkit.cluster.Cluster;
+import io.binnacle.toolkit.cluster.ClusterConnection;
 import io.binnacle.toolkit.web.Request;
 import io.binnacle.toolkit.web.Response;
 import java.io.IOException;
@@ -20,11 +20,11 @@ final class LeaderForwarder {
     /** Two sidecars that each take the other for the leader must not pass a request back and forth. */
     private static final String FORWARDED = "x-etcdbrctl-forwarded";
 
-    private final Cluster cluster;
+    private final ClusterConnection cluster;
     private final ServerSettings settings;
     private final Log log;
 
-    LeaderForwarder(Cluster cluster, ServerSettings settings, Log log) {
+    LeaderForwarder(ClusterConnection cluster, ServerSettings settings, Log log) {
         this.cluster = cluster;
         this.settings = settings;
         this.log = log;

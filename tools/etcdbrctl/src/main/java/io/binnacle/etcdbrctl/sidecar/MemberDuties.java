@@ -8,7 +8,7 @@ import io.binnacle.etcdbrctl.initialize.OwnMembership;
 import io.binnacle.etcdbrctl.report.Metric;
 import io.binnacle.etcdbrctl.report.Monitor;
 import io.binnacle.toolkit.cli.Log;
-import io.binnacle.toolkit.cluster.Cluster;
+import io.binnacle.toolkit.cluster.ClusterConnection;
 import io.binnacle.toolkit.web.Response;
 import java.io.IOException;
 import java.net.URI;
@@ -19,7 +19,7 @@ import java.util.Map;
 final class MemberDuties {
     private final Console console;
     private final ServerSettings settings;
-    private final Cluster cluster;
+    private final ClusterConnection cluster;
     private final OwnMembership membership;
     private final LeaderBackup leadership;
     private final Monitor monitor;
@@ -31,7 +31,7 @@ final class MemberDuties {
     MemberDuties(
             Console console,
             ServerSettings settings,
-            Cluster cluster,
+            ClusterConnection cluster,
             OwnMembership membership,
             LeaderBackup leadership,
             Monitor monitor) {

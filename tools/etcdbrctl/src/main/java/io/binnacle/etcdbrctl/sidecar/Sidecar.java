@@ -14,7 +14,7 @@ import io.binnacle.etcdbrctl.initialize.OwnMembership;
 import io.binnacle.etcdbrctl.report.Monitor;
 import io.binnacle.etcdbrctl.report.Worker;
 import io.binnacle.etcdbrctl.sidecar.ApiAccess.Purpose;
-import io.binnacle.toolkit.cluster.Cluster;
+import io.binnacle.toolkit.cluster.ClusterConnection;
 import io.binnacle.toolkit.web.Response;
 import io.binnacle.toolkit.web.WebServer;
 import java.io.IOException;
@@ -42,7 +42,7 @@ final class Sidecar {
         this.call = call;
         this.settings = settings;
         this.monitor = monitor;
-        Cluster cluster = ClusterFlags.read(call);
+        ClusterConnection cluster = ClusterFlags.read(call);
         Archive archive = backups == null ? null : backups.archive();
         Calls member = new Calls(cluster, cluster.endpoints().subList(0, 1), settings.pollNanos());
         access = new ApiAccess(call);

@@ -8,7 +8,7 @@ import io.binnacle.base.Check;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.text.GoNumbers;
 import io.binnacle.etcdbrctl.backup.Backup;
-import io.binnacle.etcdbrctl.backup.Stored;
+import io.binnacle.etcdbrctl.backup.StoredSnapshot;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.web.Request;
 import io.binnacle.toolkit.web.Response;
@@ -97,7 +97,7 @@ final class SnapshotPaths {
                 location + name.folder().substring(0, name.folder().indexOf('/') + 1));
     }
 
-    private static @Nullable JsonObject json(@Nullable Stored stored) {
+    private static @Nullable JsonObject json(@Nullable StoredSnapshot stored) {
         return stored == null ? null : json(Check.present(ObjectName.parse(stored.name())), stored.created(), "");
     }
 

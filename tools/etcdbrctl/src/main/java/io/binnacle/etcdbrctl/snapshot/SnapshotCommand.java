@@ -10,7 +10,7 @@ import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.etcdbrctl.backup.BackupListener;
 import io.binnacle.etcdbrctl.backup.BackupSettings;
 import io.binnacle.etcdbrctl.backup.Backups;
-import io.binnacle.etcdbrctl.backup.Stored;
+import io.binnacle.etcdbrctl.backup.StoredSnapshot;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.etcdbrctl.defrag.Defragmenter;
 import io.binnacle.etcdbrctl.report.BackupReport;
@@ -107,7 +107,7 @@ public final class SnapshotCommand {
         }
     }
 
-    private static void print(Invocation call, Stored object) {
+    private static void print(Invocation call, StoredSnapshot object) {
         JsonObject line = new JsonObject()
                 .put("name", object.name())
                 .put("startRevision", object.startRevision())

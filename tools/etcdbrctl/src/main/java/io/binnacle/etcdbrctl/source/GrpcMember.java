@@ -22,7 +22,7 @@ import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
-import io.binnacle.toolkit.cluster.Cluster;
+import io.binnacle.toolkit.cluster.ClusterConnection;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,14 +32,14 @@ final class GrpcMember implements MemberConnection {
     private static final RangeRequest PROBE =
             RangeRequest.newBuilder().setKey(KeyRanges.ZERO).setCountOnly(true).build();
 
-    private final Cluster cluster;
+    private final ClusterConnection cluster;
     private final Client client;
     /** A stream without watchers, which has news only when the connection ends. */
     private final Client.Stream<WatchRequest, WatchResponse> tether;
 
     private long compactRevision;
 
-    private GrpcMember(Cluster cluster, Client client) throws RpcFailure, InterruptedException {
+    private GrpcMember(ClusterConnection cluster, Client client) throws RpcFailure, InterruptedException {
         this.cluster = cluster;
         this.client = client;
         try {
@@ -51,7 +51,7 @@ final class GrpcMember implements MemberConnection {
     }
 
     /** Connects to the cluster's only endpoint. */
-    static MemberConnection open(Cluster cluster) throws IOException, InterruptedException {
+    static MemberConnection open(ClusterConnection cluster) throws IOException, InterruptedException {
         try {
             return new GrpcMember(cluster, cluster.connect());
         } catch (RpcFailure e) {

@@ -2,13 +2,13 @@ package io.binnacle.etcdbrctl.source;
 
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.etcdbrctl.cluster.Calls;
-import io.binnacle.toolkit.cluster.Cluster;
+import io.binnacle.toolkit.cluster.ClusterConnection;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** A real cluster. */
-public record GrpcSource(Cluster cluster) implements BackupSource {
+public record GrpcSource(ClusterConnection cluster) implements BackupSource {
     private static final long STATUS_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
 
     @Override

@@ -14,7 +14,7 @@ import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
-import io.binnacle.toolkit.cluster.Cluster;
+import io.binnacle.toolkit.cluster.ClusterConnection;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,11 +36,11 @@ final class GrpcWatchFeed implements WatchFeed {
     private static final int EVENT_TYPE = 1 << 3 | Wire.VARINT;
     private static final int EVENT_PAIR = 2 << 3 | Wire.BYTES;
 
-    private final Cluster cluster;
+    private final ClusterConnection cluster;
     private final Client client;
     private final Client.Stream<WatchRequest, WatchResponse> stream;
 
-    private GrpcWatchFeed(Cluster cluster, Client client, long revision)
+    private GrpcWatchFeed(ClusterConnection cluster, Client client, long revision)
             throws RpcFailure, IOException, InterruptedException {
         this.cluster = cluster;
         this.client = client;
@@ -60,7 +60,7 @@ final class GrpcWatchFeed implements WatchFeed {
     }
 
     /** Returns once the member has confirmed the watch. */
-    static WatchFeed open(Cluster cluster, long revision) throws IOException, InterruptedException {
+    static WatchFeed open(ClusterConnection cluster, long revision) throws IOException, InterruptedException {
         try {
             return new GrpcWatchFeed(cluster, cluster.connect(cluster.endpoints(), GATHER_MILLIS), revision);
         } catch (RpcFailure e) {

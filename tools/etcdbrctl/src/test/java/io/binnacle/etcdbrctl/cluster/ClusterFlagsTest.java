@@ -8,14 +8,14 @@ import io.binnacle.client.etcd.Credentials;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.etcdbrctl.cli.Invocations;
-import io.binnacle.toolkit.cluster.Cluster;
+import io.binnacle.toolkit.cluster.ClusterConnection;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class ClusterFlagsTest {
-    private static Cluster read(String line) throws CommandFailure {
+    private static ClusterConnection read(String line) throws CommandFailure {
         return ClusterFlags.read(Invocations.of(ClusterFlags.flags(), Map.of(), line.split(" ", -1)));
     }
 

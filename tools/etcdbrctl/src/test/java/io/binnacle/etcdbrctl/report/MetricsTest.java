@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
-import io.binnacle.etcdbrctl.backup.Stored;
+import io.binnacle.etcdbrctl.backup.StoredSnapshot;
 import io.binnacle.etcdbrctl.cli.Invocations;
 import io.binnacle.yaml.YamlValue;
 import java.io.IOException;
@@ -109,11 +109,11 @@ class MetricsTest {
         try (Monitor monitor = Monitor.open(Invocations.of(Monitor.flags(), Map.of()))) {
             BackupReport report = new BackupReport(monitor, "memory", true);
             report.on(new BackupEvent.Surveyed(
-                    new Stored("base", true, 0, 10, Instant.EPOCH, 900, 300),
+                    new StoredSnapshot("base", true, 0, 10, Instant.EPOCH, 900, 300),
                     List.of(),
                     500,
                     Instant.ofEpochSecond(7)));
-            report.on(new BackupEvent.Saved(new Stored("delta", false, 11, 14, Instant.EPOCH, 90, 30), 1));
+            report.on(new BackupEvent.Saved(new StoredSnapshot("delta", false, 11, 14, Instant.EPOCH, 90, 30), 1));
             report.on(new BackupEvent.Observed(20, 14));
             report.on(new BackupEvent.Failed(BackupEvent.Duty.VERIFY, "the hashes differ", 1));
 

@@ -16,11 +16,11 @@ import io.binnacle.kubernetes.Decoded;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.Diff;
 import io.binnacle.kubernetes.Encoder;
-import io.binnacle.kubernetes.Format;
-import io.binnacle.kubernetes.Keyring;
+import io.binnacle.kubernetes.EncryptionConfig;
 import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.kubernetes.Node;
 import io.binnacle.kubernetes.Synopsis;
+import io.binnacle.kubernetes.ValueFormat;
 import io.binnacle.kubernetes.View;
 import io.binnacle.restore.Database;
 import java.io.IOException;
@@ -59,7 +59,8 @@ final class RecordedObjectsTest {
             });
         }
         decoder = new Decoder(
-                KubernetesKey.USUAL_PREFIX, Keyring.read(SharedFolder.file("golden/kubernetes/encryption.yaml")));
+                KubernetesKey.USUAL_PREFIX,
+                EncryptionConfig.read(SharedFolder.file("golden/kubernetes/encryption.yaml")));
     }
 
     @Test
@@ -71,7 +72,7 @@ final class RecordedObjectsTest {
             if (!row.path("object").isObject() || row.has("storedAs")) continue;
             String key = row.get("key").asText();
             Decoded decoded = decode(row.get("modRevision").asLong()).revealed();
-            if (decoded.format() == Format.ENCRYPTED) {
+            if (decoded.format() == ValueFormat.ENCRYPTED) {
                 unopened.add(key + ": " + decoded.note());
                 continue;
             }
@@ -112,7 +113,7 @@ final class RecordedObjectsTest {
             boolean secret = pair.key().toUtf8().startsWith("/registry/secrets/");
             assertThat(decoded.isMasked())
                     .as(pair.key().toUtf8())
-                    .isEqualTo(secret && decoded.format() != Format.ENCRYPTED);
+                    .isEqualTo(secret && decoded.format() != ValueFormat.ENCRYPTED);
             if (!decoded.isMasked()) continue;
             String shown = decoded.text(WHOLE_JSON)
                     + decoded.text(WHOLE_YAML)
@@ -185,7 +186,7 @@ final class RecordedObjectsTest {
             Author.of(whole, damaged);
             String shown = damaged.text(WHOLE_YAML) + damaged.searchText() + Synopsis.of(whole, damaged);
             assertThat(shown).isNotEmpty();
-            if (whole.isMasked() && damaged.format() != Format.ENCRYPTED) {
+            if (whole.isMasked() && damaged.format() != ValueFormat.ENCRYPTED) {
                 assertThat(damaged.isMasked()).isTrue();
             }
         }

@@ -5,7 +5,7 @@ import io.binnacle.command.Flag;
 import io.binnacle.command.FlagType;
 import io.binnacle.command.FlagValues;
 import io.binnacle.kubernetes.Decoder;
-import io.binnacle.kubernetes.Keyring;
+import io.binnacle.kubernetes.EncryptionConfig;
 import io.binnacle.toolkit.cli.Options;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,7 +25,8 @@ public final class DecoderFlags {
         String file = flags.string(ENCRYPTION_CONFIG.name());
         try {
             return new Decoder(
-                    KeySelection.kubernetesPrefix(flags), file.isEmpty() ? Keyring.EMPTY : Keyring.read(Path.of(file)));
+                    KeySelection.kubernetesPrefix(flags),
+                    file.isEmpty() ? EncryptionConfig.EMPTY : EncryptionConfig.read(Path.of(file)));
         } catch (IOException e) {
             throw Options.invalid("--encryption-config: " + e.getMessage());
         }

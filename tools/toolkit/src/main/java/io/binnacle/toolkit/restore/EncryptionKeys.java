@@ -1,7 +1,7 @@
 package io.binnacle.toolkit.restore;
 
 import io.binnacle.api.kv.KeyValue;
-import io.binnacle.kubernetes.Keyring;
+import io.binnacle.kubernetes.EncryptionConfig;
 import io.binnacle.kubernetes.KubernetesKey;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ final class EncryptionKeys {
 
     /** Notes a pair that is to be written. */
     void need(KeyValue pair) throws IOException {
-        String label = Keyring.label(pair.value());
+        String label = EncryptionConfig.label(pair.value());
         if (label.isEmpty()) return;
         KubernetesKey key = KubernetesKey.parse(pair.key(), kubernetesPrefix);
         String prefix = key == null ? "" : kubernetesPrefix + key.kind() + "/";
@@ -47,7 +47,7 @@ final class EncryptionKeys {
             Set<String> unseen = new TreeSet<>(kind.getValue());
             LivePairs live = new LivePairs(cluster, KeySelection.prefix(kind.getKey()));
             for (KeyValue pair; !unseen.isEmpty() && (pair = live.next()) != null; ) {
-                unseen.remove(Keyring.label(pair.value()));
+                unseen.remove(EncryptionConfig.label(pair.value()));
             }
             for (String label : unseen) unused.add(label + " under " + kind.getKey() + "*");
         }

@@ -28,7 +28,7 @@ final class LastChange {
 
     /** The revision of the last change up to a plan's end. */
     long upTo(Plan end) throws IOException {
-        Timeline timeline = Past.timeline(archive, end.timeline());
+        Timeline timeline = ArchiveHistory.timeline(archive, end.timeline());
         Deque<Item> deltas = new ArrayDeque<>(timeline.deltas());
         Deque<Item> bases = new ArrayDeque<>(timeline.bases());
         long revision = end.revision(); // the newest that is still to be searched

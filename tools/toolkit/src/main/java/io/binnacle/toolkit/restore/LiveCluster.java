@@ -9,7 +9,7 @@ import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
-import io.binnacle.toolkit.cluster.Cluster;
+import io.binnacle.toolkit.cluster.ClusterConnection;
 import java.io.IOException;
 import java.util.List;
 
@@ -22,7 +22,7 @@ public final class LiveCluster implements AutoCloseable {
         private final String description;
 
         private Failed(List<String> endpoints, RpcFailure cause) {
-            super(Cluster.explain(endpoints, cause), cause);
+            super(ClusterConnection.explain(endpoints, cause), cause);
             description = cause.description();
         }
 
@@ -43,11 +43,11 @@ public final class LiveCluster implements AutoCloseable {
         this.callNanos = callNanos;
     }
 
-    public LiveCluster(Cluster cluster) throws Failed {
+    public LiveCluster(ClusterConnection cluster) throws Failed {
         this(connect(cluster), cluster.endpoints(), cluster.callNanos());
     }
 
-    private static Client connect(Cluster cluster) throws Failed {
+    private static Client connect(ClusterConnection cluster) throws Failed {
         try {
             return cluster.connect();
         } catch (RpcFailure e) {

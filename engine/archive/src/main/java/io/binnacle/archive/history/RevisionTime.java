@@ -11,4 +11,4 @@ import java.time.Instant;
  * @param elapsedSeconds the distance from the first change that was read. It never decreases, and is estimated from
  *     revisions where they are not dated
  */
-public record Stamp(long revision, Instant time, boolean dated, double elapsedSeconds) {}
+public record RevisionTime(long revision, Instant time, boolean dated, double elapsedSeconds) {}

@@ -6,7 +6,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** A line of a {@link ChangeLog}. */
-public sealed interface Entry {
+public sealed interface ChangeLogEntry {
 
     /** What happened to a key. */
     enum Kind {
@@ -28,11 +28,14 @@ public sealed interface Entry {
      * @param object what the key says, if it is a Kubernetes object's
      */
     record Edit(
-            Stamp at, Kind kind, KeyValue pair, @Nullable KubernetesKey object) implements Entry {}
+            RevisionTime at,
+            Kind kind,
+            KeyValue pair,
+            @Nullable KubernetesKey object) implements ChangeLogEntry {}
 
     /** The changes of these revisions cannot be had. */
-    record Gap(long first, long last, String reason) implements Entry {}
+    record Gap(long first, long last, String reason) implements ChangeLogEntry {}
 
     /** The changes from a revision on have no times of their own, up to the next one that is dated. */
-    record Undated(long first, Instant latest, String reason) implements Entry {}
+    record Undated(long first, Instant latest, String reason) implements ChangeLogEntry {}
 }

@@ -16,7 +16,7 @@ import java.util.Set;
  * @param connectedPeers the ids of the members that it is connected to
  * @param staleAuthorities the CA files that it cannot read any more
  */
-public record Vitals(
+public record MemberMetrics(
         Instant time,
         long damagedCopyBytes,
         Timing logSyncs,
@@ -35,7 +35,7 @@ public record Vitals(
     /** How often something was done, and how long it took in all. */
     public record Timing(long count, double seconds) {}
 
-    public Vitals {
+    public MemberMetrics {
         connectedPeers = Set.copyOf(connectedPeers);
         staleAuthorities = List.copyOf(staleAuthorities);
     }

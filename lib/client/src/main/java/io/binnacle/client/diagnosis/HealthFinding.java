@@ -12,19 +12,20 @@ import java.util.function.UnaryOperator;
  * @param text what, where, and what to do; for people, so its words may change
  * @param cure shell commands, in which words in capitals are to be filled in; empty if no command helps
  */
-public record Finding(Verdict verdict, String check, String text, List<String> cure) {
-    static final Comparator<Finding> WORST_FIRST =
-            Comparator.comparing(Finding::verdict).reversed();
+public record HealthFinding(ClusterHealth verdict, String check, String text, List<String> cure) {
+    static final Comparator<HealthFinding> WORST_FIRST =
+            Comparator.comparing(HealthFinding::verdict).reversed();
 
-    public Finding {
+    public HealthFinding {
         cure = List.copyOf(cure);
     }
 
-    public Finding(Verdict verdict, String check, String text, String... cure) {
+    public HealthFinding(ClusterHealth verdict, String check, String text, String... cure) {
         this(verdict, check, text, List.of(cure));
     }
 
-    public Finding withCure(UnaryOperator<String> rewrite) {
-        return new Finding(verdict, check, text, cure.stream().map(rewrite).toList());
+    public HealthFinding withCure(UnaryOperator<String> rewrite) {
+        return new HealthFinding(
+                verdict, check, text, cure.stream().map(rewrite).toList());
     }
 }

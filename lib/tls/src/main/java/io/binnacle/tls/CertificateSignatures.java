@@ -9,7 +9,7 @@ import java.security.interfaces.RSAPublicKey;
 import java.util.regex.Pattern;
 
 /** Rejects weak keys and signature algorithms, and verifies signatures. Errors use Go's wording. Pure functions. */
-final class Signatures {
+final class CertificateSignatures {
 
     static final String PSS = "RSASSA-PSS";
 
@@ -24,7 +24,7 @@ final class Signatures {
     /** The arc of SHA-2 and SHA-3: 2.16.840.1.101.3.4.2. */
     private static final Bytes STRONG_DIGESTS = Bytes.of(new byte[] {0x60, (byte) 0x86, 0x48, 1, 0x65, 3, 4, 2});
 
-    private Signatures() {}
+    private CertificateSignatures() {}
 
     /** Why a key may not be used; an empty string if it may. */
     static String keyFlaw(PublicKey key) {

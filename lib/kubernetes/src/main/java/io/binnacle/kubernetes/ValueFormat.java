@@ -1,7 +1,7 @@
 package io.binnacle.kubernetes;
 
 /** How a value is stored, inside its encryption if that was opened. */
-public enum Format {
+public enum ValueFormat {
     /** A built-in kind, in Kubernetes' envelope. */
     PROTOBUF,
     /** A custom resource, or any other JSON object or array. */

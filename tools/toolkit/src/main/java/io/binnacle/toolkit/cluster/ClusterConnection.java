@@ -19,10 +19,10 @@ import java.util.concurrent.TimeUnit;
  * @param snapshotNanos the timeout for fetching a snapshot
  * @param defragNanos the timeout for defragmenting one member
  */
-public record Cluster(
+public record ClusterConnection(
         List<String> endpoints,
         List<String> serviceEndpoints,
-        Identity identity,
+        ClientIdentity identity,
         long callNanos,
         long snapshotNanos,
         long defragNanos) {
@@ -57,8 +57,8 @@ public record Cluster(
     }
 
     /** A copy whose endpoints are one member's URL. */
-    public Cluster at(String url) {
-        return new Cluster(List.of(url), serviceEndpoints, identity, callNanos, snapshotNanos, defragNanos);
+    public ClusterConnection at(String url) {
+        return new ClusterConnection(List.of(url), serviceEndpoints, identity, callNanos, snapshotNanos, defragNanos);
     }
 
     /** Says where a call failed, why, and what to do. */

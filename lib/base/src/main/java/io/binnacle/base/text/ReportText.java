@@ -5,10 +5,10 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Formats values for the tools' reports. */
-public final class Words {
+public final class ReportText {
     private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");
 
-    private Words() {}
+    private ReportText() {}
 
     /** An enum constant in lower case. */
     public static String of(Enum<?> constant) {

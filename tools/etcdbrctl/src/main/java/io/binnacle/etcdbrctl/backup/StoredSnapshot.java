@@ -14,7 +14,7 @@ import java.time.Instant;
  * @param rawBytes its size before compression
  * @param storedBytes its size in the store
  */
-public record Stored(
+public record StoredSnapshot(
         String name,
         boolean full,
         long startRevision,
@@ -22,8 +22,8 @@ public record Stored(
         Instant created,
         long rawBytes,
         long storedBytes) {
-    static Stored of(Item item) {
-        return new Stored(
+    static StoredSnapshot of(Item item) {
+        return new StoredSnapshot(
                 item.path(),
                 item.name().base(),
                 item.first(),

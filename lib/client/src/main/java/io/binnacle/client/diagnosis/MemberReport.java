@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param revision 0 if it is unknown
  * @param autopilot null if the member has none, or did not tell
  */
-public record Sample(
+public record MemberReport(
         Server server,
         String version,
         boolean hasLeader,
@@ -29,7 +29,7 @@ public record Sample(
         @Nullable AutopilotStatus autopilot) {
 
     /** A sample that says nothing of a revision or an autopilot. */
-    public Sample(
+    public MemberReport(
             Server server,
             String version,
             boolean hasLeader,
@@ -53,8 +53,8 @@ public record Sample(
                 null);
     }
 
-    public Sample with(@Nullable AutopilotStatus other) {
-        return new Sample(
+    public MemberReport with(@Nullable AutopilotStatus other) {
+        return new MemberReport(
                 server,
                 version,
                 hasLeader,

@@ -19,8 +19,8 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /** The keys of an API server's {@code EncryptionConfiguration}. Immutable. */
-public final class Keyring {
-    public static final Keyring EMPTY = new Keyring(List.of());
+public final class EncryptionConfig {
+    public static final EncryptionConfig EMPTY = new EncryptionConfig(List.of());
 
     private static final Bytes ENCRYPTED = Bytes.utf8("k8s:enc:");
     private static final int LABEL_BYTES_MAX = 512;
@@ -40,12 +40,12 @@ public final class Keyring {
 
     private final List<Key> keys;
 
-    private Keyring(List<Key> keys) {
+    private EncryptionConfig(List<Key> keys) {
         this.keys = keys;
     }
 
     /** Reads the file of the API server's {@code --encryption-provider-config}. Errors never quote a key. */
-    public static Keyring read(Path file) throws IOException {
+    public static EncryptionConfig read(Path file) throws IOException {
         YamlValue configuration;
         try {
             configuration = YamlValue.parse(TextFile.indented(file));
@@ -66,7 +66,7 @@ public final class Keyring {
                 }
             }
         }
-        return new Keyring(List.copyOf(keys));
+        return new EncryptionConfig(List.copyOf(keys));
     }
 
     private static Key key(Path file, String provider, YamlValue key) throws IOException {
@@ -140,6 +140,6 @@ public final class Keyring {
         Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");
         cipher.init(Cipher.DECRYPT_MODE, secret, new IvParameterSpec(bytes, 0, CBC_IV_BYTES));
         Bytes plain = Bytes.of(cipher.doFinal(bytes, CBC_IV_BYTES, bytes.length - CBC_IV_BYTES));
-        return Content.claimed(plain) == Format.BINARY ? null : plain;
+        return Content.claimed(plain) == ValueFormat.BINARY ? null : plain;
     }
 }

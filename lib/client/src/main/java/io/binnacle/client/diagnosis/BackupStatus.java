@@ -10,4 +10,4 @@ import org.jspecify.annotations.Nullable;
  * @param age how much time a restore would lose; null if that is unknown
  * @param problem empty if there is none
  */
-public record Backup(String source, @Nullable Duration age, String problem) {}
+public record BackupStatus(String source, @Nullable Duration age, String problem) {}

@@ -9,4 +9,4 @@ import java.util.List;
  * @param to the member that it expects at this address
  * @param peerUrls where it says that it can be reached
  */
-public record Caller(long id, long clusterId, long to, List<String> peerUrls) {}
+public record DiallingPeer(long id, long clusterId, long to, List<String> peerUrls) {}

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /** Read-only access to the history in an archive: its change log, and its state at a revision. */
-public final class Past {
+public final class ArchiveHistory {
     /** Learns how many bytes of the current step are done. It may end the replay with an unchecked exception. */
     @FunctionalInterface
     public interface Listener {
@@ -38,7 +38,7 @@ public final class Past {
         }
     }
 
-    private Past() {}
+    private ArchiveHistory() {}
 
     /** Replays a plan into a directory of its own. Other objects may stand in for damaged ones. */
     public static Replayed replay(

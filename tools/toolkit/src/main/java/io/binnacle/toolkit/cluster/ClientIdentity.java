@@ -13,7 +13,7 @@ import java.util.List;
 import javax.net.ssl.SSLContext;
 
 /** The password and certificates, whose files are read anew for each client so that they can rotate. Thread-safe. */
-public final class Identity {
+public final class ClientIdentity {
 
     private final Console console;
     private final TlsSettings tls;
@@ -21,7 +21,7 @@ public final class Identity {
     private final String password;
     private final String passwordFile;
 
-    public Identity(Invocation call, TlsSettings tls) throws CommandFailure {
+    public ClientIdentity(Invocation call, TlsSettings tls) throws CommandFailure {
         this.console = call.console();
         this.tls = tls;
         String named = call.flags().string("user");

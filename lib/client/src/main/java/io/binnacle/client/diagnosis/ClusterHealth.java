@@ -3,7 +3,7 @@ package io.binnacle.client.diagnosis;
 import java.util.List;
 
 /** How a cluster is doing, from best to worst. */
-public enum Verdict {
+public enum ClusterHealth {
     /** Nothing is wrong. */
     HEALTHY,
     /** It serves, and something needs attention. */
@@ -14,7 +14,7 @@ public enum Verdict {
     CRITICAL;
 
     /** The worst value among findings that are sorted worst first. */
-    static Verdict of(List<Finding> findings) {
+    static ClusterHealth of(List<HealthFinding> findings) {
         return findings.isEmpty() ? HEALTHY : findings.getFirst().verdict();
     }
 }
