@@ -105,6 +105,28 @@ class AmnesiaTest {
     }
 
     @Test
+    void aLoneMemberDoesNotWaitForEverForStrangersThatItCannotAsk() throws IOException {
+        script.damaged.add(b);
+        script.net.cut(b, a, true);
+        script.net.cut(b, c, true);
+        wipe(b);
+        script.names.put(b, "stranger");
+        script.start(b, Map.of("stranger", List.of(Setups.peerUrl(b.number()))), false);
+        script.run(6 * SECOND);
+        assertThat(script.member(b).health().isReady()).isTrue();
+    }
+
+    @Test
+    void aWipedFounderWaitsForACallerOfItsOwnClusterThatItCannotAsk() throws IOException {
+        script.net.cut(a, b, true);
+        script.net.cut(a, c, true);
+        wipe(a);
+        startAlone(a);
+        script.run(30 * SECOND);
+        assertThat(script.member(a).health().waitsFor()).contains("calls it as a peer");
+    }
+
+    @Test
     void aWipedVoterMayNotJoinUnderItsIdAndWritesNothing() throws IOException {
         leaveNewestWithAAndB();
         wipe(b);

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,11 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class LivenessTest {
     private static final int SHOWN_MAX = 20;
-
-    @BeforeAll
-    static void quiet() {
-        Sim.quietLogs();
-    }
 
     @Test
     void inModeOff(@TempDir Path temp) throws IOException {

@@ -141,8 +141,15 @@ final class Site {
         for (long end = script.world.now() + seconds * SECOND; script.world.now() < end; pass(SECOND / 2)) put(through);
     }
 
-    /** Waits for each host to accept a write, and returns those that have not done so in time. */
+    /**
+     * Waits for each host to accept a write, and returns those that have not done so in time. That time begins once the
+     * supervisors have restarted what a fault had killed.
+     */
     private List<Host> await(List<Host> hosts) {
+        for (Host host : script.hosts) {
+            if (supervised.contains(host) && !host.isUp())
+                Check.present(flags.get(host)).run();
+        }
         List<Host> waiting = new ArrayList<>(hosts);
         for (long end = script.world.now() + SERVE_NANOS_MAX;
                 !waiting.isEmpty() && script.world.now() < end;

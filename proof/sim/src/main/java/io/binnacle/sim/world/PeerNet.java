@@ -23,6 +23,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -353,8 +354,11 @@ public final class PeerNet {
             } else {
                 due += random.nextLong(200_000_000L);
             }
+            Port connected = port(to);
             world.at(due, () -> {
                 Port receiver = port(to);
+                if (life.ended() && !Objects.equals(receiver, connected))
+                    return; // no connection outlives both its ends
                 if (receiver == null
                         || way.cut
                         || receiver.life().member().clusterId() != life.member().clusterId()) return;

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>An unknown caller becomes the suspect. A member that has not served yet waits until the suspect is judged.
  *   <li>The suspect is asked for its member list. It is harmless if that lacks this member, or if the operator has
  *       given this member a new cluster token.
+ *   <li>A suspect of another cluster that cannot be asked is given up for now, and asked again when it next calls.
  *   <li>Otherwise this member has lost its data, and {@link DataLoss} ends it. If it was restored from a snapshot, it
  *       stops only while the old cluster still has a quorum.
  * </ol>
@@ -27,11 +28,13 @@ final class FormerPeers {
 
     private static final String DEFAULT_TOKEN = "etcd-cluster";
     private static final int STRANGERS_MAX = 64;
+    private static final int UNANSWERED_ELECTIONS_MAX = 3;
 
     private final LocalMember member;
     private final GuardFile file;
     private final PeerQueries queries;
     private final DataLoss dataLoss;
+    private final long giveUpNanos;
     /**
      * The callers that were judged harmless before the member served, with their clusters. Each holds it up only once.
      */
@@ -49,6 +52,8 @@ final class FormerPeers {
         this.queries = queries;
         this.dataLoss = new DataLoss(member, file);
         this.nextNanos = member.clock().nanoTime();
+        this.giveUpNanos =
+                nextNanos + UNANSWERED_ELECTIONS_MAX * member.setup().timing().electionNanos();
     }
 
     void called(DiallingPeer caller) {
@@ -70,7 +75,9 @@ final class FormerPeers {
         asking = true;
         queries.members(caller.clusterId(), caller.peerUrls(), members -> {
             if (members == null || members.isEmpty()) {
-                end(caller, strangers.containsValue(caller.clusterId()));
+                boolean givesUp = caller.clusterId() != member.clusterId()
+                        && member.clock().nanoTime() - giveUpNanos >= 0;
+                end(caller, givesUp || strangers.containsValue(caller.clusterId()));
             } else if (!isSuspect(caller) || !namesThisMember(caller, members) || hasNewToken(caller, members)) {
                 end(caller, true);
             } else if (file.restore() == 0) {
