@@ -2,7 +2,6 @@ package io.binnacle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.v3electionpb.LeaderRequest;
 import io.binnacle.api.v3electionpb.LeaderResponse;
 import io.binnacle.base.Bytes;
@@ -27,11 +26,7 @@ class SlowObserverTest {
 
         @Override
         public long message(Bytes message) {
-            try {
-                heard.add(LeaderResponse.parseFrom(message.asByteBuffer()));
-            } catch (InvalidProtocolBufferException malformed) {
-                throw new AssertionError(malformed);
-            }
+            heard.add(Replies.parse(message, LeaderResponse.parser()));
             return busyNanos;
         }
 

@@ -1,6 +1,5 @@
 package io.binnacle.sim;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchProgressRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
@@ -57,11 +56,7 @@ final class Watching implements Replies {
 
     @Override
     public long message(Bytes message) {
-        try {
-            heard.add(WatchResponse.parseFrom(message.asByteBuffer()));
-        } catch (InvalidProtocolBufferException malformed) {
-            throw new AssertionError(malformed);
-        }
+        heard.add(Replies.parse(message, WatchResponse.parser()));
         return busyNanos;
     }
 

@@ -1,6 +1,5 @@
 package io.binnacle.sim.client;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.CompactionResponse;
 import io.binnacle.api.etcdserverpb.DefragmentRequest;
@@ -15,43 +14,24 @@ import io.binnacle.rpc.Status;
 import io.binnacle.sim.world.ClientCall;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Replies;
-import io.binnacle.sim.world.World;
 import java.io.ByteArrayOutputStream;
-import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
 
 /** Periodically compacts, defragments, saves snapshots and compares hashes. */
-final class AdminClient {
+final class AdminClient extends UnaryClient {
 
     private static final long TIMEOUT_NANOS = 6_000_000_000L;
     private static final long PAUSE_NANOS_MAX = 1_500_000_000L;
     /** Placeholder host number for a hash that did not come from a host. */
     private static final int SAVED = 0;
 
-    private final World world;
-    private final Rpc rpc;
-    private final Addresses addresses;
-    private final Records records;
-    private final int number;
-    private final SplittableRandom random;
     /** The revision up to which the history is known, and so may be compacted. */
     private final LongSupplier knownRevision;
 
     private final HashBook hashes;
 
-    AdminClient(
-            World world,
-            Addresses addresses,
-            Records records,
-            int number,
-            LongSupplier knownRevision,
-            HashBook hashes) {
-        this.world = world;
-        this.rpc = new Rpc(world);
-        this.addresses = addresses;
-        this.records = records;
-        this.number = number;
-        this.random = world.stream("admin-client-" + number);
+    AdminClient(Workload workload, LongSupplier knownRevision, HashBook hashes) {
+        super(workload, "admin-client", TIMEOUT_NANOS);
         this.knownRevision = knownRevision;
         this.hashes = hashes;
     }
@@ -62,7 +42,7 @@ final class AdminClient {
 
     private void act() {
         if (records.stopping()) return;
-        Host host = addresses.hosts().get(random.nextInt(addresses.hosts().size()));
+        Host host = anybody();
         switch (random.nextInt(8)) {
             case 0, 1, 2 -> compact(host);
             case 3 -> defragment(host);
@@ -84,62 +64,42 @@ final class AdminClient {
                 .build();
         Operation operation = new Operation(number, request, world.now());
         records.add(operation);
-        rpc.unary(
-                host,
-                addresses.link(number, host),
-                "/etcdserverpb.KV/Compact",
-                request,
-                CompactionResponse.parser(),
-                TIMEOUT_NANOS,
-                answer -> {
-                    switch (answer) {
-                        case Rpc.Answered<CompactionResponse>(var response) -> {
-                            operation.done(response, world.now());
-                            records.completed(ClientKind.UPKEEP);
-                        }
-                        case Rpc.Failed<CompactionResponse>(var status) -> operation.failed(status, world.now());
-                    }
-                    next();
-                });
+        call(host, "KV/Compact", request, CompactionResponse.parser(), answer -> {
+            switch (answer) {
+                case Rpc.Answered<CompactionResponse>(var response) -> {
+                    operation.done(response, world.now());
+                    records.completed(ClientKind.UPKEEP);
+                }
+                case Rpc.Failed<CompactionResponse>(var status) -> operation.failed(status, world.now());
+            }
+            next();
+        });
     }
 
     private void defragment(Host host) {
-        rpc.unary(
-                host,
-                addresses.link(number, host),
-                "/etcdserverpb.Maintenance/Defragment",
-                DefragmentRequest.getDefaultInstance(),
-                DefragmentResponse.parser(),
-                TIMEOUT_NANOS,
-                answer -> {
-                    if (answer instanceof Rpc.Answered<DefragmentResponse>) records.completed(ClientKind.UPKEEP);
-                    next();
-                });
+        var request = DefragmentRequest.getDefaultInstance();
+        ask(host, "Maintenance/Defragment", request, DefragmentResponse.parser(), done -> {
+            if (done != null) records.completed(ClientKind.UPKEEP);
+            next();
+        });
     }
 
     private void hash(Host host, long revision) {
         HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
         Operation operation = new Operation(number, request, world.now());
-        rpc.unary(
-                host,
-                addresses.link(number, host),
-                "/etcdserverpb.Maintenance/HashKV",
-                request,
-                HashKVResponse.parser(),
-                TIMEOUT_NANOS,
-                answer -> {
-                    switch (answer) {
-                        case Rpc.Answered<HashKVResponse>(var response) -> {
-                            records.completed(ClientKind.UPKEEP);
-                            hashes.add(host.number(), response);
-                        }
-                        case Rpc.Failed<HashKVResponse>(var status) -> {
-                            operation.failed(status, world.now());
-                            if (operation.outcome() == Operation.Outcome.REFUSED) records.add(operation);
-                        }
-                    }
-                    next();
-                });
+        call(host, "Maintenance/HashKV", request, HashKVResponse.parser(), answer -> {
+            switch (answer) {
+                case Rpc.Answered<HashKVResponse>(var response) -> {
+                    records.completed(ClientKind.UPKEEP);
+                    hashes.add(host.number(), response);
+                }
+                case Rpc.Failed<HashKVResponse>(var status) -> {
+                    operation.failed(status, world.now());
+                    if (operation.outcome() == Operation.Outcome.REFUSED) records.add(operation);
+                }
+            }
+            next();
+        });
     }
 
     private void snapshot(Host host) {
@@ -173,12 +133,8 @@ final class AdminClient {
 
         @Override
         public long message(Bytes message) {
-            try {
-                SnapshotResponse piece = SnapshotResponse.parseFrom(message.asByteBuffer());
-                bytes.writeBytes(piece.getBlob().toByteArray());
-            } catch (InvalidProtocolBufferException malformed) {
-                throw new IllegalStateException("malformed response chunk", malformed);
-            }
+            SnapshotResponse piece = Replies.parse(message, SnapshotResponse.parser());
+            bytes.writeBytes(piece.getBlob().toByteArray());
             return random.nextInt(10) == 0 ? random.nextLong(30_000_000L) : 0;
         }
 
@@ -198,8 +154,7 @@ final class AdminClient {
             HashKVResponse hash = SavedDatabase.hash(bytes.toByteArray());
             hashes.add(SAVED, hash);
             records.completed(ClientKind.UPKEEP);
-            Host other = addresses.hosts().get(random.nextInt(addresses.hosts().size()));
-            AdminClient.this.hash(other, hash.getHashRevision());
+            AdminClient.this.hash(anybody(), hash.getHashRevision());
         }
     }
 }

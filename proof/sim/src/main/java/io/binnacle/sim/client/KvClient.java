@@ -8,49 +8,26 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.RangeStreamResponse;
 import io.binnacle.api.etcdserverpb.TxnResponse;
-import io.binnacle.sim.world.Host;
-import io.binnacle.sim.world.World;
-import java.util.SplittableRandom;
 import java.util.function.Function;
 
 /** Reads and writes keys, one operation at a time. Stays with a host as long as it responds. */
-final class KvClient {
+final class KvClient extends UnaryClient {
 
     private static final long TIMEOUT_NANOS_MIN = 1_500_000_000L;
     private static final long TIMEOUT_NANOS_MAX = 6_000_000_000L;
 
-    private final World world;
-    private final Rpc rpc;
-    private final Addresses addresses;
-    private final Records records;
-    private final int number;
     private final Pace pace;
     /** Marks a read-only client, which a leader that has unknowingly lost its followers could keep serving. */
     private final boolean onlyReads;
 
-    private final SplittableRandom random;
     private final Mixture mixture;
     private final Requests requests;
-    private int at;
     private long lastModRevision;
 
-    KvClient(
-            World world,
-            Addresses addresses,
-            Records records,
-            int number,
-            Pace pace,
-            boolean onlyReads,
-            Keys keys,
-            Mixture mixture) {
-        this.world = world;
-        this.rpc = new Rpc(world);
-        this.addresses = addresses;
-        this.records = records;
-        this.number = number;
+    KvClient(Workload workload, Pace pace, boolean onlyReads, Keys keys, Mixture mixture) {
+        super(workload, "kv-client", TIMEOUT_NANOS_MAX);
         this.pace = pace;
         this.onlyReads = onlyReads;
-        this.random = world.stream("kv-client-" + number);
         this.mixture = mixture;
         this.requests = new Requests(records, keys, mixture, number, random.split());
         this.at = random.nextInt(16);
@@ -91,26 +68,23 @@ final class KvClient {
             operation.streamedFrom(range.getSerializable() ? 1 : records.seenRevision());
         }
         records.add(operation);
-        Host host = addresses.hosts().get(at % addresses.hosts().size());
         long timeout = random.nextLong(TIMEOUT_NANOS_MIN, TIMEOUT_NANOS_MAX);
-        rpc.unary(
-                host, addresses.link(number, host), "/etcdserverpb.KV/" + method, request, parser, timeout, answer -> {
-                    switch (answer) {
-                        case Rpc.Answered<T>(T answered) -> {
-                            Message response = held.apply(answered);
-                            operation.done(response, world.now());
-                            records.completed(operation);
-                            if (response instanceof RangeResponse range && range.getKvsCount() > 0) {
-                                lastModRevision =
-                                        range.getKvs(range.getKvsCount() - 1).getModRevision();
-                            }
-                        }
-                        case Rpc.Failed<T>(var status) -> {
-                            operation.failed(status, world.now());
-                            if (operation.outcome() == Operation.Outcome.UNKNOWN) at++;
-                        }
+        callPath(current(), "/etcdserverpb.KV/" + method, request, parser, timeout, answer -> {
+            switch (answer) {
+                case Rpc.Answered<T>(T answered) -> {
+                    Message response = held.apply(answered);
+                    operation.done(response, world.now());
+                    records.completed(operation);
+                    if (response instanceof RangeResponse range && range.getKvsCount() > 0) {
+                        lastModRevision = range.getKvs(range.getKvsCount() - 1).getModRevision();
                     }
-                    next();
-                });
+                }
+                case Rpc.Failed<T>(var status) -> {
+                    operation.failed(status, world.now());
+                    if (operation.outcome() == Operation.Outcome.UNKNOWN) at++;
+                }
+            }
+            next();
+        });
     }
 }

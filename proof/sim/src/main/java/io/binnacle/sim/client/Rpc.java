@@ -1,6 +1,5 @@
 package io.binnacle.sim.client;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import io.binnacle.base.Bytes;
@@ -81,13 +80,9 @@ public final class Rpc {
 
         @Override
         public long message(Bytes message) {
-            try {
-                // concatenated messages parse as one merged message
-                whole.writeBytes(message.toByteArray());
-                response = parser.parseFrom(whole.toByteArray());
-            } catch (InvalidProtocolBufferException malformed) {
-                throw new IllegalStateException("malformed response", malformed);
-            }
+            // concatenated messages parse as one merged message
+            whole.writeBytes(message.toByteArray());
+            response = Replies.parse(Bytes.of(whole.toByteArray()), parser);
             return 0;
         }
 

@@ -1,8 +1,6 @@
 package io.binnacle.sim.client;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmResponse;
@@ -16,9 +14,7 @@ import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.sim.world.Host;
 import io.binnacle.sim.world.Violation;
-import io.binnacle.sim.world.World;
 import java.util.ArrayDeque;
-import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -26,9 +22,8 @@ import java.util.function.LongSupplier;
  * Fills the database until the cluster rejects writes, then frees space as etcd's manual describes: delete, compact,
  * defragment, disarm.
  */
-final class SpaceClient {
+final class SpaceClient extends UnaryClient {
 
-    private static final long SECOND = 1_000_000_000L;
     private static final long TIMEOUT_NANOS = 5 * SECOND;
     private static final ByteString FROM = ByteString.copyFromUtf8("big/");
     private static final ByteString TO = ByteString.copyFromUtf8("big0"); // '/' + 1
@@ -39,12 +34,6 @@ final class SpaceClient {
      */
     private static final int ROUNDS_MAX = 10;
 
-    private final World world;
-    private final Rpc rpc;
-    private final Addresses addresses;
-    private final Records records;
-    private final int number;
-    private final SplittableRandom random;
     /** The revision up to which the history is known, and so may be compacted. */
     private final LongSupplier knownRevision;
     /** Whether a disarm request with an unknown outcome may still be in flight. */
@@ -53,13 +42,8 @@ final class SpaceClient {
     private int values;
     private int rounds;
 
-    SpaceClient(World world, Addresses addresses, Records records, int number, LongSupplier knownRevision) {
-        this.world = world;
-        this.rpc = new Rpc(world);
-        this.addresses = addresses;
-        this.records = records;
-        this.number = number;
-        this.random = world.stream("space-client-" + number);
+    SpaceClient(Workload workload, LongSupplier knownRevision) {
+        super(workload, "space-client", TIMEOUT_NANOS);
         this.knownRevision = knownRevision;
     }
 
@@ -71,54 +55,13 @@ final class SpaceClient {
         world.after(SECOND / 20 + random.nextLong(SECOND / 2), step);
     }
 
-    private Host anybody() {
-        return addresses.hosts().get(random.nextInt(addresses.hosts().size()));
-    }
-
-    /** Sends a request. On failure the callback gets null. */
-    private <T extends Message> void ask(Host host, String method, Message request, Parser<T> parser, Heard<T> then) {
-        rpc.unary(
-                host,
-                addresses.link(number, host),
-                "/etcdserverpb." + method,
-                request,
-                parser,
-                TIMEOUT_NANOS,
-                answer -> then.of(answer instanceof Rpc.Answered<T>(T response) ? response : null));
-    }
-
-    /** Sends a request and records it as an operation that the history must explain. */
-    private <T extends Message> void change(
-            String method, Message request, Parser<T> parser, Consumer<Operation> then) {
-        Operation operation = new Operation(number, request, world.now());
-        records.add(operation);
-        Host host = anybody();
-        rpc.unary(
-                host,
-                addresses.link(number, host),
-                "/etcdserverpb.KV/" + method,
-                request,
-                parser,
-                TIMEOUT_NANOS,
-                answer -> {
-                    switch (answer) {
-                        case Rpc.Answered<T>(T response) -> {
-                            operation.done(response, world.now());
-                            records.completed(operation);
-                        }
-                        case Rpc.Failed<T>(var status) -> operation.failed(status, world.now());
-                    }
-                    then.accept(operation);
-                });
-    }
-
     private void fill() {
         String value = number + "-" + values++ + "-" + "x".repeat(random.nextInt(VALUE_BYTES));
         PutRequest put = PutRequest.newBuilder()
                 .setKey(FROM.concat(ByteString.copyFromUtf8(String.valueOf(random.nextInt(30)))))
                 .setValue(ByteString.copyFromUtf8(value))
                 .build();
-        change("Put", put, PutResponse.parser(), done -> {
+        operate(anybody(), "Put", put, PutResponse.parser(), done -> {
             if (done.outcome() == Operation.Outcome.DONE) rounds = 0;
             if (!done.lacksSpace()) {
                 next();
@@ -159,7 +102,7 @@ final class SpaceClient {
     private void delete(long knownNanos) {
         DeleteRangeRequest request =
                 DeleteRangeRequest.newBuilder().setKey(FROM).setRangeEnd(TO).build();
-        change("DeleteRange", request, DeleteRangeResponse.parser(), deleted -> {
+        operate(anybody(), "DeleteRange", request, DeleteRangeResponse.parser(), deleted -> {
             if (deleted.outcome() == Operation.Outcome.DONE) {
                 later(() -> compact(knownNanos, Records.revision(deleted)));
             } else {
@@ -178,7 +121,7 @@ final class SpaceClient {
                 .setRevision(revision)
                 .setPhysical(true)
                 .build();
-        change("Compact", request, CompactionResponse.parser(), compacted -> {
+        operate(anybody(), "Compact", request, CompactionResponse.parser(), compacted -> {
             // rejected if others have compacted further
             boolean done = compacted.outcome() != Operation.Outcome.UNKNOWN;
             later(

@@ -1,6 +1,5 @@
 package io.binnacle.sim.client;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchProgressRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
@@ -152,11 +151,7 @@ final class WatchClient {
         @Override
         public long message(Bytes message) {
             if (over) return 0;
-            try {
-                hear(WatchResponse.parseFrom(message.asByteBuffer()));
-            } catch (InvalidProtocolBufferException malformed) {
-                throw new IllegalStateException("malformed response", malformed);
-            }
+            hear(Replies.parse(message, WatchResponse.parser()));
             return slowNanosMax == 0 || records.stopping() || random.nextInt(4) > 0 ? 0 : random.nextLong(slowNanosMax);
         }
 

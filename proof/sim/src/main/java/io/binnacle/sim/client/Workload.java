@@ -20,8 +20,8 @@ public final class Workload {
     /** The number of clients that send simultaneous bursts. */
     private static final int CROWD = 16;
 
-    private final World world;
-    private final Addresses addresses;
+    final World world;
+    final Addresses addresses;
     private final Records records = new Records();
     private final HashBook hashes = new HashBook();
     private final List<WatchLog> auditors = new ArrayList<>();
@@ -53,11 +53,11 @@ public final class Workload {
         Pace rushes = Pace.rushes(random);
         for (int client = 0; client < CROWD; client++) kvClient(rushes, false, keys, mixture);
         for (int client = 0; client < LEASE_CLIENTS; client++) {
-            new LeaseClient(world, addresses, records, clients++).next();
+            new LeaseClient(this).next();
         }
-        new LeaseReader(world, addresses, records, clients++).next();
+        new LeaseReader(this).next();
         for (int client = 0; client < CLAIM_CLIENTS; client++) {
-            new ClaimClient(world, addresses, records, clients++).next();
+            new ClaimClient(this).next();
         }
         for (int client = 0; client < WATCH_CLIENTS; client++) {
             List<WatchLog> logs = new ArrayList<>();
@@ -70,17 +70,20 @@ public final class Workload {
         }
         if (world.stream("users").nextInt(3) == 0) {
             for (int client = 0; client < GUESTS; client++) {
-                new GuestClient(world, addresses, records, clients++).next();
+                new GuestClient(this).next();
             }
-            world.after(
-                    1 + random.nextLong(5_000_000_000L), new RightsClient(world, addresses, records, clients++)::begin);
+            world.after(1 + random.nextLong(5_000_000_000L), new RightsClient(this)::begin);
         }
-        if (fillsUp) new SpaceClient(world, addresses, records, clients++, this::knownRevision).next();
-        new AdminClient(world, addresses, records, clients++, this::knownRevision, hashes).next();
+        if (fillsUp) new SpaceClient(this, this::knownRevision).next();
+        new AdminClient(this, this::knownRevision, hashes).next();
+    }
+
+    int nextNumber() {
+        return clients++;
     }
 
     private void kvClient(Pace pace, boolean onlyReads, Keys keys, Mixture mixture) {
-        new KvClient(world, addresses, records, clients++, pace, onlyReads, keys, mixture).next();
+        new KvClient(this, pace, onlyReads, keys, mixture).next();
     }
 
     private static WatchLog watcher(String name, Keys keys, SplittableRandom random) {

@@ -1,10 +1,7 @@
 package io.binnacle.sim.fault;
 
-import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.json.Json;
-import io.binnacle.io.Disk;
-import io.binnacle.io.DiskFile;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.consensus.LocalMember;
@@ -16,7 +13,6 @@ import io.binnacle.sim.world.PeerNet;
 import io.binnacle.sim.world.World;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -126,12 +122,7 @@ final class AmnesiaFault {
 
     private static @Nullable Json guardFile(SimDisk disk) {
         try {
-            if (!disk.exists(GUARD)) return null;
-            try (DiskFile file = disk.open(GUARD, Disk.Open.READ)) {
-                ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(file.size()));
-                file.read(0, content);
-                return Json.parse(Bytes.copyOf(content.flip()));
-            }
+            return disk.exists(GUARD) ? Json.parse(disk.read(GUARD, 1 << 20)) : null;
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -220,7 +211,7 @@ final class AmnesiaFault {
         }
         givenUp = true;
         victim.kill(false);
-        new Replacement(world, cluster, random, victim, before.id(), done).begin();
+        new Operator(world, cluster, random).replace(victim, before.id(), done);
     }
 
     /** Whether a host must stay down for now. */

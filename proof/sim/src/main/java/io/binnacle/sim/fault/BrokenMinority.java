@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /** A minority of the hosts, each with its own fault that does not clear by itself. */
-final class BrokenMinority {
+record BrokenMinority(World world, PeerNet net, SplittableRandom random) {
 
     private enum Trouble {
         DEAD,
@@ -19,16 +19,6 @@ final class BrokenMinority {
         /** Can receive but not send. */
         MUTE,
         SLOW_DISK
-    }
-
-    private final World world;
-    private final PeerNet net;
-    private final SplittableRandom random;
-
-    BrokenMinority(World world, PeerNet net, SplittableRandom random) {
-        this.world = world;
-        this.net = net;
-        this.random = random;
     }
 
     /** Breaks some hosts for a while and returns the rest. No other host may be broken during that time. */

@@ -89,7 +89,7 @@ final class MembershipFaults {
     private void replace(Host host, long id) {
         underWay = true;
         SplittableRandom chance = world.stream("replacement-" + host.number());
-        new Replacement(world, cluster, chance, host, id, () -> underWay = false).begin();
+        new Operator(world, cluster, chance).replace(host, id, () -> underWay = false);
     }
 
     boolean loseMemory(Host host, FaultKind kind) {

@@ -69,6 +69,27 @@ final class Operator {
         });
     }
 
+    /** Removes a member, and adds a voter on a new machine in its place. */
+    void replace(Host old, long oldId, Runnable done) {
+        boolean asLearner = random.nextInt(3) > 0;
+        Consumer<Host> replaced = fresh -> {
+            world.note("host " + fresh.number() + " has replaced host " + old.number());
+            done.run();
+        };
+        remove(old, oldId, () -> addVoter(asLearner, replaced));
+    }
+
+    /** Adds a voter on a new machine, either as a learner that is then promoted or directly. */
+    void addVoter(boolean asLearner, Consumer<Host> then) {
+        add(asLearner, (fresh, id) -> {
+            if (asLearner) {
+                promote(id, () -> then.accept(fresh));
+            } else {
+                then.accept(fresh);
+            }
+        });
+    }
+
     /** Adds a member on a new machine and waits until it serves. */
     void add(boolean learner, Joined then) {
         add(cluster.newHost(), learner, then);

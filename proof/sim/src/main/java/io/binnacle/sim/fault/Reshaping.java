@@ -64,7 +64,7 @@ final class Reshaping {
         Kind kind = kinds.get(random.nextInt(kinds.size()));
         world.note("an operator: " + kind + ", " + members + " members, host " + host.number());
         switch (kind) {
-            case GROWS -> grow(random.nextBoolean());
+            case GROWS -> operator.addVoter(random.nextBoolean(), _ -> done.run());
             case SHRINKS -> operator.remove(host, id, members == 3 && random.nextBoolean() ? this::removeLeader : done);
             case LEARNER ->
                 operator.add(true, (learner, learnerId) -> {
@@ -86,15 +86,5 @@ final class Reshaping {
         } else {
             operator.remove(leader, leader.life().member().id(), done);
         }
-    }
-
-    private void grow(boolean learner) {
-        operator.add(learner, (_, fresh) -> {
-            if (learner) {
-                operator.promote(fresh, done);
-            } else {
-                done.run();
-            }
-        });
     }
 }

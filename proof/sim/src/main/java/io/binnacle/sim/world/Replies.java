@@ -1,5 +1,7 @@
 package io.binnacle.sim.world;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Parser;
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Status;
 
@@ -14,4 +16,13 @@ public interface Replies {
 
     /** Called when the call ends. No further callbacks follow. */
     void ended(Status status);
+
+    /** Parses a member's response, which must be well-formed. */
+    static <T> T parse(Bytes message, Parser<T> parser) {
+        try {
+            return parser.parseFrom(message.asByteBuffer());
+        } catch (InvalidProtocolBufferException malformed) {
+            throw new IllegalStateException("malformed response", malformed);
+        }
+    }
 }

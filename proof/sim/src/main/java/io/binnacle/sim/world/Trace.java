@@ -18,11 +18,6 @@ public final class Trace {
         this.out = out;
     }
 
-    /** Whether lines are printed, and so are worth building. */
-    public boolean shown() {
-        return out != null;
-    }
-
     /** Records an event: its time, its kind, and two distinguishing numbers. */
     public void event(long nanos, int kind, long a, long b) {
         events++;

@@ -1,0 +1,92 @@
+package io.binnacle.sim.client;
+
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
+import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
+import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
+import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
+
+/** A client that holds one lease at a time, and logs what it learns of it. It stays with a host that responds. */
+abstract class LeaseHolder extends UnaryClient {
+    /** A callback for a lease that was granted. */
+    @FunctionalInterface
+    interface Granted {
+        void of(long id, long ttlSeconds);
+    }
+
+    static final long TIMEOUT_NANOS = 3 * SECOND;
+
+    private int made;
+
+    LeaseHolder(Workload workload, String name) {
+        super(workload, name, TIMEOUT_NANOS);
+    }
+
+    /** Starts on a new lease after a delay. */
+    abstract void next();
+
+    /** Sends a request. On failure the callback gets null and the next request goes to another host. */
+    final <T extends Message> void send(String path, Message request, Parser<T> parser, long nanos, Heard<T> then) {
+        callPath(current(), path, request, parser, nanos, answer -> {
+            if (answer instanceof Rpc.Answered<T>(T response)) {
+                records.completed(ClientKind.LEASES);
+                then.of(response);
+            } else {
+                at++;
+                then.of(null);
+            }
+        });
+    }
+
+    /** Asks for a lease of at least two seconds, and starts over if that fails. */
+    final void grant(int ttlSecondsMax, Granted then) {
+        if (records.stopping()) return;
+        long id = number * 100_000L + ++made;
+        long sent = world.now();
+        long ttlSeconds = 2L + random.nextInt(ttlSecondsMax - 1);
+        var request = LeaseGrantRequest.newBuilder().setID(id).setTTL(ttlSeconds);
+        send("/etcdserverpb.Lease/LeaseGrant", request.build(), LeaseGrantResponse.parser(), TIMEOUT_NANOS, granted -> {
+            records.leases().add(new LeaseLog.Begun(id, world.now()));
+            if (granted == null) {
+                next();
+                return;
+            }
+            records.leases().add(new LeaseLog.Promised(id, sent, granted.getTTL()));
+            records.leaseLives(id, true);
+            then.of(id, granted.getTTL());
+        });
+    }
+
+    final void renew(long id, long timeoutNanos, Heard<LeaseKeepAliveResponse> then) {
+        long sent = world.now();
+        var request = LeaseKeepAliveRequest.newBuilder().setID(id).build();
+        send("/etcdserverpb.Lease/LeaseKeepAlive", request, LeaseKeepAliveResponse.parser(), timeoutNanos, kept -> {
+            records.leases().add(new LeaseLog.Begun(id, world.now()));
+            if (kept == null) records.leases().unanswered(id, sent);
+            if (kept != null && kept.getTTL() > 0) records.leases().add(new LeaseLog.Promised(id, sent, kept.getTTL()));
+            then.of(kept);
+        });
+    }
+
+    /** Asks for the lease's time to live, and runs {@code otherwise} unless the lease is gone. */
+    final void askIfGone(long id, Heard<LeaseTimeToLiveResponse> otherwise) {
+        var request = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
+        send("/etcdserverpb.Lease/LeaseTimeToLive", request, LeaseTimeToLiveResponse.parser(), TIMEOUT_NANOS, left -> {
+            // an expired lease that still exists has a negative TTL
+            if (left != null && left.getGrantedTTL() == 0) {
+                gone(id, "time-to-live");
+            } else {
+                otherwise.of(left);
+            }
+        });
+    }
+
+    final void gone(long id, String how) {
+        records.leaseLives(id, false);
+        records.leases().add(new LeaseLog.Gone(id, world.now(), how));
+        next();
+    }
+}
