@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /**
  * All connections between this member and one peer. Outbound connections are confined to one event loop; {@link #send}
@@ -116,10 +117,7 @@ final class PeerLink {
             if (stopped) return;
             pipeline.start();
             for (StreamKind unused : StreamKind.values()) { // writers become active once the peer connects
-                LOG.atInfo()
-                        .addKeyValue("local-member-id", self().hexId())
-                        .addKeyValue("remote-peer-id", Member.hex(id))
-                        .log("started stream writer with remote peer");
+                withIds(LOG.atInfo()).log("started stream writer with remote peer");
             }
             readers.forEach(StreamReader::start);
             probers.forEach(Prober::start);
@@ -205,6 +203,11 @@ final class PeerLink {
 
     // Called by the link's components.
 
+    /** Adds the ids of both ends to a log line. */
+    LoggingEventBuilder withIds(LoggingEventBuilder line) {
+        return line.addKeyValue("local-member-id", self().hexId()).addKeyValue("remote-peer-id", Member.hex(id));
+    }
+
     void snapshotOver(SnapshotPost which) {
         if (snapshot == which) snapshot = null;
     }
@@ -221,10 +224,7 @@ final class PeerLink {
                 .log("set message encoder");
         StreamWriter before = slot(kind).getAndSet(next);
         if (before != null) before.close(true);
-        LOG.atInfo()
-                .addKeyValue("stream-writer-type", kind.label())
-                .addKeyValue("local-member-id", self().hexId())
-                .addKeyValue("remote-peer-id", Member.hex(id))
+        withIds(LOG.atInfo().addKeyValue("stream-writer-type", kind.label()))
                 .log("established TCP streaming connection with remote peer");
         if (stopped && slot(kind).compareAndSet(next, null)) next.close(false);
     }

@@ -8,7 +8,9 @@ import io.binnacle.rpc.HttpTarget;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.Metadata;
 import java.io.ByteArrayOutputStream;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -45,63 +47,38 @@ public final class PeerRequests {
             long timeoutNanos,
             Consumer<PeerAnswer> then) {
         Loop loop = loops.get(Math.floorMod(turn.getAndIncrement(), loops.size()));
-        loop.execute(() -> new Request(
-                        loop,
-                        List.copyOf(urls),
-                        method,
-                        pathAndQuery,
-                        headers,
-                        body,
-                        loop.nanoTime() + timeoutNanos,
-                        then)
-                .next("no URL to try"));
+        loop.execute(() -> {
+            long deadlineNanos = loop.nanoTime() + timeoutNanos;
+            var request =
+                    new Request(loop, new ArrayDeque<>(urls), method, pathAndQuery, headers, body, deadlineNanos, then);
+            tryNext(request, "no URL to try");
+        });
     }
 
-    /** One request. Confined to its event loop. */
-    private final class Request {
-        private final Loop loop;
-        private final List<String> urls;
-        private final String method;
-        private final String path;
-        private final Metadata headers;
-        private final Bytes body;
-        private final long deadlineNanos;
-        private final Consumer<PeerAnswer> then;
-        private int tried;
+    /** One request, with the URLs that it has not tried yet. Confined to its event loop. */
+    private record Request(
+            Loop loop,
+            Queue<String> untried,
+            String method,
+            String path,
+            Metadata headers,
+            Bytes body,
+            long deadlineNanos,
+            Consumer<PeerAnswer> then) {}
 
-        Request(
-                Loop loop,
-                List<String> urls,
-                String method,
-                String path,
-                Metadata headers,
-                Bytes body,
-                long deadlineNanos,
-                Consumer<PeerAnswer> then) {
-            this.loop = loop;
-            this.urls = urls;
-            this.method = method;
-            this.path = path;
-            this.headers = headers;
-            this.body = body;
-            this.deadlineNanos = deadlineNanos;
-            this.then = then;
-        }
-
-        void next(String lastFailure) {
-            String failure = lastFailure;
-            long left = deadlineNanos - loop.nanoTime();
-            while (tried < urls.size() && left > 0) {
-                String url = urls.get(tried++);
-                HttpTarget target = UrlChoice.targetOf(url);
-                if (target != null) {
-                    new Attempt(this).open(target, left / (urls.size() - tried + 1));
-                    return;
-                }
-                failure = "unsupported URL " + url;
+    private void tryNext(Request request, String lastFailure) {
+        String failure = lastFailure;
+        long left = request.deadlineNanos - request.loop.nanoTime();
+        while (!request.untried.isEmpty() && left > 0) {
+            String url = request.untried.remove();
+            HttpTarget target = UrlChoice.targetOf(url);
+            if (target != null) {
+                new Attempt(request).open(target, left / (request.untried.size() + 1));
+                return;
             }
-            then.accept(new PeerAnswer.Failed(failure));
+            failure = "unsupported URL " + url;
         }
+        request.then.accept(new PeerAnswer.Failed(failure));
     }
 
     /** One attempt against one URL. */
@@ -164,7 +141,7 @@ public final class PeerRequests {
         @Override
         public void failed(String why) {
             over();
-            request.next(why);
+            tryNext(request, why);
         }
 
         private void over() {

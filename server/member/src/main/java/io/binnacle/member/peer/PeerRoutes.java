@@ -13,6 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /** The transport's inbound HTTP routes, served on the peer listener. */
 public final class PeerRoutes {
@@ -61,10 +62,7 @@ public final class PeerRoutes {
         try {
             message = RaftMessages.decode(body);
         } catch (BadFrame bad) {
-            LOG.atWarn()
-                    .addKeyValue("local-member-id", self.hexId())
-                    .addKeyValue("error", bad.getMessage())
-                    .log("failed to unmarshal Raft message");
+            warning().addKeyValue("error", bad.getMessage()).log("failed to unmarshal Raft message");
             around.events().receiveFailed(exchange.remoteAddress());
             error(exchange, 400, "error unmarshalling raft message", clusterId());
             return;
@@ -73,10 +71,7 @@ public final class PeerRoutes {
             around.events().received(message.from(), body.length());
             Incoming.Verdict verdict = around.incoming().take(message);
             if (verdict != Incoming.Verdict.TAKEN) {
-                LOG.atWarn()
-                        .addKeyValue("local-member-id", self.hexId())
-                        .addKeyValue("error", verdict.toString())
-                        .log("failed to process Raft message");
+                warning().addKeyValue("error", verdict.toString()).log("failed to process Raft message");
                 error(exchange, 500, "error processing raft message", clusterId());
                 return;
             }
@@ -105,14 +100,10 @@ public final class PeerRoutes {
         }
         Long from = idOf(path[4]);
         if (from == null) {
-            LOG.atWarn()
-                    .addKeyValue("local-member-id", self.hexId())
-                    .addKeyValue("path", path[4])
-                    .log("failed to parse path into ID");
+            warning().addKeyValue("path", path[4]).log("failed to parse path into ID");
             error(exchange, 404, "invalid from", answer);
         } else if (around.incoming().inbox().removed(from)) {
-            LOG.atWarn()
-                    .addKeyValue("local-member-id", self.hexId())
+            warning()
                     .addKeyValue("remote-peer-id-stream-handler", self.hexId())
                     .addKeyValue("remote-peer-id-from", Member.hex(from))
                     .log("rejected stream from remote peer because it was removed");
@@ -127,16 +118,14 @@ public final class PeerRoutes {
         String to = exchange.headers().get("X-Raft-To");
         if (link == null) {
             metBy(exchange);
-            LOG.atWarn()
-                    .addKeyValue("local-member-id", self.hexId())
+            warning()
                     .addKeyValue("remote-peer-id-stream-handler", self.hexId())
                     .addKeyValue("remote-peer-id-from", Member.hex(from))
                     .addKeyValue("cluster-id", self.hexClusterId())
                     .log("failed to find remote peer in cluster");
             error(exchange, 404, "error sender not found", answer);
         } else if (!self.hexId().equals(to)) {
-            LOG.atWarn()
-                    .addKeyValue("local-member-id", self.hexId())
+            warning()
                     .addKeyValue("remote-peer-id-stream-handler", self.hexId())
                     .addKeyValue("remote-peer-id-header", to)
                     .addKeyValue("remote-peer-id-from", Member.hex(from))
@@ -192,8 +181,7 @@ public final class PeerRoutes {
     private @Nullable String refusal(HttpExchange exchange) {
         String refusal = self.refusal(exchange.headers());
         if (refusal != null) {
-            LOG.atWarn()
-                    .addKeyValue("local-member-id", self.hexId())
+            warning()
                     .addKeyValue("local-member-cluster-id", self.hexClusterId())
                     .addKeyValue("local-member-server-version", self.version().toString())
                     .addKeyValue(
@@ -211,6 +199,10 @@ public final class PeerRoutes {
                                     : "failed version compatibility check");
         }
         return refusal;
+    }
+
+    private LoggingEventBuilder warning() {
+        return LOG.atWarn().addKeyValue("local-member-id", self.hexId());
     }
 
     private void metBy(HttpExchange exchange) {

@@ -2,7 +2,6 @@ package io.binnacle.member.peer;
 
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.base.Bytes;
-import io.binnacle.member.apply.Member;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
 import io.binnacle.rpc.HttpClientCall;
@@ -55,20 +54,14 @@ final class Pipeline {
     }
 
     void start() {
-        LOG.atInfo()
-                .addKeyValue("local-member-id", link.self().hexId())
-                .addKeyValue("remote-peer-id", Member.hex(link.id()))
-                .log("started HTTP pipelining with remote peer");
+        link.withIds(LOG.atInfo()).log("started HTTP pipelining with remote peer");
     }
 
     void stop() {
         stopped = true;
         for (Post post : posts) post.abort();
         posts.clear();
-        LOG.atInfo()
-                .addKeyValue("local-member-id", link.self().hexId())
-                .addKeyValue("remote-peer-id", Member.hex(link.id()))
-                .log("stopped HTTP pipelining with remote peer");
+        link.withIds(LOG.atInfo()).log("stopped HTTP pipelining with remote peer");
     }
 
     /** One in-flight message. */

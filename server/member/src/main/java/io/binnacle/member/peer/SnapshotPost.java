@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /**
  * Sends a snapshot message followed by its database, at a bounded rate. The next chunk is read off the event loop while
@@ -62,7 +63,7 @@ final class SnapshotPost implements PostAnswer.Outcome {
     }
 
     void start() {
-        logged("sending database snapshot");
+        withTransfer(LOG.atInfo()).log("sending database snapshot");
         link.events().snapshotSending(link.id());
         earliestNanos = begunNanos;
         progressNanos = begunNanos;
@@ -83,13 +84,11 @@ final class SnapshotPost implements PostAnswer.Outcome {
         lookLater();
     }
 
-    private void logged(String event) {
-        LOG.atInfo()
-                .addKeyValue("snapshot-index", index())
+    private LoggingEventBuilder withTransfer(LoggingEventBuilder line) {
+        return line.addKeyValue("snapshot-index", index())
                 .addKeyValue("remote-peer-id", Member.hex(link.id()))
                 .addKeyValue("bytes", total)
-                .addKeyValue("size", HumanBytes.format(total))
-                .log(event);
+                .addKeyValue("size", HumanBytes.format(total));
     }
 
     private long index() {
@@ -200,7 +199,7 @@ final class SnapshotPost implements PostAnswer.Outcome {
         link.status().activate();
         link.sent(total);
         link.events().snapshotSent(link.id(), true, loop.nanoTime() - begunNanos);
-        logged("sent database snapshot");
+        withTransfer(LOG.atInfo()).log("sent database snapshot");
         link.inbox().snapshotSent(link.id(), true);
     }
 
@@ -208,13 +207,7 @@ final class SnapshotPost implements PostAnswer.Outcome {
     public void failed(String why) {
         if (over) return;
         over();
-        LOG.atWarn()
-                .addKeyValue("snapshot-index", index())
-                .addKeyValue("remote-peer-id", Member.hex(link.id()))
-                .addKeyValue("bytes", total)
-                .addKeyValue("size", HumanBytes.format(total))
-                .addKeyValue("error", why)
-                .log("failed to send database snapshot");
+        withTransfer(LOG.atWarn()).addKeyValue("error", why).log("failed to send database snapshot");
         link.urls().failed(target);
         link.status().deactivate(SOURCE, "post", why);
         link.unreachable();

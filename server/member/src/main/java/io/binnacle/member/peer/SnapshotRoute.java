@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /** Receives snapshots: {@code POST /raft/snapshot}. */
 final class SnapshotRoute implements HttpHandler {
@@ -96,9 +97,7 @@ final class SnapshotRoute implements HttpHandler {
             Message message = Check.present(envelope.message());
             around.events().received(message.from(), envelope.messageBytes());
             if (message.type() != MessageType.SNAP || message.snapshot() == null) {
-                LOG.atWarn()
-                        .addKeyValue("local-member-id", around.self().hexId())
-                        .addKeyValue("remote-snapshot-sender-id", from)
+                withIds(LOG.atWarn())
                         .addKeyValue("message-type", message.type().label())
                         .log("unexpected Raft message type");
                 refuse(400, "wrong raft message type");
@@ -114,9 +113,7 @@ final class SnapshotRoute implements HttpHandler {
                 return null;
             }
             around.events().snapshotReceiving(from);
-            LOG.atInfo()
-                    .addKeyValue("local-member-id", around.self().hexId())
-                    .addKeyValue("remote-snapshot-sender-id", from)
+            withIds(LOG.atInfo())
                     .addKeyValue("incoming-snapshot-index", index())
                     .addKeyValue("incoming-snapshot-message-size-bytes", envelope.messageBytes())
                     .addKeyValue("incoming-snapshot-message-size", HumanBytes.format(envelope.messageBytes()))
@@ -124,16 +121,17 @@ final class SnapshotRoute implements HttpHandler {
             return behind;
         }
 
+        private LoggingEventBuilder withIds(LoggingEventBuilder line) {
+            return line.addKeyValue("local-member-id", around.self().hexId())
+                    .addKeyValue("remote-snapshot-sender-id", from);
+        }
+
         private long index() {
             return Check.present(Check.present(envelope.message()).snapshot()).index();
         }
 
         private void undecodable(String why) {
-            LOG.atWarn()
-                    .addKeyValue("local-member-id", around.self().hexId())
-                    .addKeyValue("remote-snapshot-sender-id", from)
-                    .addKeyValue("error", why)
-                    .log("failed to decode Raft message");
+            withIds(LOG.atWarn()).addKeyValue("error", why).log("failed to decode Raft message");
             around.events().receiveFailed(exchange.remoteAddress());
             refuse(400, "failed to decode raft message (" + why + ")");
         }
@@ -212,9 +210,7 @@ final class SnapshotRoute implements HttpHandler {
 
         private void unsaved(String failure) {
             over = true;
-            LOG.atWarn()
-                    .addKeyValue("local-member-id", around.self().hexId())
-                    .addKeyValue("remote-snapshot-sender-id", from)
+            withIds(LOG.atWarn())
                     .addKeyValue("incoming-snapshot-index", index())
                     .addKeyValue("error", failure)
                     .log("failed to save incoming database snapshot");
@@ -227,9 +223,7 @@ final class SnapshotRoute implements HttpHandler {
             Message message = Check.present(envelope.message());
             long took = exchange.loop().nanoTime() - begunNanos;
             around.events().received(message.from(), bytes);
-            LOG.atInfo()
-                    .addKeyValue("local-member-id", around.self().hexId())
-                    .addKeyValue("remote-snapshot-sender-id", from)
+            withIds(LOG.atInfo())
                     .addKeyValue("incoming-snapshot-index", index())
                     .addKeyValue("incoming-snapshot-size-bytes", bytes)
                     .addKeyValue("incoming-snapshot-size", HumanBytes.format(bytes))
@@ -241,11 +235,7 @@ final class SnapshotRoute implements HttpHandler {
             if (taken) {
                 exchange.respond(204, routes.clusterId(), Bytes.EMPTY);
             } else {
-                LOG.atWarn()
-                        .addKeyValue("local-member-id", around.self().hexId())
-                        .addKeyValue("remote-snapshot-sender-id", from)
-                        .addKeyValue("error", verdict.toString())
-                        .log("failed to process Raft message");
+                withIds(LOG.atWarn()).addKeyValue("error", verdict.toString()).log("failed to process Raft message");
                 routes.error(exchange, 500, "failed to process raft message (" + verdict + ")", routes.clusterId());
             }
         }

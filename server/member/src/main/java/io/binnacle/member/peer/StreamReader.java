@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /** Dials one of a peer's streams, reads it, and redials whenever it ends. Confined to the link's event loop. */
 final class StreamReader {
@@ -33,11 +34,7 @@ final class StreamReader {
     }
 
     void start() {
-        LOG.atInfo()
-                .addKeyValue("stream-reader-type", kind.label())
-                .addKeyValue("local-member-id", link.self().hexId())
-                .addKeyValue("remote-peer-id", Member.hex(link.id()))
-                .log("started stream reader with remote peer");
+        withStream(LOG.atInfo()).log("started stream reader with remote peer");
         dial();
     }
 
@@ -45,11 +42,11 @@ final class StreamReader {
         stopped = true;
         if (attempt != null && attempt.call != null) attempt.call.abort();
         attempt = null;
-        LOG.atInfo()
-                .addKeyValue("stream-reader-type", kind.label())
-                .addKeyValue("local-member-id", link.self().hexId())
-                .addKeyValue("remote-peer-id", Member.hex(link.id()))
-                .log("stopped stream reader with remote peer");
+        withStream(LOG.atInfo()).log("stopped stream reader with remote peer");
+    }
+
+    private LoggingEventBuilder withStream(LoggingEventBuilder line) {
+        return link.withIds(line.addKeyValue("stream-reader-type", kind.label()));
     }
 
     private void dial() {
@@ -107,11 +104,7 @@ final class StreamReader {
             } else if (code == 200) {
                 decoder = kind.decoder(link.self().id(), link.id(), link::received);
                 link.status().activate();
-                LOG.atInfo()
-                        .addKeyValue("stream-reader-type", kind.label())
-                        .addKeyValue("local-member-id", link.self().hexId())
-                        .addKeyValue("remote-peer-id", Member.hex(link.id()))
-                        .log("established TCP streaming connection with remote peer");
+                withStream(LOG.atInfo()).log("established TCP streaming connection with remote peer");
             }
         }
 
@@ -165,9 +158,7 @@ final class StreamReader {
                             true);
                 case 412 -> {
                     if (said.equals(LocalPeer.INCOMPATIBLE)) {
-                        LOG.atWarn()
-                                .addKeyValue("local-member-id", link.self().hexId())
-                                .addKeyValue("remote-peer-id", Member.hex(link.id()))
+                        link.withIds(LOG.atWarn())
                                 .addKeyValue("error", said)
                                 .log("request sent was ignored by remote peer due to server version incompatibility");
                     } else if (said.equals(LocalPeer.CLUSTER_MISMATCH)) {
@@ -197,12 +188,7 @@ final class StreamReader {
 
         /** Handles the loss of an established stream. A clean end of stream does not imply that the peer is down. */
         private void broken(String why, boolean counts) {
-            LOG.atWarn()
-                    .addKeyValue("stream-reader-type", kind.label())
-                    .addKeyValue("local-member-id", link.self().hexId())
-                    .addKeyValue("remote-peer-id", Member.hex(link.id()))
-                    .addKeyValue("error", why)
-                    .log("lost TCP streaming connection with remote peer");
+            withStream(LOG.atWarn()).addKeyValue("error", why).log("lost TCP streaming connection with remote peer");
             if (counts) link.status().deactivate(kind.label(), "read", why);
             giveUp();
         }

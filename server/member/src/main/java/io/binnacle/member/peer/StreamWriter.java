@@ -144,10 +144,7 @@ final class StreamWriter {
         closed = true;
         exchange.end(); // in case the peer only half-closed
         link.detached(kind, this);
-        LOG.atWarn()
-                .addKeyValue("stream-writer-type", kind.label())
-                .addKeyValue("local-member-id", link.self().hexId())
-                .addKeyValue("remote-peer-id", Member.hex(link.id()))
+        link.withIds(LOG.atWarn().addKeyValue("stream-writer-type", kind.label()))
                 .log("lost TCP streaming connection with remote peer");
         link.unreachable();
     }
@@ -159,10 +156,7 @@ final class StreamWriter {
             closed = true;
             exchange.end();
             if (replaced) {
-                LOG.atWarn()
-                        .addKeyValue("stream-writer-type", kind.label())
-                        .addKeyValue("local-member-id", link.self().hexId())
-                        .addKeyValue("remote-peer-id", Member.hex(link.id()))
+                link.withIds(LOG.atWarn().addKeyValue("stream-writer-type", kind.label()))
                         .log("closed TCP streaming connection with remote peer");
             } else {
                 LOG.atWarn()

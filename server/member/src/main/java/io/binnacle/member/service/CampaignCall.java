@@ -101,11 +101,8 @@ final class CampaignCall implements CallReceiver {
                 own.getRev(),
                 unused -> {
                     waiting = null;
-                    call.reply(Bytes.of(CampaignResponse.newBuilder()
-                            .setHeader(header)
-                            .setLeader(own)
-                            .build()
-                            .toByteArray()));
+                    call.reply(Services.encode(
+                            CampaignResponse.newBuilder().setHeader(header).setLeader(own)));
                 },
                 () -> {
                     waiting = null;
@@ -117,12 +114,7 @@ final class CampaignCall implements CallReceiver {
     public void cancelled(Status why) {
         if (candidacy != null) candidacy.leaveWatch();
         if (waiting == null) return;
-        calls.unary(
-                call,
-                "etcdserverpb.KV/Txn",
-                ElectionService.resignation(waiting),
-                TxnResponse.parser(),
-                InnerCalls.unheard());
+        calls.cleanUp(call, "etcdserverpb.KV/Txn", ElectionService.resignation(waiting));
         waiting = null;
     }
 }

@@ -1,7 +1,8 @@
 package io.binnacle.member.service;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
 import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
@@ -16,7 +17,6 @@ import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Call;
-import io.binnacle.rpc.Status;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -64,36 +64,28 @@ final class Candidacy {
         }
         LeaseGrantRequest request =
                 LeaseGrantRequest.newBuilder().setTTL(LEASE_SECONDS).build();
-        calls.unary(
-                call,
+        ask(
                 "etcdserverpb.Lease/LeaseGrant",
                 request,
                 LeaseGrantResponse.parser(),
-                orFail(granted -> then.accept(granted.getID())));
+                granted -> then.accept(granted.getID()));
     }
 
     void txn(TxnRequest request, Consumer<TxnResponse> then) {
-        calls.unary(call, "etcdserverpb.KV/Txn", request, TxnResponse.parser(), orFail(then));
+        ask("etcdserverpb.KV/Txn", request, TxnResponse.parser(), then);
     }
 
     /** Performs a linearizable read. */
     void range(RangeRequest request, Consumer<RangeResponse> then) {
-        calls.unary(call, RANGE, request, RangeResponse.parser(), orFail(then));
+        ask(RANGE, request, RangeResponse.parser(), then);
     }
 
     /** Passes a response on unless the caller has gone. A refusal fails the call. */
-    private <T> InnerCalls.Answered<T> orFail(Consumer<T> then) {
-        return new InnerCalls.Answered<>() {
-            @Override
-            public void answered(T response) {
-                if (!call.ended()) then.accept(response);
-            }
-
-            @Override
-            public void refused(Status why) {
-                failure.accept(why.message());
-            }
+    private <T> void ask(String method, Message request, Parser<T> parser, Consumer<T> then) {
+        Consumer<Bytes> answered = response -> {
+            if (!call.ended()) then.accept(InnerCalls.parse(response, parser));
         };
+        calls.unary(call, method, request, answered, why -> failure.accept(why.message()));
     }
 
     /** A comparison that a key was created at a revision or, for 0, does not exist. */
@@ -179,7 +171,7 @@ final class Candidacy {
                 "etcdserverpb.Watch/Watch",
                 request,
                 message -> {
-                    WatchResponse response = parsed(message);
+                    WatchResponse response = InnerCalls.parse(message, WatchResponse.parser());
                     if (response.getCanceled()) {
                         leaveWatch();
                         if (response.getCompactRevision() == 0) {
@@ -192,14 +184,6 @@ final class Candidacy {
                     }
                 },
                 status -> lost.accept(status.message()));
-    }
-
-    private static WatchResponse parsed(Bytes message) {
-        try {
-            return WatchResponse.parseFrom(message.asByteBuffer());
-        } catch (InvalidProtocolBufferException impossible) {
-            throw new IllegalStateException("cannot parse a locally built response", impossible);
-        }
     }
 
     /** Ends the watch, if there is one. */

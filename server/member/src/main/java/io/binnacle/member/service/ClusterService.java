@@ -82,7 +82,7 @@ public final class ClusterService {
         changes.promote(
                 call.loop(),
                 request.getID(),
-                Services.token(call),
+                Identities.tokenOf(call),
                 deadline(call),
                 answering(call, MemberPromoteResponse.newBuilder()::addAllMembers));
     }

@@ -12,7 +12,6 @@ import io.binnacle.api.v3electionpb.ProclaimRequest;
 import io.binnacle.api.v3electionpb.ProclaimResponse;
 import io.binnacle.api.v3electionpb.ResignRequest;
 import io.binnacle.api.v3electionpb.ResignResponse;
-import io.binnacle.api.wire.StrictWalk;
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
@@ -23,7 +22,6 @@ import java.util.List;
 public final class ElectionService {
 
     private static final String NAME = "v3electionpb.Election";
-    private static final StrictWalk LEADER = StrictWalk.of(LeaderRequest.class);
 
     private final Services services;
     private final InnerCalls calls;
@@ -39,11 +37,7 @@ public final class ElectionService {
                 new RpcMethod(NAME, "Campaign", CallKind.UNARY, call -> new CampaignCall(services, calls, call)),
                 services.method(NAME, "Proclaim", ProclaimRequest.getDefaultInstance(), this::proclaim),
                 services.method(NAME, "Leader", LeaderRequest.getDefaultInstance(), this::leader),
-                new RpcMethod(
-                        NAME,
-                        "Observe",
-                        CallKind.SERVER_STREAM,
-                        call -> new ObserveCall(services, calls, call, LEADER)),
+                new RpcMethod(NAME, "Observe", CallKind.SERVER_STREAM, call -> new ObserveCall(services, calls, call)),
                 services.method(NAME, "Resign", ResignRequest.getDefaultInstance(), this::resign));
     }
 
@@ -64,10 +58,7 @@ public final class ElectionService {
                     if (!done.getSucceeded()) {
                         call.finish(RefusalStatus.ELECTION_NOT_LEADER);
                     } else {
-                        call.reply(Bytes.of(ProclaimResponse.newBuilder()
-                                .setHeader(done.getHeader())
-                                .build()
-                                .toByteArray()));
+                        call.reply(Services.encode(ProclaimResponse.newBuilder().setHeader(done.getHeader())));
                     }
                 }));
     }
@@ -111,10 +102,8 @@ public final class ElectionService {
                 leader.getLease(),
                 lease -> own.txn(
                         resignation(leader),
-                        done -> call.reply(Bytes.of(ResignResponse.newBuilder()
-                                .setHeader(done.getHeader())
-                                .build()
-                                .toByteArray()))));
+                        done -> call.reply(
+                                Services.encode(ResignResponse.newBuilder().setHeader(done.getHeader())))));
     }
 
     /** Builds a transaction that deletes the candidate's key if its create revision is unchanged. */

@@ -80,8 +80,7 @@ public final class HealthService {
     }
 
     private static Bytes status(ServingStatus status) {
-        return Bytes.of(
-                HealthCheckResponse.newBuilder().setStatus(status).build().toByteArray());
+        return Services.encode(HealthCheckResponse.newBuilder().setStatus(status));
     }
 
     /** Streams the current status and every later change. */

@@ -6,29 +6,26 @@ import io.binnacle.rpc.ForwardingCall;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.Status;
+import java.util.function.Consumer;
 
 /** An in-process call made on behalf of another call, on that call's event loop. Responses go to a listener. */
 final class InnerCall implements ForwardingCall {
-
-    /** Receives the call's responses. */
-    interface Listener {
-        void message(Bytes message);
-
-        /** Called after all messages, unless the call was cancelled. */
-        void ended(Status status);
-    }
 
     private static final int PIECE_BYTES = 1 << 16;
 
     private final Call outer;
     private final String method;
-    private final Listener listener;
+    private final Consumer<Bytes> onMessage;
+    /** Called after all messages, unless the call was cancelled. */
+    private final Consumer<Status> onEnd;
+
     private boolean ended;
 
-    InnerCall(Call outer, String method, Listener listener) {
+    InnerCall(Call outer, String method, Consumer<Bytes> onMessage, Consumer<Status> onEnd) {
         this.outer = outer;
         this.method = method;
-        this.listener = listener;
+        this.onMessage = onMessage;
+        this.onEnd = onEnd;
     }
 
     /** Ends the call without notifying the listener. Returns false if it had already ended. */
@@ -61,7 +58,7 @@ final class InnerCall implements ForwardingCall {
 
     @Override
     public void send(Bytes message) {
-        if (!ended) listener.message(message);
+        if (!ended) onMessage.accept(message);
     }
 
     @Override
@@ -76,7 +73,7 @@ final class InnerCall implements ForwardingCall {
                 System.arraycopy(piece.toByteArray(), 0, whole, at, piece.length());
                 at += piece.length();
             }
-            listener.message(Bytes.of(whole));
+            onMessage.accept(Bytes.of(whole));
         }
     }
 
@@ -92,7 +89,7 @@ final class InnerCall implements ForwardingCall {
 
     @Override
     public void finish(Status status, Metadata trailers) {
-        if (cancel()) listener.ended(status);
+        if (cancel()) onEnd.accept(status);
     }
 
     @Override

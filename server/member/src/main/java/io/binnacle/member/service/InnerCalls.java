@@ -7,7 +7,6 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallReceiver;
-import io.binnacle.rpc.Code;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
 import java.util.HashMap;
@@ -28,50 +27,28 @@ final class InnerCalls {
         for (RpcMethod method : methods) this.methods.put(method.service() + "/" + method.method(), method);
     }
 
-    /** Receives the response or error of a unary call. */
-    interface Answered<T> {
-        void answered(T response);
-
-        /** Called with the target service's error status. */
-        void refused(Status why);
+    /** Parses a response of this member. */
+    static <T> T parse(Bytes response, Parser<T> parser) {
+        try {
+            return parser.parseFrom(response.asByteBuffer());
+        } catch (InvalidProtocolBufferException impossible) {
+            throw new IllegalStateException("cannot parse a locally built response", impossible);
+        }
     }
 
-    /** A callback for fire-and-forget calls. */
-    static <T> Answered<T> unheard() {
-        return new Answered<>() {
-            @Override
-            public void answered(T response) {
-                // the response is not needed
-            }
-
-            @Override
-            public void refused(Status why) {
-                // lease expiry eventually removes anything left behind
-            }
-        };
+    /** Makes a unary call that removes a key. A failure is ignored: the key's lease eventually expires. */
+    void cleanUp(Call outer, String method, Message request) {
+        unary(outer, method, request, response -> {}, why -> {});
     }
 
-    /** Makes a unary call. Call on the event loop of {@code outer}, where {@code then} also runs. */
-    <T> void unary(Call outer, String method, Message request, Parser<T> response, Answered<T> then) {
-        InnerCall call = new InnerCall(outer, method, new InnerCall.Listener() {
-            private Bytes answer = Bytes.EMPTY;
-
-            @Override
-            public void message(Bytes message) {
-                answer = message;
-            }
-
-            @Override
-            public void ended(Status status) {
-                if (status.code() != Code.OK) {
-                    then.refused(status);
-                    return;
-                }
-                try {
-                    then.answered(response.parseFrom(answer.asByteBuffer()));
-                } catch (InvalidProtocolBufferException impossible) {
-                    throw new IllegalStateException("cannot parse a locally built response", impossible);
-                }
+    /** Makes a unary call. Call on the event loop of {@code outer}, where the callbacks also run. */
+    void unary(Call outer, String method, Message request, Consumer<Bytes> then, Consumer<Status> refused) {
+        Bytes[] response = {Bytes.EMPTY};
+        InnerCall call = new InnerCall(outer, method, message -> response[0] = message, status -> {
+            if (status.ok()) {
+                then.accept(response[0]);
+            } else {
+                refused.accept(status);
             }
         });
         CallReceiver receiver = start(call, method);
@@ -79,14 +56,7 @@ final class InnerCalls {
     }
 
     /** An open stream, confined to its outer call's event loop. */
-    static final class InnerStream {
-        private final InnerCall call;
-        private final CallReceiver receiver;
-
-        private InnerStream(InnerCall call, CallReceiver receiver) {
-            this.call = call;
-            this.receiver = receiver;
-        }
+    record InnerStream(InnerCall call, CallReceiver receiver) {
 
         /** Cancels the stream. No further callbacks run. */
         void cancel() {
@@ -99,17 +69,7 @@ final class InnerCalls {
      * unless the stream is cancelled.
      */
     InnerStream stream(Call outer, String method, Message request, Consumer<Bytes> messages, Consumer<Status> ended) {
-        InnerCall call = new InnerCall(outer, method, new InnerCall.Listener() {
-            @Override
-            public void message(Bytes message) {
-                messages.accept(message);
-            }
-
-            @Override
-            public void ended(Status status) {
-                ended.accept(status);
-            }
-        });
+        InnerCall call = new InnerCall(outer, method, messages, ended);
         CallReceiver receiver = start(call, method);
         InnerStream stream = new InnerStream(call, receiver);
         Bytes first = Bytes.of(request.toByteArray());

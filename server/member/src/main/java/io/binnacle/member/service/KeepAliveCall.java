@@ -88,11 +88,8 @@ final class KeepAliveCall implements CallReceiver {
 
     private void answer(ResponseHeader header, long id, long ttl) {
         if (call.ended()) return;
-        Bytes body = Bytes.of(LeaseKeepAliveResponse.newBuilder()
-                .setID(id)
-                .setTTL(ttl)
-                .build()
-                .toByteArray());
+        Bytes body =
+                Services.encode(LeaseKeepAliveResponse.newBuilder().setID(id).setTTL(ttl));
         call.trace().ends();
         call.send(Services.headed(header, body));
         asked = false;

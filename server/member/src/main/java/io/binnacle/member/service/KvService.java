@@ -165,7 +165,7 @@ public final class KvService {
     }
 
     private CallReceiver rangeStream(Call call) {
-        return new RangeStreamCall(services, call, RANGE, longReads);
+        return new RangeStreamCall(services, call, longReads);
     }
 
     private void put(UnaryCall call, Bytes message) {

@@ -59,7 +59,7 @@ public final class LeaseService {
         while (complete.getID() == 0) {
             complete.setID(services.member().proposals().nextId() & Long.MAX_VALUE);
         }
-        services.propose(call, Kind.LEASE_GRANT, Bytes.of(complete.build().toByteArray()), who);
+        services.propose(call, Kind.LEASE_GRANT, Services.encode(complete), who);
     }
 
     private void revoke(Call call, LeaseRevokeRequest request) {
@@ -106,7 +106,7 @@ public final class LeaseService {
                 return;
             }
         }
-        services.reply(call, 0, Bytes.of(response.build().toByteArray()));
+        services.reply(call, 0, Services.encode(response));
     }
 
     private void leases(Call call, Bytes message) {
@@ -125,6 +125,6 @@ public final class LeaseService {
         all.sort(Comparator.comparingLong(Lease::expiryNanos).thenComparingLong(Lease::id));
         LeaseLeasesResponse.Builder response = LeaseLeasesResponse.newBuilder();
         for (Lease lease : all) response.addLeases(LeaseStatus.newBuilder().setID(lease.id()));
-        services.reply(call, 0, Bytes.of(response.build().toByteArray()));
+        services.reply(call, 0, Services.encode(response));
     }
 }

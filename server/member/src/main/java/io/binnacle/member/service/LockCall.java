@@ -2,7 +2,6 @@ package io.binnacle.member.service;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
-import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
@@ -95,8 +94,7 @@ final class LockCall implements CallReceiver {
     }
 
     private void reply(ResponseHeader header, ByteString key) {
-        call.reply(Bytes.of(
-                LockResponse.newBuilder().setHeader(header).setKey(key).build().toByteArray()));
+        call.reply(Services.encode(LockResponse.newBuilder().setHeader(header).setKey(key)));
     }
 
     private void fail(String text) {
@@ -115,6 +113,6 @@ final class LockCall implements CallReceiver {
         DeleteRangeRequest delete =
                 DeleteRangeRequest.newBuilder().setKey(waiting).build();
         waiting = null;
-        calls.unary(call, "etcdserverpb.KV/DeleteRange", delete, DeleteRangeResponse.parser(), InnerCalls.unheard());
+        calls.cleanUp(call, "etcdserverpb.KV/DeleteRange", delete);
     }
 }

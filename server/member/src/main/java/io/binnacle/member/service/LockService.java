@@ -10,6 +10,7 @@ import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** etcd's Lock service, built on this member's keys and leases. */
 public final class LockService {
@@ -34,20 +35,12 @@ public final class LockService {
     private void unlock(Call call, UnlockRequest request) {
         DeleteRangeRequest delete =
                 DeleteRangeRequest.newBuilder().setKey(request.getKey()).build();
-        calls.unary(
-                call, "etcdserverpb.KV/DeleteRange", delete, DeleteRangeResponse.parser(), new InnerCalls.Answered<>() {
-                    @Override
-                    public void answered(DeleteRangeResponse response) {
-                        call.reply(Bytes.of(UnlockResponse.newBuilder()
-                                .setHeader(response.getHeader())
-                                .build()
-                                .toByteArray()));
-                    }
-
-                    @Override
-                    public void refused(Status why) {
-                        call.finish(RefusalStatus.unknown(why.message()));
-                    }
-                });
+        Consumer<Bytes> deleted = response -> {
+            var header =
+                    InnerCalls.parse(response, DeleteRangeResponse.parser()).getHeader();
+            call.reply(Services.encode(UnlockResponse.newBuilder().setHeader(header)));
+        };
+        Consumer<Status> refused = why -> call.finish(RefusalStatus.unknown(why.message()));
+        calls.unary(call, "etcdserverpb.KV/DeleteRange", delete, deleted, refused);
     }
 }

@@ -98,7 +98,7 @@ public final class Logins {
                 .proposals()
                 .propose(
                         Kind.AUTHENTICATE,
-                        Bytes.of(login.build().toByteArray()),
+                        Services.encode(login),
                         Identity.NONE,
                         services.maxRequestBytes(),
                         outcome -> call.loop().execute(() -> {
@@ -124,10 +124,7 @@ public final class Logins {
             Identity who = new Identity(user, auth.revision());
             long now = services.member().clock().wallMillis();
             offload.run(call.loop().elsewhere(() -> {
-                Bytes answer = Bytes.of(AuthenticateResponse.newBuilder()
-                        .setToken(tokens.sign(who, now))
-                        .build()
-                        .toByteArray());
+                Bytes answer = Services.encode(AuthenticateResponse.newBuilder().setToken(tokens.sign(who, now)));
                 services.replyOutcome(call, new Outcome.Done(0, answer));
             }));
         }

@@ -11,7 +11,6 @@ import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.api.etcdserverpb.HashRequest;
 import io.binnacle.api.etcdserverpb.HashResponse;
 import io.binnacle.api.etcdserverpb.MoveLeaderRequest;
-import io.binnacle.api.etcdserverpb.SnapshotRequest;
 import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.api.kv.RaftRequest.Kind;
@@ -80,10 +79,7 @@ public final class MaintenanceService {
                 services.method(NAME, "MoveLeader", MoveLeaderRequest.getDefaultInstance(), this::moveLeader),
                 services.method(NAME, "Downgrade", DowngradeRequest.getDefaultInstance(), downgrades::handle),
                 new RpcMethod(
-                        NAME,
-                        "Snapshot",
-                        CallKind.SERVER_STREAM,
-                        call -> new SnapshotCall(services, call, offload, StrictWalk.of(SnapshotRequest.class))));
+                        NAME, "Snapshot", CallKind.SERVER_STREAM, call -> new SnapshotCall(services, call, offload)));
     }
 
     /** Learners serve this method too. */
@@ -135,7 +131,7 @@ public final class MaintenanceService {
                             ? Integer.toString(alarm.getAlarmValue())
                             : alarm.getAlarm().name()));
         }
-        services.reply(call, 0, Bytes.of(response.build().toByteArray()));
+        services.reply(call, 0, Services.encode(response));
     }
 
     private void defragment(Call call, DefragmentRequest request) {
@@ -212,10 +208,7 @@ public final class MaintenanceService {
                     .execute(() -> services.reply(
                             call,
                             held.revision(),
-                            Bytes.of(HashResponse.newBuilder()
-                                    .setHash(hash)
-                                    .build()
-                                    .toByteArray())));
+                            Services.encode(HashResponse.newBuilder().setHash(hash))));
         }
     }
 
@@ -240,12 +233,10 @@ public final class MaintenanceService {
                 services.reply(
                         call,
                         current,
-                        Bytes.of(HashKVResponse.newBuilder()
+                        Services.encode(HashKVResponse.newBuilder()
                                 .setHash(hash)
                                 .setHashRevision(revision)
-                                .setCompactRevision(compacted)
-                                .build()
-                                .toByteArray()));
+                                .setCompactRevision(compacted)));
         }
     }
 

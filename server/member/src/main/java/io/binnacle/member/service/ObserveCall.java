@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class ObserveCall implements CallReceiver {
 
+    private static final StrictWalk WALK = StrictWalk.of(LeaderRequest.class);
     /** Maximum messages buffered for a slow client. */
     private static final int WAITING_MAX = 64;
 
     private final Services services;
     private final InnerCalls calls;
     private final Call call;
-    private final StrictWalk walk;
     private final Queue<LeaderResponse> waiting = new ArrayDeque<>();
     private @Nullable Candidacy queue;
     /** The leader key being watched, empty while there is no leader, and the revision to watch from. */
@@ -42,19 +42,15 @@ final class ObserveCall implements CallReceiver {
     /** Whether the watch is suspended because the client is not reading. */
     private boolean paused;
 
-    ObserveCall(Services services, InnerCalls calls, Call call, StrictWalk walk) {
+    ObserveCall(Services services, InnerCalls calls, Call call) {
         this.services = services;
         this.calls = calls;
         this.call = call;
-        this.walk = walk;
     }
 
     @Override
     public void message(Bytes message) {
-        if (walk.judge(message) instanceof StrictWalk.Malformed(String reason)) {
-            call.finish(RefusalStatus.unreadableOnStream(reason));
-            return;
-        }
+        if (!Services.isReadable(call, WALK, message)) return;
         if (!services.admits(call)) return;
         try {
             ByteString name = LeaderRequest.parseFrom(message.asByteBuffer()).getName();

@@ -1,5 +1,6 @@
 package io.binnacle.member.service;
 
+import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.kv.Range;
 import io.binnacle.api.wire.ProtoFormatException;
 import io.binnacle.api.wire.ProtoWriter;
@@ -24,12 +25,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class RangeStreamCall implements CallReceiver {
 
+    private static final StrictWalk WALK = StrictWalk.of(RangeRequest.class);
     /** RangeStreamResponse.range_response. */
     private static final int RANGE_RESPONSE = 1;
 
     private final Services services;
     private final Call call;
-    private final StrictWalk walk;
     private final LongReads longReads;
     private @Nullable Range request;
     private @Nullable RangeStream stream;
@@ -39,19 +40,15 @@ final class RangeStreamCall implements CallReceiver {
 
     private volatile boolean left;
 
-    RangeStreamCall(Services services, Call call, StrictWalk walk, LongReads longReads) {
+    RangeStreamCall(Services services, Call call, LongReads longReads) {
         this.services = services;
         this.call = call;
-        this.walk = walk;
         this.longReads = longReads;
     }
 
     @Override
     public void message(Bytes message) {
-        if (walk.judge(message) instanceof StrictWalk.Malformed(String reason)) {
-            call.finish(RefusalStatus.unreadableOnStream(reason));
-            return;
-        }
+        if (!Services.isReadable(call, WALK, message)) return;
         if (!services.admits(call)) return;
         try {
             Range request = Range.decode(message);

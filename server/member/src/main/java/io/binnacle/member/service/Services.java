@@ -217,6 +217,13 @@ public final class Services {
         return false;
     }
 
+    /** Rejects a stream whose request is malformed. */
+    static boolean isReadable(Call call, StrictWalk walk, Bytes request) {
+        if (!(walk.judge(request) instanceof StrictWalk.Malformed(String reason))) return true;
+        call.finish(RefusalStatus.unreadableOnStream(reason));
+        return false;
+    }
+
     static void refuse(Call call, Refusal why) {
         call.finish(RefusalStatus.of(why));
     }
@@ -227,11 +234,6 @@ public final class Services {
         Identity who = identities.of(call);
         if (who == null) refuse(call, Refusal.INVALID_AUTH_TOKEN);
         return who;
-    }
-
-    /** The call's auth token, or null if there is none. */
-    static @Nullable String token(Call call) {
-        return Identities.tokenOf(call);
     }
 
     /** Checks a token (null for none) for admin permission. Returns the refusal, or null if permitted. */
@@ -279,6 +281,10 @@ public final class Services {
     /** Responds with a header followed by the encoded fields. */
     void reply(Call call, long revision, Bytes body) {
         call.reply(headed(header(revision), body));
+    }
+
+    static Bytes encode(Message.Builder message) {
+        return Bytes.of(message.build().toByteArray());
     }
 
     /** Builds a message from a header and the encoded fields that follow it. */

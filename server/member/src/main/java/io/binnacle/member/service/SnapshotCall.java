@@ -2,6 +2,7 @@ package io.binnacle.member.service;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.binnacle.api.etcdserverpb.SnapshotRequest;
 import io.binnacle.api.etcdserverpb.SnapshotResponse;
 import io.binnacle.api.wire.StrictWalk;
 import io.binnacle.backend.Checkpoint;
@@ -33,6 +34,7 @@ import org.slf4j.spi.LoggingEventBuilder;
  */
 final class SnapshotCall implements CallReceiver {
 
+    private static final StrictWalk WALK = StrictWalk.of(SnapshotRequest.class);
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotCall.class);
     private static final int PIECE_BYTES = 32 * 1024;
     /** Messages per offloaded read. */
@@ -41,7 +43,6 @@ final class SnapshotCall implements CallReceiver {
     private final Services services;
     private final Call call;
     private final Offload offload;
-    private final StrictWalk walk;
     /** Used by one read at a time, off the loop. */
     private final MessageDigest digest = sha256();
 
@@ -52,19 +53,15 @@ final class SnapshotCall implements CallReceiver {
     private boolean reading;
     private boolean over;
 
-    SnapshotCall(Services services, Call call, Offload offload, StrictWalk walk) {
+    SnapshotCall(Services services, Call call, Offload offload) {
         this.services = services;
         this.call = call;
         this.offload = offload;
-        this.walk = walk;
     }
 
     @Override
     public void message(Bytes message) {
-        if (walk.judge(message) instanceof StrictWalk.Malformed(String reason)) {
-            call.finish(RefusalStatus.unreadableOnStream(reason));
-            return;
-        }
+        if (!Services.isReadable(call, WALK, message)) return;
         if (services.admits(call, true, true)) services.identities().whenKnown(call, this::hold);
     }
 
@@ -131,12 +128,10 @@ final class SnapshotCall implements CallReceiver {
     }
 
     private Bytes message(ByteString blob, long remaining) {
-        return Bytes.of(SnapshotResponse.newBuilder()
+        return Services.encode(SnapshotResponse.newBuilder()
                 .setBlob(blob)
                 .setRemainingBytes(remaining)
-                .setVersion(version)
-                .build()
-                .toByteArray());
+                .setVersion(version));
     }
 
     private void send(List<Bytes> messages, long end, long total) {
