@@ -31,6 +31,10 @@ public final class Series {
         });
     }
 
+    public void gauge(String name, String help, DoubleSupplier value) {
+        read(name, "gauge", help, value);
+    }
+
     /** Registers a single labelled constant. */
     public void constant(String name, String help, String labels, double value) {
         families.add(out -> {
@@ -42,6 +46,10 @@ public final class Series {
     /** Registers a family that renders itself. */
     public void family(Family family) {
         families.add(family);
+    }
+
+    public void counter(String name, String help, DoubleSupplier value) {
+        read(name, "counter", help, value);
     }
 
     public LongAdder counter(String name, String help) {

@@ -3,6 +3,7 @@ package io.binnacle.etcd.discovery;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
 import io.binnacle.api.etcdserverpb.AuthenticateRequest;
 import io.binnacle.api.etcdserverpb.AuthenticateResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
@@ -53,11 +54,9 @@ public final class EtcdRegistry implements Registry {
                     .setName(user)
                     .setPassword(password)
                     .build();
-            String token = AuthenticateResponse.parseFrom(nobody.call("Auth/Authenticate", login))
+            String token = nobody.call("Auth/Authenticate", login, AuthenticateResponse.parser())
                     .getToken();
             return new EtcdRegistry(nobody.channel, requestNanos, Map.of("token", token));
-        } catch (InvalidProtocolBufferException malformed) {
-            throw nobody.malformed(malformed);
         } catch (Unanswered | InterruptedException failed) {
             nobody.close();
             throw failed;
@@ -85,25 +84,16 @@ public final class EtcdRegistry implements Registry {
     }
 
     private RangeResponse range(RangeRequest request) throws Unanswered, InterruptedException {
-        try {
-            return RangeResponse.parseFrom(call("KV/Range", request));
-        } catch (InvalidProtocolBufferException malformed) {
-            throw malformed(malformed);
-        }
+        return call("KV/Range", request, RangeResponse.parser());
     }
 
     @Override
     public void put(String key, String value) throws Unanswered, InterruptedException {
-        try {
-            var unused = PutResponse.parseFrom(call(
-                    "KV/Put",
-                    PutRequest.newBuilder()
-                            .setKey(ByteString.copyFromUtf8(key))
-                            .setValue(ByteString.copyFromUtf8(value))
-                            .build()));
-        } catch (InvalidProtocolBufferException malformed) {
-            throw malformed(malformed);
-        }
+        PutRequest request = PutRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key))
+                .setValue(ByteString.copyFromUtf8(value))
+                .build();
+        call("KV/Put", request, PutResponse.parser());
     }
 
     @Override
@@ -120,21 +110,19 @@ public final class EtcdRegistry implements Registry {
                             .toByteArray(),
                     false);
             for (byte[] message = call.take(); message != null; message = call.take()) {
-                WatchResponse response = WatchResponse.parseFrom(message);
+                WatchResponse response = parse(message, WatchResponse.parser());
                 if (response.getCanceled()) throw new Unanswered(response.getCancelReason());
                 for (Event event : response.getEventsList()) {
                     if (enough.test(entry(event.getKv()))) return;
                 }
             }
             throw unanswered(call);
-        } catch (InvalidProtocolBufferException malformed) {
-            throw malformed(malformed);
         } finally {
             call.cancel();
         }
     }
 
-    private byte[] call(String method, MessageLite request) throws Unanswered, InterruptedException {
+    private <T> T call(String method, MessageLite request, Parser<T> parser) throws Unanswered, InterruptedException {
         Call call = channel.start("/etcdserverpb." + method, metadata, System.nanoTime() + requestNanos);
         call.send(request.toByteArray(), true);
         byte[] reply = call.take();
@@ -142,7 +130,7 @@ public final class EtcdRegistry implements Registry {
         if (reply == null || call.take() != null) throw unanswered(call);
         Status status = call.status();
         if (status == null || !status.ok()) throw unanswered(call);
-        return reply;
+        return parse(reply, parser);
     }
 
     private static Unanswered unanswered(Call call) {
@@ -150,8 +138,12 @@ public final class EtcdRegistry implements Registry {
         return new Unanswered(status == null ? "more than one response" : status.description());
     }
 
-    private Unanswered malformed(InvalidProtocolBufferException why) {
-        return new Unanswered("malformed response: " + why.getMessage());
+    private static <T> T parse(byte[] message, Parser<T> parser) throws Unanswered {
+        try {
+            return parser.parseFrom(message);
+        } catch (InvalidProtocolBufferException why) {
+            throw new Unanswered("malformed response: " + why.getMessage());
+        }
     }
 
     private static Entry entry(KeyValue pair) {

@@ -1,5 +1,6 @@
 package io.binnacle.etcd.discovery;
 
+import io.binnacle.base.text.GoDuration;
 import io.binnacle.etcd.discovery.Registry.Entries;
 import io.binnacle.etcd.discovery.Registry.Entry;
 import io.binnacle.etcd.discovery.Registry.Unanswered;
@@ -213,13 +214,8 @@ public final class ServiceFounders {
         long seconds = 1L << Math.min(retries, PAUSE_POWER_MAX);
         line(LOG.atWarn())
                 .addKeyValue("reason", step)
-                .addKeyValue("backoff", duration(seconds))
+                .addKeyValue("backoff", GoDuration.format(TimeUnit.SECONDS.toNanos(seconds)))
                 .log("retry connecting to discovery service");
         pause.seconds(seconds);
-    }
-
-    private static String duration(long seconds) {
-        long minutes = TimeUnit.SECONDS.toMinutes(seconds);
-        return (minutes > 0 ? minutes + "m" : "") + seconds % 60 + "s";
     }
 }

@@ -167,12 +167,6 @@ public final class EtcdFlags {
         return ALL;
     }
 
-    /** Whether this is a pre-1.0 etcd flag, which is still accepted but has no effect. */
-    static boolean isAncient(Map<String, Definition> definitions, String name) {
-        Definition definition = definitions.get(name);
-        return definition != null && definition.type() == FlagValue.IGNORED;
-    }
-
     private static void obeyed(FlagValue type, String... names) {
         add(type, Support.OBEYED, names);
     }

@@ -4,7 +4,6 @@ import io.binnacle.base.text.GoDuration;
 import io.binnacle.base.text.GoNumbers;
 import io.binnacle.base.text.GoNumbers.Malformed;
 import io.binnacle.base.url.MemberUrl;
-import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -14,139 +13,35 @@ import java.util.TreeSet;
  */
 public enum FlagValue {
     /** Any string. */
-    TEXT {
-        @Override
-        Object parse(String word) {
-            return word;
-        }
-    },
+    TEXT,
     /** 1 0 t f T F true false TRUE FALSE True False. */
-    BOOL {
-        @Override
-        Object parse(String word) throws Malformed {
-            return GoNumbers.parseBool(word);
-        }
-    },
+    BOOL,
     /** A signed 64-bit number. */
-    INT {
-        @Override
-        Object parse(String word) throws Malformed {
-            return GoNumbers.parseInt(word, 0);
-        }
-    },
+    INT,
     /** An unsigned 64-bit integer, clamped to {@link Long#MAX_VALUE}. */
-    UINT {
-        @Override
-        Object parse(String word) throws Malformed {
-            long value = GoNumbers.parseUint(word, 0);
-            return value < 0 ? Long.MAX_VALUE : value;
-        }
-    },
+    UINT,
     /** An unsigned 32-bit integer, with its own error messages. */
-    UINT32 {
-        @Override
-        Object parse(String word) throws Malformed {
-            return GoNumbers.parseUint32(word, 0);
-        }
-    },
+    UINT32,
     /** A Go duration, in nanoseconds. */
-    DURATION {
-        @Override
-        Object parse(String word) throws Malformed {
-            return GoDuration.parse(word);
-        }
-    },
+    DURATION,
     /** A comma-separated list of URLs, sorted and deduplicated. */
-    URLS {
-        @Override
-        Object parse(String word) throws Invalid {
-            if (word.isEmpty()) return List.of();
-            TreeSet<String> urls = new TreeSet<>();
-            for (String url : word.split(",", -1)) urls.add(checkedUrl(url.strip()));
-            return List.copyOf(urls);
-        }
-    },
+    URLS,
     /** A comma-separated list of strings, sorted and deduplicated. */
-    TEXTS {
-        @Override
-        Object parse(String word) {
-            return List.copyOf(new TreeSet<>(Arrays.asList(word.split(",", -1))));
-        }
-    },
+    TEXTS,
     /** A comma-separated list of strings, in the order given. */
-    WORDS {
-        @Override
-        Object parse(String word) {
-            return List.of(word.split(",", -1));
-        }
-    },
+    WORDS,
     /** Either "new" or "existing". */
-    CLUSTER_STATE {
-        @Override
-        Object parse(String word) throws Invalid {
-            if (!word.equals("new") && !word.equals("existing")) throw new Invalid("invalid value");
-            return word;
-        }
-    },
+    CLUSTER_STATE,
     /** Comma-separated deprecation stages of the v2 store. */
-    V2_STAGES {
-        @Override
-        Object parse(String word) throws Invalid {
-            for (String stage : word.split(",", -1)) {
-                if (!List.of("write-only", "write-only-skip-check", "write-only-drop-data", "gone")
-                        .contains(stage)) {
-                    throw new Invalid("invalid value \"" + stage + "\"");
-                }
-            }
-            return word;
-        }
-    },
+    V2_STAGES,
     /** Either "exit" or "proxy". */
-    FALLBACK {
-        @Override
-        Object parse(String word) throws Invalid {
-            if (!word.equals("exit") && !word.equals("proxy")) throw new Invalid("invalid value");
-            return word;
-        }
-    },
+    FALLBACK,
     /** URLs, or an asterisk for all. */
-    ORIGINS {
-        @Override
-        Object parse(String word) throws Invalid {
-            if (word.equals("*")) return List.of(word);
-            TreeSet<String> urls = new TreeSet<>();
-            for (String url : word.split(",", -1)) urls.add(checkedUrl(url.strip()));
-            return List.copyOf(urls);
-        }
-    },
+    ORIGINS,
     /** Feature gates, {@code Name=bool} separated by commas. */
-    GATES {
-        @Override
-        Object parse(String word) throws Invalid {
-            for (String item : word.split(",", -1)) {
-                String gate = item.strip();
-                if (gate.isEmpty()) continue;
-                int equals = gate.indexOf('=');
-                String name = equals < 0 ? gate : gate.substring(0, equals).strip();
-                if (equals < 0) throw new Invalid("missing bool value for " + name);
-                String value = gate.substring(equals + 1).strip();
-                try {
-                    var unused = GoNumbers.parseBool(value);
-                } catch (Malformed wrong) {
-                    throw new Invalid("invalid value of " + gate + ", err: " + wrong.getMessage());
-                }
-                if (!FeatureGates.isKnown(name)) throw new Invalid("unrecognized feature gate: " + name);
-            }
-            return word;
-        }
-    },
+    GATES,
     /** Parsed like a boolean, then ignored. */
-    IGNORED {
-        @Override
-        Object parse(String word) {
-            return word;
-        }
-    };
+    IGNORED;
 
     /** The argument is invalid for the type; the message gives the reason. */
     public static final class Invalid extends Exception {
@@ -158,7 +53,7 @@ public enum FlagValue {
     }
 
     /** Parses the argument into a String, Boolean, Long or List of String. */
-    final Object read(String word) throws Invalid {
+    Object read(String word) throws Invalid {
         try {
             return parse(word);
         } catch (Malformed wrong) {
@@ -167,7 +62,63 @@ public enum FlagValue {
         }
     }
 
-    abstract Object parse(String word) throws Invalid, Malformed;
+    private Object parse(String word) throws Invalid, Malformed {
+        List<String> items = List.of(word.split(",", -1));
+        return switch (this) {
+            case TEXT, IGNORED -> word;
+            case BOOL -> GoNumbers.parseBool(word);
+            case INT -> GoNumbers.parseInt(word, 0);
+            case UINT -> {
+                long value = GoNumbers.parseUint(word, 0);
+                yield value < 0 ? Long.MAX_VALUE : value;
+            }
+            case UINT32 -> GoNumbers.parseUint32(word, 0);
+            case DURATION -> GoDuration.parse(word);
+            case URLS -> word.isEmpty() ? List.of() : urls(items);
+            case ORIGINS -> word.equals("*") ? items : urls(items);
+            case TEXTS -> List.copyOf(new TreeSet<>(items));
+            case WORDS -> items;
+            case CLUSTER_STATE -> oneOf(word, "new", "existing");
+            case FALLBACK -> oneOf(word, "exit", "proxy");
+            case V2_STAGES -> {
+                for (String stage : items) checkStage(stage);
+                yield word;
+            }
+            case GATES -> {
+                for (String gate : items) checkGate(gate.strip());
+                yield word;
+            }
+        };
+    }
+
+    private static List<String> urls(List<String> items) throws Invalid {
+        TreeSet<String> urls = new TreeSet<>();
+        for (String url : items) urls.add(checkedUrl(url.strip()));
+        return List.copyOf(urls);
+    }
+
+    private static String oneOf(String word, String... choices) throws Invalid {
+        if (!List.of(choices).contains(word)) throw new Invalid("invalid value");
+        return word;
+    }
+
+    private static void checkStage(String stage) throws Invalid {
+        List<String> stages = List.of("write-only", "write-only-skip-check", "write-only-drop-data", "gone");
+        if (!stages.contains(stage)) throw new Invalid("invalid value \"" + stage + "\"");
+    }
+
+    private static void checkGate(String gate) throws Invalid {
+        if (gate.isEmpty()) return;
+        int equals = gate.indexOf('=');
+        if (equals < 0) throw new Invalid("missing bool value for " + gate);
+        try {
+            var unused = GoNumbers.parseBool(gate.substring(equals + 1).strip());
+        } catch (Malformed wrong) {
+            throw new Invalid("invalid value of " + gate + ", err: " + wrong.getMessage());
+        }
+        String name = gate.substring(0, equals).strip();
+        if (!FeatureGates.isKnown(name)) throw new Invalid("unrecognized feature gate: " + name);
+    }
 
     /** Whether the flag may appear without a value, meaning true. */
     boolean isBoolean() {

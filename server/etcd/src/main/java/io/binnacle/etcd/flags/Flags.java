@@ -212,7 +212,7 @@ public final class Flags {
             Definition definition = definitions.get(name);
             if (definition != null
                     && definition.support() == Support.HARMLESS
-                    && !EtcdFlags.isAncient(definitions, name)) {
+                    && definition.type() != FlagValue.IGNORED) {
                 names.add(name);
             }
         }

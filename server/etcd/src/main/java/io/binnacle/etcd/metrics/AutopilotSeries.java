@@ -19,24 +19,20 @@ public final class AutopilotSeries {
 
     static void health(Series series, WiredMember wired) {
         series.family(out -> waiting(out, wired.member().health().waitsFor()));
-        series.read(
+        series.gauge(
                 "binnacle_hash_compared_timestamp_seconds",
-                "gauge",
                 "When a comparison of the members' keys last came to a result. 0 if none has since the start.",
                 () -> wired.repair().comparedMillis() / 1e3);
-        series.read(
+        series.gauge(
                 "binnacle_damaged_copy_bytes",
-                "gauge",
                 "The size of the damaged database that a repair has kept. 0 if there is none.",
                 wired.repair()::keptBytes);
-        series.read(
+        series.gauge(
                 "binnacle_damaged",
-                "gauge",
                 "Whether the member refuses clients because its database is damaged. 1 if it does, 0 otherwise.",
                 () -> wired.member().health().state().isDamaged() ? 1 : 0);
-        series.read(
+        series.gauge(
                 "binnacle_hash_mismatch",
-                "gauge",
                 "Whether the member's last comparison found a member with other keys. 1 if it did, 0 otherwise.",
                 () -> wired.repair().seesMismatch() ? 1 : 0);
     }
@@ -60,14 +56,12 @@ public final class AutopilotSeries {
                 Series.line(out, ACTIONS, "action=\"" + action.label() + "\"", (double) autopilot.count(action));
             }
         });
-        series.read(
+        series.counter(
                 "binnacle_writes_held_total",
-                "counter",
                 "Writes that waited before they were proposed, so that others could pass.",
                 counts.heldWrites::sum);
-        series.read(
+        series.counter(
                 "binnacle_prefix_refusals_total",
-                "counter",
                 "Writes that were refused because of their prefix.",
                 counts.prefixRefusals::sum);
         series.family(out -> prefixes(out, autopilot.space().prefixes()));

@@ -15,39 +15,32 @@ final class ClusterSeries {
 
     /** Registers the member's role and its progress through the log. */
     static void consensus(Series series, LocalMember member) {
-        series.read(
+        series.gauge(
                 "etcd_server_has_leader",
-                "gauge",
                 "Whether or not a leader exists. 1 is existence, 0 is not.",
                 () -> member.raft().leadership().leader() == 0 ? 0 : 1);
-        series.read(
+        series.gauge(
                 "etcd_server_is_leader",
-                "gauge",
                 "Whether or not this member is a leader. 1 if is, 0 otherwise.",
                 () -> member.raft().leadership().local() ? 1 : 0);
-        series.read(
+        series.gauge(
                 "etcd_server_is_learner",
-                "gauge",
                 "Whether or not this member is a learner. 1 if is, 0 otherwise.",
                 () -> isLearner(member) ? 1 : 0);
-        series.read(
+        series.counter(
                 "etcd_server_leader_changes_seen_total",
-                "counter",
                 "The number of leader changes seen.",
                 () -> member.raft().leaderChanges());
-        series.read(
+        series.gauge(
                 "etcd_server_proposals_committed_total",
-                "gauge",
                 "The total number of consensus proposals committed.",
                 () -> member.raft().committed());
-        series.read(
+        series.gauge(
                 "etcd_server_proposals_applied_total",
-                "gauge",
                 "The total number of consensus proposals applied.",
                 () -> member.published().appliedIndex());
-        series.read(
+        series.gauge(
                 "etcd_server_proposals_pending",
-                "gauge",
                 "The current number of pending proposals to commit.",
                 () -> member.proposals().pending());
     }

@@ -47,7 +47,7 @@ public final class MeteredDisk extends ForwardingDisk {
                 "etcd_disk_wal_fsync_duration_seconds", "The latency distributions of fsync called by WAL.", logSyncs);
         series.histogram(
                 "etcd_disk_wal_write_duration_seconds", "The latency distributions of write called by WAL.", logWrites);
-        series.read("etcd_disk_wal_write_bytes_total", "gauge", "Total number of bytes written in WAL.", logBytes::sum);
+        series.gauge("etcd_disk_wal_write_bytes_total", "Total number of bytes written in WAL.", logBytes::sum);
         series.histogram(
                 "etcd_snap_fsync_duration_seconds", "The latency distributions of fsync called by snap.", snapSyncs);
         series.histogram(

@@ -11,6 +11,7 @@ import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.wiring.WiredMember;
 import io.binnacle.rpc.RpcObserver;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -52,33 +53,28 @@ public final class Metrics {
         LocalMember member = wired.member();
         rpc = new RpcSeries(config.http().extensiveMetrics());
         ClusterSeries.consensus(series, member);
-        series.read(
+        series.gauge(
                 "etcd_server_quota_backend_bytes",
-                "gauge",
                 "Current backend storage quota size in bytes.",
                 config.storage()::quotaBytes);
         ClusterSeries.identity(series, member);
-        series.read(
+        series.gauge(
                 "etcd_debugging_auth_revision",
-                "gauge",
                 "The current revision of auth store.",
                 () -> member.published().auth().revision());
-        series.read(
+        series.counter(
                 "binnacle_wal_syncs_total",
-                "counter",
                 "Number of WAL syncs required by entries, terms or votes.",
                 member.agents()::logSyncs);
         disk(member);
         AutopilotSeries.health(series, wired);
         AutopilotSeries.add(series, member.autopilot(), member.counts());
-        series.read(
+        series.gauge(
                 "binnacle_alarms",
-                "gauge",
                 "Current number of alarms in the cluster.",
                 () -> member.published().alarms().raised().size());
-        series.read(
+        series.gauge(
                 "binnacle_leases",
-                "gauge",
                 "Current number of leases.",
                 () -> member.published().leases().all().size());
         healthSuccess = series.counter("etcd_server_health_success", "The total number of successful health checks");
@@ -89,9 +85,8 @@ public final class Metrics {
                 "Which Go version server is running with. 1 for 'server_go_version' label with current version.",
                 "server_go_version=\"java" + Runtime.version().feature() + "\"",
                 1);
-        series.read(
+        series.gauge(
                 "etcd_server_snapshot_apply_in_progress_total",
-                "gauge",
                 "1 if the server is applying the incoming snapshot. 0 if none.",
                 () -> member.agents().installsSnapshot() ? 1 : 0);
         RequestSeries.add(series, member.counts());
@@ -111,38 +106,27 @@ public final class Metrics {
 
     /** Metrics that the etcd server exposes but never updates. Dashboards and etcd's tests expect the names. */
     private void never() {
-        series.read("etcd_debugging_store_expires_total", "counter", "Total number of expired keys.", () -> 0);
-        series.read(
+        series.counter("etcd_debugging_store_expires_total", "Total number of expired keys.", () -> 0);
+        series.counter(
                 "etcd_debugging_store_watch_requests_total",
-                "counter",
                 "Total number of incoming watch requests (new or reestablished).",
                 () -> 0);
-        series.read("etcd_debugging_store_watchers", "gauge", "Count of currently active watchers.", () -> 0);
-        series.read("etcd_grpc_proxy_cache_hits_total", "gauge", "Total number of cache hits", () -> 0);
-        series.read("etcd_grpc_proxy_cache_keys_total", "gauge", "Total number of keys/ranges cached", () -> 0);
-        series.read("etcd_grpc_proxy_cache_misses_total", "gauge", "Total number of cache misses", () -> 0);
-        series.read("etcd_grpc_proxy_events_coalescing_total", "counter", "Total number of events coalescing", () -> 0);
-        series.read(
-                "etcd_grpc_proxy_watchers_coalescing_total",
-                "gauge",
-                "Total number of current watchers coalescing",
-                () -> 0);
+        series.gauge("etcd_debugging_store_watchers", "Count of currently active watchers.", () -> 0);
+        series.gauge("etcd_grpc_proxy_cache_hits_total", "Total number of cache hits", () -> 0);
+        series.gauge("etcd_grpc_proxy_cache_keys_total", "Total number of keys/ranges cached", () -> 0);
+        series.gauge("etcd_grpc_proxy_cache_misses_total", "Total number of cache misses", () -> 0);
+        series.counter("etcd_grpc_proxy_events_coalescing_total", "Total number of events coalescing", () -> 0);
+        series.gauge(
+                "etcd_grpc_proxy_watchers_coalescing_total", "Total number of current watchers coalescing", () -> 0);
     }
 
     private void features(FeatureGates gates) {
-        series.family(out -> {
-            Series.head(
-                    out,
-                    "etcd_server_feature_enabled",
-                    "gauge",
-                    "Whether or not a feature is enabled. 1 is enabled, 0 is not.");
-            gates.all()
-                    .forEach((gate, state) -> Series.line(
-                            out,
-                            "etcd_server_feature_enabled",
-                            "name=\"" + gate + "\",stage=\"" + state.stage() + "\"",
-                            state.on() ? 1 : 0));
+        Map<String, Integer> enabled = new LinkedHashMap<>();
+        gates.all().forEach((gate, state) -> {
+            enabled.put("name=\"" + gate + "\",stage=\"" + state.stage() + "\"", state.on() ? 1 : 0);
         });
+        String help = "Whether or not a feature is enabled. 1 is enabled, 0 is not.";
+        series.family(out -> Labelled.values(out, "etcd_server_feature_enabled", "gauge", help, enabled));
     }
 
     private void healthChecks(StringBuilder out) {
@@ -161,11 +145,7 @@ public final class Metrics {
     /** One scrape is always in flight when this series is read, and scrapes never fail. */
     private void scrapes() {
         String name = "promhttp_metric_handler_requests_total";
-        series.read(
-                "promhttp_metric_handler_requests_in_flight",
-                "gauge",
-                "Current number of scrapes being served.",
-                () -> 1);
+        series.gauge("promhttp_metric_handler_requests_in_flight", "Current number of scrapes being served.", () -> 1);
         series.family(out -> {
             Series.head(out, name, "counter", "Total number of scrapes by HTTP status code.");
             Series.line(out, name, "code=\"200\"", (double) scrapes.sum());
@@ -174,27 +154,23 @@ public final class Metrics {
     }
 
     private void disk(LocalMember member) {
-        series.read(
+        series.gauge(
                 "binnacle_disk_slow",
-                "gauge",
                 "Whether syncs are so slow that the log is written on a thread of its own.",
                 () -> member.agents().logIsAside() ? 1 : 0);
-        series.read(
+        series.gauge(
                 "binnacle_disk_stalled",
-                "gauge",
                 "Whether a write or sync has not ended for three election timeouts.",
                 () -> member.health().isDiskStalled() ? 1 : 0);
-        series.read(
+        series.counter(
                 "binnacle_disk_leader_transfers_total",
-                "counter",
                 "Transfers of leadership that this member began because of its disk.",
                 member.counts().slowDiskTransfers::sum);
     }
 
     private void promotions(Reconfiguration changes) {
-        series.read(
+        series.counter(
                 "etcd_server_learner_promote_successes",
-                "counter",
                 "The total number of successful learner promotions while this member is leader.",
                 changes::promotions);
         series.family(out -> {

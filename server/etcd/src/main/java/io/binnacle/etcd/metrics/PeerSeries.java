@@ -4,37 +4,56 @@ import io.binnacle.base.Histogram;
 import io.binnacle.base.metrics.Series;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.peer.PeerEvents;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 
 /** The etcd_network_* peer metrics. Each series appears with its first event. */
 public final class PeerSeries implements PeerEvents, Series.Family {
 
-    private static final String ROUND_TRIP = "etcd_network_peer_round_trip_time_seconds";
-    private static final String ROUND_TRIP_HELP = "Round-Trip-Time histogram between peers";
-    private static final String SEND = "etcd_network_snapshot_send_total_duration_seconds";
-    private static final String SEND_HELP = "Total latency distributions of v3 snapshot sends";
-    private static final String RECEIVE = "etcd_network_snapshot_receive_total_duration_seconds";
-    private static final String RECEIVE_HELP = "Total latency distributions of v3 snapshot receives";
     private static final int LABELS_MAX = 1000;
 
-    private final Map<Long, LongAdder> active = new ConcurrentHashMap<>();
-    private final Map<Long, LongAdder> disconnected = new ConcurrentHashMap<>();
-    private final Map<Long, LongAdder> sentBytes = new ConcurrentHashMap<>();
-    private final Map<Long, LongAdder> receivedBytes = new ConcurrentHashMap<>();
-    private final Map<Long, LongAdder> sendFailures = new ConcurrentHashMap<>();
-    private final Map<String, LongAdder> receiveFailures = new ConcurrentHashMap<>();
-    private final Map<Long, Histogram> roundTrips = new ConcurrentHashMap<>();
-    private final Map<Long, LongAdder> snapshotsSending = new ConcurrentHashMap<>();
-    private final Map<Long, LongAdder> snapshotsSent = new ConcurrentHashMap<>();
-    private final Map<Long, LongAdder> snapshotsUnsent = new ConcurrentHashMap<>();
-    private final Map<Long, Histogram> snapshotSends = new ConcurrentHashMap<>();
-    private final Map<String, LongAdder> snapshotsReceiving = new ConcurrentHashMap<>();
-    private final Map<String, LongAdder> snapshotsReceived = new ConcurrentHashMap<>();
-    private final Map<String, LongAdder> snapshotsUnreceived = new ConcurrentHashMap<>();
-    private final Map<String, Histogram> snapshotReceipts = new ConcurrentHashMap<>();
+    /** Filled by the declarations below, in the order of the page. */
+    private final List<Series.Family> families = new ArrayList<>();
+
+    private final Map<Long, LongAdder> active =
+            gauges("etcd_network_active_peers", "Remote", "The current number of active peer connections.");
+    private final Map<Long, LongAdder> disconnected =
+            counters("etcd_network_disconnected_peers_total", "Remote", "The total number of disconnected peers.");
+    private final Map<Long, LongAdder> sentBytes =
+            counters("etcd_network_peer_sent_bytes_total", "To", "The total number of bytes sent to peers.");
+    private final Map<Long, LongAdder> receivedBytes = counters(
+            "etcd_network_peer_received_bytes_total", "From", "The total number of bytes received from peers.");
+    private final Map<Long, LongAdder> sendFailures =
+            counters("etcd_network_peer_sent_failures_total", "To", "The total number of send failures from peers.");
+    private final Map<String, LongAdder> receiveFailures = counters(
+            "etcd_network_peer_received_failures_total", "From", "The total number of receive failures from peers.");
+    private final Map<Long, Histogram> roundTrips =
+            histograms("etcd_network_peer_round_trip_time_seconds", "To", "Round-Trip-Time histogram between peers");
+    private final Map<Long, LongAdder> snapshotsSending =
+            gauges("etcd_network_snapshot_send_inflights_total", "To", "Total number of inflight snapshot sends");
+    private final Map<Long, LongAdder> snapshotsSent =
+            counters("etcd_network_snapshot_send_success", "To", "Total number of successful snapshot sends");
+    private final Map<Long, LongAdder> snapshotsUnsent =
+            counters("etcd_network_snapshot_send_failures", "To", "Total number of snapshot send failures");
+    private final Map<Long, Histogram> snapshotSends = histograms(
+            "etcd_network_snapshot_send_total_duration_seconds",
+            "To",
+            "Total latency distributions of v3 snapshot sends");
+    private final Map<String, LongAdder> snapshotsReceiving = gauges(
+            "etcd_network_snapshot_receive_inflights_total", "From", "Total number of inflight snapshot receives");
+    private final Map<String, LongAdder> snapshotsReceived =
+            counters("etcd_network_snapshot_receive_success", "From", "Total number of successful snapshot receives");
+    private final Map<String, LongAdder> snapshotsUnreceived =
+            counters("etcd_network_snapshot_receive_failures", "From", "Total number of snapshot receive failures");
+    private final Map<String, Histogram> snapshotReceipts = histograms(
+            "etcd_network_snapshot_receive_total_duration_seconds",
+            "From",
+            "Total latency distributions of v3 snapshot receives");
     private final Histogram databaseSaves = snapshotDurations();
     private volatile String local = ""; // this member's label
 
@@ -122,146 +141,37 @@ public final class PeerSeries implements PeerEvents, Series.Family {
         return Histogram.doubling(0.1, 10);
     }
 
-    /** Formats a label and its value: ids in hexadecimal, strings escaped. */
-    private static String label(String name, Object key) {
+    /** Formats a label: ids in hexadecimal, strings escaped. {@code Remote} always comes with {@code Local}. */
+    private String labels(String name, Object key) {
         String value = key instanceof Long id ? Member.hex(id) : Series.escaped(key.toString());
-        return name + "=\"" + value + "\"";
+        return (name.equals("Remote") ? local : "") + name + "=\"" + value + "\"";
     }
 
     @Override
     public void write(StringBuilder out) {
-        traffic(out);
-        snapshots(out);
+        for (Series.Family family : families) family.write(out);
     }
 
-    private void traffic(StringBuilder out) {
-        values(
-                out,
-                "etcd_network_active_peers",
-                "gauge",
-                "The current number of active peer connections.",
-                local,
-                "Remote",
-                active);
-        values(
-                out,
-                "etcd_network_disconnected_peers_total",
-                "counter",
-                "The total number of disconnected peers.",
-                local,
-                "Remote",
-                disconnected);
-        values(
-                out,
-                "etcd_network_peer_sent_bytes_total",
-                "counter",
-                "The total number of bytes sent to peers.",
-                "",
-                "To",
-                sentBytes);
-        values(
-                out,
-                "etcd_network_peer_received_bytes_total",
-                "counter",
-                "The total number of bytes received from peers.",
-                "",
-                "From",
-                receivedBytes);
-        values(
-                out,
-                "etcd_network_peer_sent_failures_total",
-                "counter",
-                "The total number of send failures from peers.",
-                "",
-                "To",
-                sendFailures);
-        values(
-                out,
-                "etcd_network_peer_received_failures_total",
-                "counter",
-                "The total number of receive failures from peers.",
-                "",
-                "From",
-                receiveFailures);
-        histograms(out, ROUND_TRIP, ROUND_TRIP_HELP, "To", roundTrips);
+    private <K> Map<K, LongAdder> counters(String name, String label, String help) {
+        return family(label, (out, values) -> Labelled.values(out, name, "counter", help, values));
     }
 
-    private void snapshots(StringBuilder out) {
-        values(
-                out,
-                "etcd_network_snapshot_send_inflights_total",
-                "gauge",
-                "Total number of inflight snapshot sends",
-                "",
-                "To",
-                snapshotsSending);
-        values(
-                out,
-                "etcd_network_snapshot_send_success",
-                "counter",
-                "Total number of successful snapshot sends",
-                "",
-                "To",
-                snapshotsSent);
-        values(
-                out,
-                "etcd_network_snapshot_send_failures",
-                "counter",
-                "Total number of snapshot send failures",
-                "",
-                "To",
-                snapshotsUnsent);
-        histograms(out, SEND, SEND_HELP, "To", snapshotSends);
-        values(
-                out,
-                "etcd_network_snapshot_receive_inflights_total",
-                "gauge",
-                "Total number of inflight snapshot receives",
-                "",
-                "From",
-                snapshotsReceiving);
-        values(
-                out,
-                "etcd_network_snapshot_receive_success",
-                "counter",
-                "Total number of successful snapshot receives",
-                "",
-                "From",
-                snapshotsReceived);
-        values(
-                out,
-                "etcd_network_snapshot_receive_failures",
-                "counter",
-                "Total number of snapshot receive failures",
-                "",
-                "From",
-                snapshotsUnreceived);
-        histograms(out, RECEIVE, RECEIVE_HELP, "From", snapshotReceipts);
+    private <K> Map<K, LongAdder> gauges(String name, String label, String help) {
+        return family(label, (out, values) -> Labelled.values(out, name, "gauge", help, values));
     }
 
-    /** Omits a family that has no values yet, as etcd's metrics library does. */
-    private static <K> void values(
-            StringBuilder out,
-            String name,
-            String type,
-            String help,
-            String before,
-            String labelName,
-            Map<K, LongAdder> family) {
-        if (family.isEmpty()) return;
-
-        Series.head(out, name, type, help);
-        Map<String, LongAdder> sorted = new TreeMap<>();
-        family.forEach((key, value) -> sorted.put(label(labelName, key), value));
-        sorted.forEach((label, value) -> Series.line(out, name, before + label, (double) value.sum()));
+    private <K> Map<K, Histogram> histograms(String name, String label, String help) {
+        return family(label, (out, values) -> Labelled.histograms(out, name, help, values));
     }
 
-    private static <K> void histograms(
-            StringBuilder out, String name, String help, String labelName, Map<K, Histogram> family) {
-        if (family.isEmpty()) return;
-        Series.head(out, name, "histogram", help);
-        Map<String, Histogram> sorted = new TreeMap<>();
-        family.forEach((key, value) -> sorted.put(label(labelName, key), value));
-        sorted.forEach((label, histogram) -> Series.lines(out, name, label, histogram));
+    /** Registers a family, and returns its values by peer. {@code writer} gets them sorted by their labels. */
+    private <K, V> Map<K, V> family(String label, BiConsumer<StringBuilder, Map<String, V>> writer) {
+        Map<K, V> byPeer = new ConcurrentHashMap<>();
+        families.add(out -> {
+            Map<String, V> sorted = new TreeMap<>();
+            byPeer.forEach((peer, value) -> sorted.put(labels(label, peer), value));
+            writer.accept(out, sorted);
+        });
+        return byPeer;
     }
 }

@@ -18,29 +18,24 @@ final class RequestSeries {
         series.family(out -> requests(out, counts));
         series.family(out -> applied(out, counts));
         series.family(out -> ranges(out, counts));
-        series.read(
+        series.counter(
                 "etcd_server_slow_apply_total",
-                "counter",
                 "The total number of slow apply requests (likely overloaded from slow disk).",
                 counts.slowApplies::sum);
-        series.read(
+        series.counter(
                 "etcd_server_slow_read_indexes_total",
-                "counter",
                 "The total number of pending read indexes not in sync with leader's or timed out read index requests.",
                 counts.slowReadIndexes::sum);
-        series.read(
+        series.counter(
                 "etcd_server_read_indexes_failed_total",
-                "counter",
                 "The total number of failed read indexes seen.",
                 counts.failedReadIndexes::sum);
-        series.read(
+        series.counter(
                 "etcd_server_proposals_failed_total",
-                "counter",
                 "The total number of failed proposals seen.",
                 counts.failedProposals::sum);
-        series.read(
+        series.counter(
                 "etcd_server_heartbeat_send_failures_total",
-                "counter",
                 "The total number of leader heartbeat send failures (likely overloaded from slow disk).",
                 counts.lateHeartbeats::sum);
         series.family(out -> streamFailures(out, counts));
@@ -58,7 +53,7 @@ final class RequestSeries {
             addUnlessEmpty(sorted, labels(success == 1, "Range"), counts.ranges[success]);
             addUnlessEmpty(sorted, labels(success == 1, "ReadonlyTxn"), counts.readTxns[success]);
         }
-        write(
+        Labelled.histograms(
                 out,
                 "etcd_server_request_duration_seconds",
                 "Response latency distribution in seconds for each type.",
@@ -69,7 +64,7 @@ final class RequestSeries {
         Map<String, Histogram> sorted = new TreeMap<>();
         counts.applied.forEach((kind, succeeded, durations) ->
                 sorted.put("op=\"" + opOf(kind) + "\",success=\"" + succeeded + "\",version=\"v3\"", durations));
-        write(
+        Labelled.histograms(
                 out,
                 "etcd_server_apply_duration_seconds",
                 "The latency distributions of v2 apply called by backend.",
@@ -86,7 +81,8 @@ final class RequestSeries {
         Map<String, Histogram> sorted = new TreeMap<>();
         addUnlessEmpty(sorted, "success=\"false\"", counts.storeRanges[0]);
         addUnlessEmpty(sorted, "success=\"true\"", counts.storeRanges[1]);
-        write(out, "etcd_server_range_duration_seconds", "The latency distributions of txn.Range", sorted);
+        Labelled.histograms(
+                out, "etcd_server_range_duration_seconds", "The latency distributions of txn.Range", sorted);
     }
 
     private static void addUnlessEmpty(Map<String, Histogram> to, String labels, Histogram histogram) {
@@ -95,13 +91,6 @@ final class RequestSeries {
             to.put(labels, histogram);
             return;
         }
-    }
-
-    /** Omits a family that has no values yet, as etcd's metrics library does. */
-    private static void write(StringBuilder out, String name, String help, Map<String, Histogram> histograms) {
-        if (histograms.isEmpty()) return;
-        Series.head(out, name, "histogram", help);
-        histograms.forEach((labels, histogram) -> Series.lines(out, name, labels, histogram));
     }
 
     private static void streamFailures(StringBuilder out, MemberCounts counts) {
@@ -121,14 +110,8 @@ final class RequestSeries {
                     "client_api_version=\"" + Series.escaped(version) + "\",type=\"" + (stream ? "stream" : "unary")
                             + "\"",
                     count));
-            if (sorted.isEmpty()) return;
-            Series.head(
-                    out,
-                    "etcd_server_client_requests_total",
-                    "counter",
-                    "The total number of client requests per client version.");
-            sorted.forEach(
-                    (labels, count) -> Series.line(out, "etcd_server_client_requests_total", labels, (double) count));
+            String help = "The total number of client requests per client version.";
+            Labelled.values(out, "etcd_server_client_requests_total", "counter", help, sorted);
         });
     }
 }

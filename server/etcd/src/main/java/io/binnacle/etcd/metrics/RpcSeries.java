@@ -5,10 +5,10 @@ import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.RpcObserver;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 
 /** The grpc_server_* metrics, named as in the standard Go interceptor, and etcd's byte counters. Thread-safe. */
 public final class RpcSeries implements RpcObserver, Series.Family {
@@ -92,56 +92,42 @@ public final class RpcSeries implements RpcObserver, Series.Family {
         }
     }
 
-    private interface Value {
-        LongAdder of(MethodCounts counts);
-    }
-
     @Override
     public void write(StringBuilder out) {
-        List<String> labels = new ArrayList<>();
-        List<MethodCounts> counts = new ArrayList<>();
+        Map<String, MethodCounts> methods;
         synchronized (byLabels) {
-            byLabels.forEach((key, value) -> {
-                if (isUnusedRecipe(key, value)) return;
-                labels.add(key);
-                counts.add(value);
-            });
+            methods = new TreeMap<>(byLabels);
         }
+        methods.entrySet().removeIf(method -> isUnusedRecipe(method.getKey(), method.getValue()));
         Series.head(
                 out,
                 "grpc_server_handled_total",
                 "counter",
                 "Total number of RPCs completed on the server, regardless of success or failure.");
-        for (int at = 0; at < labels.size(); at++) {
+        methods.forEach((labels, one) -> {
             for (Code code : Code.values()) {
-                Series.line(
-                        out,
-                        "grpc_server_handled_total",
-                        "grpc_code=\"" + code.title() + "\"," + labels.get(at),
-                        (double) counts.get(at).handled[code.number()].sum());
+                double count = one.handled[code.number()].doubleValue();
+                Series.line(out, "grpc_server_handled_total", "grpc_code=\"" + code.title() + "\"," + labels, count);
             }
-        }
-        if (extensive) writeDurations(out, labels, counts);
+        });
+        if (extensive) writeDurations(out, methods);
         write(
                 out,
                 "grpc_server_msg_received_total",
                 "Total number of RPC stream messages received on the server.",
-                labels,
-                counts,
+                methods,
                 one -> one.received);
         write(
                 out,
                 "grpc_server_msg_sent_total",
                 "Total number of gRPC stream messages sent by the server.",
-                labels,
-                counts,
+                methods,
                 one -> one.sent);
         write(
                 out,
                 "grpc_server_started_total",
                 "Total number of RPCs started on the server.",
-                labels,
-                counts,
+                methods,
                 one -> one.started);
         Series.head(
                 out,
@@ -157,7 +143,7 @@ public final class RpcSeries implements RpcObserver, Series.Family {
         Series.line(out, "etcd_network_client_grpc_sent_bytes_total", "", (double) sentBytes.sum());
     }
 
-    private static void writeDurations(StringBuilder out, List<String> labels, List<MethodCounts> counts) {
+    private static void writeDurations(StringBuilder out, Map<String, MethodCounts> methods) {
         String name = "grpc_server_handling_seconds";
         Series.head(
                 out,
@@ -165,25 +151,26 @@ public final class RpcSeries implements RpcObserver, Series.Family {
                 "histogram",
                 "Histogram of response latency (seconds) of gRPC that had been application-level handled by the"
                         + " server.");
-        for (int method = 0; method < labels.size(); method++) {
-            MethodCounts one = counts.get(method);
+        methods.forEach((labels, one) -> {
             double below = 0;
             for (int at = 0; at <= BOUNDS.length; at++) {
                 below += one.durations[at].sum();
                 String bound = at < BOUNDS.length ? Series.number(BOUNDS[at]) : "+Inf";
-                Series.line(out, name + "_bucket", labels.get(method) + ",le=\"" + bound + "\"", below);
+                Series.line(out, name + "_bucket", labels + ",le=\"" + bound + "\"", below);
             }
-            Series.line(out, name + "_sum", labels.get(method), one.nanos.sum() / NANOS_PER_SECOND);
-            Series.line(out, name + "_count", labels.get(method), below);
-        }
+            Series.line(out, name + "_sum", labels, one.nanos.sum() / NANOS_PER_SECOND);
+            Series.line(out, name + "_count", labels, below);
+        });
     }
 
     private static void write(
-            StringBuilder out, String name, String help, List<String> labels, List<MethodCounts> counts, Value value) {
+            StringBuilder out,
+            String name,
+            String help,
+            Map<String, MethodCounts> methods,
+            Function<MethodCounts, LongAdder> value) {
         Series.head(out, name, "counter", help);
-        for (int at = 0; at < labels.size(); at++) {
-            Series.line(
-                    out, name, labels.get(at), (double) value.of(counts.get(at)).sum());
-        }
+        methods.forEach(
+                (labels, one) -> Series.line(out, name, labels, value.apply(one).doubleValue()));
     }
 }

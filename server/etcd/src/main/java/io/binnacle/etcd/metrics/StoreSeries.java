@@ -28,29 +28,24 @@ final class StoreSeries {
 
     private static void keys(Series series, LocalMember member) {
         StoreCounts counts = member.counts().store;
-        series.read("etcd_mvcc_range_total", "counter", "Total number of ranges seen by this member.", counts::ranges);
-        series.read("etcd_mvcc_put_total", "counter", "Total number of puts seen by this member.", counts::puts);
-        series.read(
-                "etcd_mvcc_delete_total", "counter", "Total number of deletes seen by this member.", counts::deletes);
-        series.read("etcd_mvcc_txn_total", "counter", "Total number of txns seen by this member.", counts::txns);
-        series.read(
+        series.counter("etcd_mvcc_range_total", "Total number of ranges seen by this member.", counts::ranges);
+        series.counter("etcd_mvcc_put_total", "Total number of puts seen by this member.", counts::puts);
+        series.counter("etcd_mvcc_delete_total", "Total number of deletes seen by this member.", counts::deletes);
+        series.counter("etcd_mvcc_txn_total", "Total number of txns seen by this member.", counts::txns);
+        series.gauge(
                 "etcd_debugging_mvcc_total_put_size_in_bytes",
-                "gauge",
                 "The total size of put kv pairs seen by this member.",
                 counts::putBytes);
-        series.read(
+        series.gauge(
                 "etcd_debugging_mvcc_keys_total",
-                "gauge",
                 "Total number of keys.",
                 () -> member.published().kv().index().liveKeys());
-        series.read(
+        series.gauge(
                 "etcd_debugging_mvcc_current_revision",
-                "gauge",
                 "The current revision of store.",
                 () -> member.published().kv().revision());
-        series.read(
+        series.gauge(
                 "etcd_debugging_mvcc_compact_revision",
-                "gauge",
                 "The revision of the last compaction in store.",
                 () -> Math.max(0, member.published().kv().compactRevision()));
         series.histogram(
@@ -76,33 +71,28 @@ final class StoreSeries {
                 "etcd_debugging_mvcc_db_compaction_total_duration_milliseconds",
                 "Bucketed histogram of db compaction total duration.",
                 counts.compactions());
-        series.read(
+        series.gauge(
                 "etcd_debugging_mvcc_db_compaction_last",
-                "gauge",
                 "The unix time of the last db compaction. Resets to 0 on start.",
                 counts::compactedSeconds);
-        series.read(
+        series.counter(
                 "etcd_debugging_mvcc_db_compaction_keys_total",
-                "counter",
                 "Total number of db keys compacted.",
                 counts::compactedRevisions);
     }
 
     private static void database(Series series, LocalMember member) {
         BackendCounts counts = member.database().backend().counts();
-        series.read(
+        series.gauge(
                 "etcd_mvcc_db_total_size_in_bytes",
-                "gauge",
                 "Total size of the underlying database physically allocated in bytes.",
                 () -> member.database().backend().sizeBytes());
-        series.read(
+        series.gauge(
                 "etcd_mvcc_db_total_size_in_use_in_bytes",
-                "gauge",
                 "Total size of the underlying database logically in use in bytes.",
                 () -> member.database().backend().sizeInUseBytes());
-        series.read(
+        series.gauge(
                 "etcd_mvcc_db_open_read_transactions",
-                "gauge",
                 "The number of currently open read transactions",
                 () -> member.database().backend().openStates());
         series.histogram(
@@ -126,14 +116,12 @@ final class StoreSeries {
                 "etcd_disk_backend_defrag_duration_seconds",
                 "The latency distribution of backend defragmentation.",
                 counts.defragmentations());
-        series.read(
+        series.gauge(
                 "etcd_disk_defrag_inflight",
-                "gauge",
                 "Whether or not defrag is active on the member. 1 means active, 0 means not.",
                 () -> member.database().backend().defragmenting() ? 1 : 0);
-        series.read(
+        series.gauge(
                 "binnacle_backend_uncommitted_bytes",
-                "gauge",
                 "Bytes waiting to be written to the database file.",
                 () -> member.database().backend().uncommittedBytes());
     }
@@ -154,37 +142,24 @@ final class StoreSeries {
     }
 
     private static void leases(Series series, MemberCounts counts) {
-        series.read(
-                "etcd_debugging_lease_granted_total",
-                "counter",
-                "The total number of granted leases.",
-                counts.leasesGranted::sum);
-        series.read(
-                "etcd_debugging_lease_revoked_total",
-                "counter",
-                "The total number of revoked leases.",
-                counts.leasesRevoked::sum);
-        series.read(
+        series.counter(
+                "etcd_debugging_lease_granted_total", "The total number of granted leases.", counts.leasesGranted::sum);
+        series.counter(
+                "etcd_debugging_lease_revoked_total", "The total number of revoked leases.", counts.leasesRevoked::sum);
+        series.counter(
                 "etcd_debugging_lease_renewed_total",
-                "counter",
                 "The number of renewed leases seen by the leader.",
                 counts.leasesRenewed::sum);
-        series.read(
+        series.counter(
                 "etcd_debugging_server_lease_expired_total",
-                "counter",
                 "The total number of expired leases.",
                 counts.leasesExpired::sum);
         series.histogram("etcd_debugging_lease_ttl_total", "Bucketed histogram of lease TTLs.", counts.leaseTtls);
     }
 
     private static void alarms(StringBuilder out, MemberCounts counts) {
-        if (counts.alarms.isEmpty()) return;
-        Series.head(
-                out,
-                "etcd_debugging_server_alarms",
-                "gauge",
-                "Alarms for every member in cluster. 1 for 'server_id' label with current ID. "
-                        + "2 for 'alarm_type' label with type of this alarm");
+        String help = "Alarms for every member in cluster. 1 for 'server_id' label with current ID. "
+                + "2 for 'alarm_type' label with type of this alarm";
         TreeMap<String, Long> sorted = new TreeMap<>();
         counts.alarms.forEach((alarm, count) -> {
             AlarmType type = AlarmType.forNumber(alarm.type());
@@ -193,29 +168,20 @@ final class StoreSeries {
                             + Member.hex(alarm.member()) + "\"",
                     count.sum());
         });
-        sorted.forEach((labels, count) -> Series.line(out, "etcd_debugging_server_alarms", labels, (double) count));
+        Labelled.values(out, "etcd_debugging_server_alarms", "gauge", help, sorted);
     }
 
     /** Registers the watcher metrics once the watch hub exists. */
     static void watchers(Series series, WatchHub hub) {
         WatchCounts counts = hub.counts();
-        series.read("etcd_debugging_mvcc_watch_stream_total", "gauge", "Total number of watch streams.", hub::streams);
-        series.read("etcd_debugging_mvcc_watcher_total", "gauge", "Total number of watchers.", hub::watchers);
-        series.read(
-                "etcd_debugging_mvcc_slow_watcher_total",
-                "gauge",
-                "Total number of unsynced slow watchers.",
-                hub::slowWatchers);
-        series.read(
-                "etcd_debugging_mvcc_events_total",
-                "counter",
-                "Total number of events sent by this member.",
-                counts::events);
-        series.read(
-                "etcd_debugging_mvcc_pending_events_total",
-                "gauge",
-                "Total number of pending events to be sent.",
-                hub::pending);
+        series.gauge("etcd_debugging_mvcc_watch_stream_total", "Total number of watch streams.", hub::streams);
+        series.gauge("etcd_debugging_mvcc_watcher_total", "Total number of watchers.", hub::watchers);
+        series.gauge(
+                "etcd_debugging_mvcc_slow_watcher_total", "Total number of unsynced slow watchers.", hub::slowWatchers);
+        series.counter(
+                "etcd_debugging_mvcc_events_total", "Total number of events sent by this member.", counts::events);
+        series.gauge(
+                "etcd_debugging_mvcc_pending_events_total", "Total number of pending events to be sent.", hub::pending);
         series.histogram(
                 "etcd_debugging_server_watch_send_loop_watch_stream_duration_seconds",
                 "The total duration in seconds of running through the send loop watch stream response all events.",

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The span name and request attributes for a unit of work, named as in etcd. */
 record WorkFacts(String name, Attributes attributes) {
+    private WorkFacts(String name, AttributesBuilder attributes) {
+        this(name, attributes.build());
+    }
 
     /**
      * Describes a unit of work, given the name that services use for it. Returns null if the work has no span of its
@@ -29,10 +32,9 @@ record WorkFacts(String name, Attributes attributes) {
                     new WorkFacts(
                             "put",
                             Attributes.builder()
-                                    .put("key", Put.decode(request).key().toUtf8())
-                                    .build());
+                                    .put("key", Put.decode(request).key().toUtf8()));
                 case "RANGE" -> range(Range.decode(request));
-                case "RANGE_STREAM" -> rangeStream(Range.decode(request));
+                case "RANGE_STREAM" -> new WorkFacts("range_streaming", rangeFacts(Range.decode(request)));
                 case "DELETE_RANGE" -> deleteRange(DeleteRange.decode(request));
                 case "TXN" -> txn(Txn.decode(request));
                 case "COMPACTION" -> compaction(Compaction.decode(request));
@@ -41,20 +43,11 @@ record WorkFacts(String name, Attributes attributes) {
                             "lease_grant",
                             Attributes.builder()
                                     .put("id", ProtoFields.number(request, 2))
-                                    .put("ttl", ProtoFields.number(request, 1))
-                                    .build());
+                                    .put("ttl", ProtoFields.number(request, 1)));
                 case "LEASE_REVOKE" ->
-                    new WorkFacts(
-                            "lease_revoke",
-                            Attributes.builder()
-                                    .put("id", ProtoFields.number(request, 1))
-                                    .build());
+                    new WorkFacts("lease_revoke", Attributes.builder().put("id", ProtoFields.number(request, 1)));
                 case "LEASE_RENEW" ->
-                    new WorkFacts(
-                            "lease_renew",
-                            Attributes.builder()
-                                    .put("id", ProtoFields.number(request, 1))
-                                    .build());
+                    new WorkFacts("lease_renew", Attributes.builder().put("id", ProtoFields.number(request, 1)));
                 case "WATCH" ->
                     WatchRequest.decode(request) instanceof WatchRequest.Create create ? watch(create) : null;
                 default -> null;
@@ -65,13 +58,7 @@ record WorkFacts(String name, Attributes attributes) {
     }
 
     private static WorkFacts range(Range request) {
-        return new WorkFacts(
-                "range",
-                rangeFacts(request).put("keys_only", request.keysOnly()).build());
-    }
-
-    private static WorkFacts rangeStream(Range request) {
-        return new WorkFacts("range_streaming", rangeFacts(request).build());
+        return new WorkFacts("range", rangeFacts(request).put("keys_only", request.keysOnly()));
     }
 
     private static AttributesBuilder rangeFacts(Range request) {
@@ -88,17 +75,13 @@ record WorkFacts(String name, Attributes attributes) {
                 "delete_range",
                 Attributes.builder()
                         .put("range_begin", request.key().toUtf8())
-                        .put("range_end", request.rangeEnd().toUtf8())
-                        .build());
+                        .put("range_end", request.rangeEnd().toUtf8()));
     }
 
     private static WorkFacts compaction(Compaction request) {
         return new WorkFacts(
                 "compact",
-                Attributes.builder()
-                        .put("is_physical", request.physical())
-                        .put("rev", request.revision())
-                        .build());
+                Attributes.builder().put("is_physical", request.physical()).put("rev", request.revision()));
     }
 
     private static WorkFacts watch(WatchRequest.Create request) {
@@ -110,8 +93,7 @@ record WorkFacts(String name, Attributes attributes) {
                         .put("start_rev", request.startRevision())
                         .put("progress_notify", request.progressNotify())
                         .put("prev_kv", request.prevKv())
-                        .put("fragment", request.fragment())
-                        .build());
+                        .put("fragment", request.fragment()));
     }
 
     private static WorkFacts txn(Txn request) {
@@ -132,7 +114,7 @@ record WorkFacts(String name, Attributes attributes) {
             case Txn unused -> first(facts, Bytes.EMPTY, "", -1);
             case Op.None unused -> first(facts, Bytes.EMPTY, "", -1);
         }
-        return new WorkFacts("txn", facts.build());
+        return new WorkFacts("txn", facts);
     }
 
     private static void first(AttributesBuilder facts, Bytes key, String type, long lease) {
