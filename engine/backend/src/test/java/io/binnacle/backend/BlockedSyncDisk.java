@@ -24,7 +24,6 @@ final class BlockedSyncDisk extends ForwardingDisk {
         begun.drainPermits();
     }
 
-    /** Waits until a sync is blocked. */
     void awaitSync() throws InterruptedException {
         begun.acquire();
     }

@@ -138,7 +138,6 @@ public final class BoltCursor {
         return page.compare(page.keyAt(index), page.keyLength(index), other);
     }
 
-    /** Whether the value is a nested bucket. */
     public boolean isBucket() {
         return here().isBucket(index);
     }

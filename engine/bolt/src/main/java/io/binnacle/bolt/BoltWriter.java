@@ -239,7 +239,6 @@ public final class BoltWriter {
         return id;
     }
 
-    /** Frees a node's old page. */
     void free(Node node) {
         if (node.pageId == 0) return;
         freelist.free(txid, node.pageId, node.pageSpan);

@@ -23,7 +23,6 @@ final class TreeWalk {
         this.hwm = hwm;
     }
 
-    /** Visits the tree below a root page. */
     void visit(long root, Visitor visitor) {
         visit(root, visitor, 0);
     }

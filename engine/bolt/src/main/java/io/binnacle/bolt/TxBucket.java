@@ -96,7 +96,6 @@ final class TxBucket {
                 : Objects.requireNonNull(foundPage).value(foundIndex);
     }
 
-    /** Whether the key exists and its value is a bucket. */
     boolean isBucket(Bytes key) {
         return locate(key) && foundBucket();
     }

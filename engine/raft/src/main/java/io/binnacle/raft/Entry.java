@@ -18,7 +18,6 @@ public record Entry(
         long index,
         @Nullable Bytes data) {
 
-    /** Creates a proposal for a command. */
     public static Entry proposed(@Nullable Bytes data) {
         return new Entry(EntryType.NORMAL, false, 0, 0, data);
     }

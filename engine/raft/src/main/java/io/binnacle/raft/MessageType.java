@@ -16,7 +16,6 @@ public enum MessageType {
     APP_RESP(4, "MsgAppResp"),
     VOTE(5, "MsgVote"),
     VOTE_RESP(6, "MsgVoteResp"),
-    /** Install a snapshot. */
     SNAP(7, "MsgSnap"),
     /** The leader is alive. */
     HEARTBEAT(8, "MsgHeartbeat"),
@@ -31,7 +30,6 @@ public enum MessageType {
     TRANSFER_LEADER(13, "MsgTransferLeader"),
     /** Tell a follower to campaign immediately. */
     TIMEOUT_NOW(14, "MsgTimeoutNow"),
-    /** Ask for a read index. */
     READ_INDEX(15, "MsgReadIndex"),
     READ_INDEX_RESP(16, "MsgReadIndexResp"),
     /** Ask whether a vote would be granted. */

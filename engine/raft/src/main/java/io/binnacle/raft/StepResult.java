@@ -2,7 +2,6 @@ package io.binnacle.raft;
 
 /** The result of processing an input. Anything but {@link #OK} means the input had no effect. */
 public enum StepResult {
-    /** Accepted. */
     OK("ok"),
     /**
      * There is no leader, a transfer is in progress, too much data is uncommitted, or this leader is no longer a

@@ -62,7 +62,6 @@ final class EntryPositions {
         return new Position(segments[at], offsets[at], crcs[at]);
     }
 
-    /** Drops the positions in segments before this one. */
     void dropBefore(SegmentName segment) {
         while (size > 0 && segments[head].sequence() < segment.sequence()) {
             head++;

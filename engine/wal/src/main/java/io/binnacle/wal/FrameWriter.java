@@ -45,14 +45,12 @@ final class FrameWriter {
         frame(RecordType.CRC, null, 0, 0);
     }
 
-    /** Appends a record with the writer's contents. */
     void record(long type, ProtoWriter data) {
         summer.update(data.array(), 0, data.length());
         crc = (int) summer.getValue();
         frame(type, data.array(), 0, data.length());
     }
 
-    /** Appends a record with these bytes. */
     void record(long type, Bytes data) {
         summer.update(data.array(), data.offset(), data.length());
         crc = (int) summer.getValue();

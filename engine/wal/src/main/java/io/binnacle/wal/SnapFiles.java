@@ -45,7 +45,6 @@ public final class SnapFiles {
         this.directory = directory;
     }
 
-    /** The name of the file for a term and an index. */
     public static String name(long term, long index) {
         return SegmentName.hex(term) + "-" + SegmentName.hex(index) + SUFFIX;
     }

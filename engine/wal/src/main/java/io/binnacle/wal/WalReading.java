@@ -178,7 +178,6 @@ public final class WalReading {
         }
     }
 
-    /** Processes one record. */
     void take(SegmentName segment, long offset, int crcBefore, WalRecord record) throws WalException {
         Bytes data = Objects.requireNonNullElse(record.data(), Bytes.EMPTY);
         try {

@@ -44,7 +44,6 @@ public final class RandomEncoding {
         return this;
     }
 
-    /** Generates an encoding of this type. */
     public Bytes of(Descriptor type) {
         return of(type, 0);
     }

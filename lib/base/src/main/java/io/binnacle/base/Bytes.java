@@ -102,7 +102,6 @@ public final class Bytes implements Comparable<Bytes> {
         System.arraycopy(array, offset, target, targetOffset, length);
     }
 
-    /** A copy as an array. */
     public byte[] toByteArray() {
         return Arrays.copyOfRange(array, offset, offset + length);
     }
@@ -117,7 +116,6 @@ public final class Bytes implements Comparable<Bytes> {
         return array.length == length ? this : of(toByteArray());
     }
 
-    /** Returns a copy with one byte appended. */
     public Bytes append(byte last) {
         byte[] longer = Arrays.copyOfRange(array, offset, offset + length + 1);
         longer[length] = last;

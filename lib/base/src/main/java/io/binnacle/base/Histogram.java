@@ -39,7 +39,6 @@ public final class Histogram {
         observe(nanos / NANOS_PER_SECOND);
     }
 
-    /** The number of bounds. */
     public int bounds() {
         return bounds.length;
     }

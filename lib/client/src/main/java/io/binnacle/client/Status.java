@@ -64,7 +64,6 @@ public record Status(Code code, String description, boolean untouched, String ex
                         : "unexpected HTTP status code received from server: " + status);
     }
 
-    /** The status for a stream that the server reset. */
     static Status ofReset(int reset) {
         Code code = switch (reset) {
             case 3, 11 -> Code.RESOURCE_EXHAUSTED;

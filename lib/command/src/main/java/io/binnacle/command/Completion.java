@@ -35,7 +35,6 @@ public final class Completion {
         this.style = style;
     }
 
-    /** The completion script for the given shell and program name. */
     public static String script(String shell, String program) {
         try (InputStream in = Completion.class.getResourceAsStream("completion." + shell)) {
             if (in == null) throw new IllegalArgumentException("no script for " + shell);

@@ -39,7 +39,6 @@ public final class Output {
         }
     }
 
-    /** Flushes buffered output to the OS. */
     public synchronized void flush() {
         try {
             stream.flush();

@@ -23,7 +23,6 @@ public final class GradualOutput extends OutputStream {
         this.stepBytes = stepBytes;
     }
 
-    /** Writes all remaining bytes. */
     public void write(ByteBuffer bytes) throws IOException {
         while (bytes.hasRemaining()) {
             int written =

@@ -15,7 +15,6 @@ public interface Call {
     /** The path of the request: {@code /service/method}. */
     String path();
 
-    /** The request's metadata. */
     Metadata headers();
 
     /** The client's deadline on the {@link Loop#nanoTime} clock; {@link Long#MAX_VALUE} if there is none. */

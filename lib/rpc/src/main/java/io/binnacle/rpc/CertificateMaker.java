@@ -43,7 +43,6 @@ public final class CertificateMaker {
     /** A certificate with its key. */
     public record Made(X509Certificate certificate, PrivateKey key) {
 
-        /** The certificate as PEM. */
         public String certificatePem() throws GeneralSecurityException {
             return pem("CERTIFICATE", certificate.getEncoded());
         }
@@ -71,7 +70,6 @@ public final class CertificateMaker {
         /** The extended key usage for client certificates. */
         public static final String CLIENT = "1.3.6.1.5.5.7.3.2";
 
-        /** Copies the lists. */
         public Subject {
             hosts = List.copyOf(hosts);
             usages = List.copyOf(usages);

@@ -3,13 +3,11 @@ package io.binnacle.rpc;
 /** The gRPC status codes; {@link #number()} is the value of {@code grpc-status}. */
 public enum Code {
     OK(0, "OK"),
-    /** The caller cancelled the call. */
     CANCELLED(1, "Canceled"),
     /** An error with no more specific code. */
     UNKNOWN(2, "Unknown"),
     /** The request is invalid regardless of the system's state. */
     INVALID_ARGUMENT(3, "InvalidArgument"),
-    /** The caller's deadline has passed. */
     DEADLINE_EXCEEDED(4, "DeadlineExceeded"),
     NOT_FOUND(5, "NotFound"),
     ALREADY_EXISTS(6, "AlreadyExists"),

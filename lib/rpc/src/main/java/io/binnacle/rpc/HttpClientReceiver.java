@@ -5,7 +5,6 @@ import io.binnacle.base.Bytes;
 /** Receives the response to a request. Called on the request's loop. */
 public interface HttpClientReceiver {
 
-    /** Status and header fields. */
     void head(int status, Metadata headers);
 
     /** The next bytes of the body, never empty. */

@@ -61,7 +61,6 @@ public final class HttpRoutes implements HttpHandler {
             this.otherwise = otherwise;
         }
 
-        /** Routes one path. */
         public Builder exact(String path, HttpHandler handler) {
             exact.put(path, handler);
             return this;

@@ -27,7 +27,6 @@ public final class Metadata {
         this.pairs = pairs;
     }
 
-    /** Creates metadata from alternating names and values. */
     public static Metadata of(String... namesAndValues) {
         Check.that(namesAndValues.length % 2 == 0, "metadata name has no value");
         return namesAndValues.length == 0 ? EMPTY : new Metadata(namesAndValues.clone());

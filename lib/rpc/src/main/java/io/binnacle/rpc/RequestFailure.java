@@ -7,7 +7,6 @@ public final class RequestFailure extends RuntimeException {
 
     private final String path;
 
-    /** Creates a failure for the request to this path, with the given cause. */
     public RequestFailure(String path, Throwable cause) {
         super(path + ": " + cause, cause, false, false); // the wrapper's stack trace is of no use
         this.path = path;

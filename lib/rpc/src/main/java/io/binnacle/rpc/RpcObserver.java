@@ -3,7 +3,6 @@ package io.binnacle.rpc;
 /** Receives server events for metrics. Called on the loops, so implementations must be fast and thread-safe. */
 public interface RpcObserver {
 
-    /** An observer that ignores everything. */
     RpcObserver NONE = new RpcObserver() {};
 
     /** A connection was accepted on a loop. */
@@ -23,10 +22,8 @@ public interface RpcObserver {
     /** Counters of one method on one loop; called on that loop only. */
     interface MethodObserver {
 
-        /** Ignores everything. */
         MethodObserver NONE = new MethodObserver() {};
 
-        /** A call has begun. */
         default void started() {}
 
         /** A message has arrived; {@code bytes} is its decompressed length. */

@@ -22,7 +22,6 @@ public final class Keyring {
         Keyring keys() throws IOException;
     }
 
-    /** No encryption. */
     public static final Keyring NONE = new Keyring(Map.of());
 
     static final int ID_BYTES = 8;

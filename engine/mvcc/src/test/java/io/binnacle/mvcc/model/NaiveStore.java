@@ -55,7 +55,6 @@ public final class NaiveStore {
     private long revision = 1;
     private long compactRevision = -1;
 
-    /** A store with these leases granted. */
     public NaiveStore(Set<Long> leases) {
         this.leases = leases;
     }
@@ -72,7 +71,6 @@ public final class NaiveStore {
         return log;
     }
 
-    /** The pairs as of a revision. */
     public SortedMap<Bytes, KeyValue> at(long at) {
         SortedMap<Bytes, KeyValue> state = new TreeMap<>();
         for (Change change : log) {

@@ -155,7 +155,6 @@ final class Elections {
                 + "] at term " + core.term();
     }
 
-    /** Tallies a vote response. */
     void onVoteResponse(Message m) {
         String kind = m.type().label();
         core.info(Core.hex(core.id) + " received " + kind + (m.reject() ? " rejection" : "") + " from "

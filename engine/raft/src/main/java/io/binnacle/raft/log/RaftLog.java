@@ -128,7 +128,6 @@ public final class RaftLog {
         return Math.max(0, term(index));
     }
 
-    /** Whether the log has an entry with this term and index. */
     public boolean matches(long term, long index) {
         return term(index) == term;
     }

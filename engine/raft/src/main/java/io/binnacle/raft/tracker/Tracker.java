@@ -29,7 +29,6 @@ public final class Tracker {
         this.inflightBytesMax = inflightBytesMax;
     }
 
-    /** The active configuration. */
     public Configuration configuration() {
         return configuration;
     }
@@ -44,7 +43,6 @@ public final class Tracker {
         return progress.get(id);
     }
 
-    /** Activates a new configuration. */
     public void switchTo(Configuration newConfiguration, ProgressMap newProgress) {
         configuration = newConfiguration;
         progress = newProgress;
@@ -65,7 +63,6 @@ public final class Tracker {
         return configuration.voters().result(activity) == VoteResult.WON;
     }
 
-    /** Clears the votes for a new election. */
     public void resetVotes() {
         votes = 0;
     }
@@ -94,7 +91,6 @@ public final class Tracker {
         return counted;
     }
 
-    /** The current result of the election. */
     public VoteResult result() {
         return configuration.voters().result(ballot);
     }

@@ -10,7 +10,6 @@ public final class Changes {
 
     private Changes() {}
 
-    /** Parses all changes in the given lines. */
     public static List<ConfChangeSingle> parse(List<String> lines) {
         List<ConfChangeSingle> changes = new ArrayList<>();
         for (String line : lines) {

@@ -53,7 +53,6 @@ public final class ProtoReader {
         return (int) tag;
     }
 
-    /** The field number of a tag. */
     public static int field(int tag) {
         return tag >>> 3;
     }

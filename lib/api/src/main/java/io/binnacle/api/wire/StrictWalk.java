@@ -69,7 +69,6 @@ public final class StrictWalk {
         return new StrictWalk(MessageShapes.named(type.getFullName()));
     }
 
-    /** Validates a request. */
     public Verdict judge(Bytes request) {
         try {
             return new Walk(root, request).run();

@@ -17,9 +17,7 @@ public final class Json {
 
     /** The type of a value. */
     public enum Kind {
-        /** A missing value. */
         ABSENT,
-        /** The literal {@code null}. */
         NULL,
         BOOLEAN,
         NUMBER,
@@ -135,7 +133,6 @@ public final class Json {
         return elements.stream().map(Json::text).toList();
     }
 
-    /** Whether this is the literal {@code true}. */
     public boolean isTrue() {
         return kind == Kind.BOOLEAN && text.equals("true");
     }

@@ -120,12 +120,10 @@ public final class JsonValues {
         last = END;
     }
 
-    /** Signals the end of input. */
     public void ended() {
         ended = true;
     }
 
-    /** The next value. */
     public Next next() {
         if (!(last instanceof Unfinished)) return last;
         while (at < end) {

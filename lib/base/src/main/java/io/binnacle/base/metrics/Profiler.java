@@ -99,7 +99,6 @@ public final class Profiler {
         return otherwise;
     }
 
-    /** Starts a flight recording with the named settings. */
     public static Recording start(String settings) throws IOException, ParseException {
         Recording made = new Recording(Configuration.getConfiguration(settings));
         made.setMaxSize(RECORDING_BYTES_MAX);

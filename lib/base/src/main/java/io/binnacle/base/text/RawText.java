@@ -56,7 +56,6 @@ public final class RawText {
         return bytes.toByteArray();
     }
 
-    /** Whether the string represents valid UTF-8. */
     public static boolean isUtf8(String text) {
         return text.codePoints().noneMatch(RawText::isEscape);
     }

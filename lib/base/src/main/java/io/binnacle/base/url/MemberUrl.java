@@ -91,7 +91,6 @@ public record MemberUrl(String text, String scheme, String host, String port, St
         return Ip6Literal.isAddress(host);
     }
 
-    /** Whether the port is in range. */
     public boolean hasPossiblePort() {
         return portNumber() <= PORT_MAX;
     }

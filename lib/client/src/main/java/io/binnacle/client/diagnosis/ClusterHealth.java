@@ -4,7 +4,6 @@ import java.util.List;
 
 /** How a cluster is doing, from best to worst. */
 public enum ClusterHealth {
-    /** Nothing is wrong. */
     HEALTHY,
     /** It serves, and something needs attention. */
     DEGRADED,

@@ -175,7 +175,6 @@ final class FakeNameServer implements AutoCloseable {
         return script.answers(new Asked(name.toString(), stream, message));
     }
 
-    /** Encodes a name in wire format. */
     static byte[] wire(String name) {
         ByteBuffer out = ByteBuffer.allocate(name.length() + 1); // the empty last label terminates the name
         for (String label : name.split("\\.", -1)) {

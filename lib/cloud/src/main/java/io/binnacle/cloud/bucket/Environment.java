@@ -38,7 +38,6 @@ public record Environment(Map<String, String> variables, String role, Path direc
         return home.isEmpty() || !Files.isRegularFile(directory.resolve(home).resolve(name)) ? "" : home + "/" + name;
     }
 
-    /** The text of a file. */
     public String text(String file) throws IOException {
         return TextFile.read(directory.resolve(file));
     }

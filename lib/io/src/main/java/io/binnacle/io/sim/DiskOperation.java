@@ -23,7 +23,6 @@ public record DiskOperation(long number, Kind kind, Path path, long position, lo
         PAGE_READ,
         /** A positional write. */
         WRITE,
-        /** A change of length. */
         TRUNCATE,
         /** A reservation of space. */
         ALLOCATE,

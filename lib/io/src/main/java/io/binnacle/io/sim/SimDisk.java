@@ -41,7 +41,6 @@ public final class SimDisk implements Disk {
 
     // ---- controls for tests and the simulator
 
-    /** Sets the fault plan for subsequent operations. */
     public synchronized void faults(DiskFault.Plan next) {
         plan = next;
     }

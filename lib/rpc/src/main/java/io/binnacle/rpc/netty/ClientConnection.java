@@ -49,7 +49,6 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Net
         return Check.present(context);
     }
 
-    /** Starts serving the given call. */
     void serve(NettyClientCall next) {
         Check.that(call == null, "the connection is in use by another call");
         if (idleTimer != null) idleTimer.cancel();

@@ -90,7 +90,6 @@ final class Deframer {
         if (more != 0) target.holds(more);
     }
 
-    /** Requests this many more messages. */
     void request(int messages) {
         requested = (int) Math.min(Integer.MAX_VALUE, (long) requested + messages);
         if (busy) return;

@@ -28,7 +28,6 @@ record Http2Codec(
         CallLimits limits,
         CallMemory memory) {
 
-    /** Creates the components for a new connection. */
     static Http2Codec of(RpcConfig config, boolean secure, Allowance callBytes, Outflow outflow) {
         Http2Connection connection = new DefaultHttp2Connection(true);
         // The connection window is replenished on arrival, so that a call that is not being read cannot stall the

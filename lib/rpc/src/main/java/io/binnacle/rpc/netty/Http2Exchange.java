@@ -85,7 +85,6 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
         this.startedNanos = loop.nanoTime();
     }
 
-    /** Passes the request to its handler. */
     void begin(HttpHandler handler) {
         guarded(() -> handler.handle(this));
     }

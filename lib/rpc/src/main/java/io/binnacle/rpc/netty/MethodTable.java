@@ -43,7 +43,6 @@ final class MethodTable {
         return byPath.get(path instanceof AsciiString ascii ? ascii : AsciiString.of(path));
     }
 
-    /** The status returned for an unknown path. */
     Status unknown(CharSequence path) {
         String text = path.toString();
         int slash = text.lastIndexOf('/');

@@ -77,7 +77,6 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
         this.loop = new CallLoop(connection.loop(), this);
     }
 
-    /** Passes the request to its handler. */
     void begin(HttpHandler handler) {
         try {
             handler.handle(this);

@@ -175,7 +175,6 @@ final class RawClient implements AutoCloseable {
         return frame;
     }
 
-    /** The next frame of a type. */
     Frame next(int type) throws IOException {
         for (Frame frame = next(); frame != null; frame = next()) {
             if (frame.type() == type) return frame;
