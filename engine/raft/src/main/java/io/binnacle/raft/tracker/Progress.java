@@ -24,7 +24,7 @@ public final class Progress {
      */
     private long sentCommit;
     /** The index of the snapshot in flight. Set by {@link #becomeSnapshot}; 0 outside SNAPSHOT. */
-    private long pendingSnapshot;
+    private long pendingSnapshot; // the index of the in-flight snapshot, or 0
     /**
      * How entries are sent: one append at a time (PROBE), pipelined (REPLICATE) or not at all (SNAPSHOT). Every
      * transition goes through {@link #enter}, which resets flow control.
@@ -62,11 +62,6 @@ public final class Progress {
 
     public ProgressState state() {
         return state;
-    }
-
-    /** The index of the in-flight snapshot, or 0. */
-    public long pendingSnapshot() {
-        return pendingSnapshot;
     }
 
     public boolean isLearner() {

@@ -1,6 +1,7 @@
 package io.binnacle.api.kv;
 
 import io.binnacle.api.wire.MergedField;
+import io.binnacle.api.wire.ProtoFields;
 import io.binnacle.api.wire.ProtoReader;
 import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
@@ -16,23 +17,7 @@ public sealed interface WatchRequest {
     record Progress() implements WatchRequest {}
 
     /** Cancels a watcher. */
-    record Cancel(long watchId) implements WatchRequest {
-
-        private static final int WATCH_ID = 1 << 3 | Wire.VARINT;
-
-        static Cancel decode(Bytes message) {
-            long watchId = 0;
-            ProtoReader reader = new ProtoReader(message);
-            for (int tag; (tag = reader.next()) != 0; ) {
-                if (tag == WATCH_ID) {
-                    watchId = reader.varint();
-                } else {
-                    reader.skip(tag);
-                }
-            }
-            return new Cancel(watchId);
-        }
-    }
+    record Cancel(long watchId) implements WatchRequest {}
 
     /**
      * Creates a watcher.
@@ -134,7 +119,7 @@ public sealed interface WatchRequest {
         if (request == null) return new None();
         return switch (chosen) {
             case 1 -> Create.decode(request);
-            case 2 -> Cancel.decode(request);
+            case 2 -> new Cancel(ProtoFields.number(request, 1));
             default -> new Progress();
         };
     }

@@ -34,13 +34,13 @@ final class SimFile implements DiskFile {
     private void usable(boolean toWrite) throws IOException {
         if (closed) throw new IOException("use " + path + ": file is closed");
         if (toWrite && !writable) throw new IOException("write " + path + ": opened for reading");
+        disk.alive(this);
     }
 
     @Override
     public long size() throws IOException {
         synchronized (disk) {
             usable(false);
-            disk.alive(this);
             return content.length();
         }
     }
@@ -49,7 +49,6 @@ final class SimFile implements DiskFile {
     public int read(long position, ByteBuffer target) throws IOException {
         synchronized (disk) {
             usable(false);
-            disk.alive(this);
             disk.meet(DiskOperation.Kind.READ, path, position, target.remaining());
             byte[] bytes = new byte[(int) Math.max(0, Math.min(target.remaining(), content.length() - position))];
             int read = content.read(position, bytes, 0, bytes.length);
@@ -62,7 +61,6 @@ final class SimFile implements DiskFile {
     public void write(long position, ByteBuffer source) throws IOException {
         synchronized (disk) {
             usable(true);
-            disk.alive(this);
             byte[] bytes = new byte[source.remaining()];
             source.get(bytes);
             disk.write(this, position, bytes);
@@ -73,7 +71,6 @@ final class SimFile implements DiskFile {
     public void datasync() throws IOException {
         synchronized (disk) {
             usable(false);
-            disk.alive(this);
             disk.sync(this);
         }
     }
@@ -87,7 +84,6 @@ final class SimFile implements DiskFile {
     public void truncate(long length) throws IOException {
         synchronized (disk) {
             usable(true);
-            disk.alive(this);
             disk.meet(DiskOperation.Kind.TRUNCATE, path, length, 0);
             content.truncate(length);
         }
@@ -97,7 +93,6 @@ final class SimFile implements DiskFile {
     public void allocate(long length) throws IOException {
         synchronized (disk) {
             usable(true);
-            disk.alive(this);
             disk.meet(DiskOperation.Kind.ALLOCATE, path, length, 0);
             disk.reserve(content, length, "allocate " + path);
             if (length > content.length()) content.truncate(length);
@@ -108,7 +103,6 @@ final class SimFile implements DiskFile {
     public boolean tryLock(Lock lock) throws IOException {
         synchronized (disk) {
             usable(false);
-            disk.alive(this);
             return switch (lock) {
                 case OFD_EXCLUSIVE -> {
                     if (node.ofdHolder != null && node.ofdHolder != this) yield false;
@@ -137,7 +131,6 @@ final class SimFile implements DiskFile {
     public PageSource pages() throws IOException {
         synchronized (disk) {
             usable(false);
-            disk.alive(this);
             return new Pages(content.length());
         }
     }
@@ -165,7 +158,6 @@ final class SimFile implements DiskFile {
         public ByteBuffer read(long offset, long length) throws IOException {
             synchronized (disk) {
                 usable(false);
-                disk.alive(SimFile.this);
                 if (pagesClosed) throw new IOException("read " + path + ": pages are closed");
                 if (offset < 0 || length < 0 || offset > committed - length) {
                     throw new IOException("read " + path + ": " + length + " bytes at " + offset

@@ -76,7 +76,7 @@ final class CallOutput {
     void pull() {
         MessageBody source = body;
         if (source == null) return;
-        int high = connection.config().queueBytesHigh();
+        int high = RpcConfig.QUEUE_BYTES_HIGH;
         while (bodyLeft > 0 && queuedBytes < high && !connection.givenUp()) {
             int bytesMax = (int) Math.min(bodyLeft, PIECE_BYTES);
             Bytes piece;
@@ -131,7 +131,7 @@ final class CallOutput {
             int bytes = buffer.readableBytes();
             queuedBytes += bytes;
             connection.holds(bytes);
-            if (queuedBytes >= connection.config().queueBytesHigh()) refill = true;
+            if (queuedBytes >= RpcConfig.QUEUE_BYTES_HIGH) refill = true;
             written.addListener((ChannelFutureListener) unused -> drained(bytes));
         }
         connection.writeData(stream, buffer, written);
@@ -140,7 +140,7 @@ final class CallOutput {
     private void drained(int bytes) {
         queuedBytes -= bytes;
         connection.holds(-bytes);
-        if (refill && queuedBytes <= connection.config().queueBytesLow() && !call.gone()) {
+        if (refill && queuedBytes <= RpcConfig.QUEUE_BYTES_LOW && !call.gone()) {
             refill = false;
             // not from within a write
             if (pulls()) {
@@ -153,7 +153,7 @@ final class CallOutput {
 
     /** Whether the client can accept more data; see {@link io.binnacle.rpc.Call#writable}. */
     boolean writable() {
-        if (queuedBytes >= connection.config().queueBytesHigh() || body != null || connection.givenUp()) {
+        if (queuedBytes >= RpcConfig.QUEUE_BYTES_HIGH || body != null || connection.givenUp()) {
             refill = true;
             return false;
         }

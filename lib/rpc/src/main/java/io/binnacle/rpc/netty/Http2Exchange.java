@@ -321,7 +321,7 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
 
     @Override
     public boolean writable() {
-        return !left && queuedBytes < connection.config().queueBytesHigh();
+        return !left && queuedBytes < RpcConfig.QUEUE_BYTES_HIGH;
     }
 
     @Override

@@ -18,8 +18,6 @@ import java.util.concurrent.TimeUnit;
  * @param headReadNanos the timeout for reading the client's preface and each HTTP/1 request head
  * @param bodySilenceNanos how long an expected HTTP/1 request body may stall before the request is aborted; 0 for no
  *     timeout
- * @param queueBytesHigh the number of queued bytes at which a call becomes unwritable
- * @param queueBytesLow the number at which it becomes writable again
  */
 public record RpcConfig(
         int receiveBytesMax,
@@ -29,9 +27,7 @@ public record RpcConfig(
         long keepAliveIntervalNanos,
         long keepAliveTimeoutNanos,
         long headReadNanos,
-        long bodySilenceNanos,
-        int queueBytesHigh,
-        int queueBytesLow) {
+        long bodySilenceNanos) {
 
     /**
      * The socket's high-water mark. With more bytes queued than this, the connection is not read and gets no more data
@@ -42,6 +38,12 @@ public record RpcConfig(
     /** The low-water mark, at which reading and writing resume. */
     static final int SOCKET_BYTES_LOW = 64 * 1024;
 
+    /** The number of queued bytes at which a call becomes unwritable. */
+    static final int QUEUE_BYTES_HIGH = 256 * 1024;
+
+    /** The number at which it becomes writable again. */
+    static final int QUEUE_BYTES_LOW = 64 * 1024;
+
     /** The frame size announced and used; the smallest that HTTP/2 allows. */
     static final int FRAME_BYTES_MAX = 16384;
 
@@ -51,9 +53,6 @@ public record RpcConfig(
         Check.that(receiveBytesMax > 0, "receiveBytesMax must be positive");
         Check.that(maxConcurrentStreams >= 0 && maxConcurrentStreams <= STREAMS_UNLIMITED, "streams out of range");
         Check.that(headerBytesMax >= 8192, "headers need at least 8 KiB");
-        Check.that(
-                queueBytesLow >= 0 && queueBytesLow < queueBytesHigh,
-                "low watermark must be non-negative and below the high one");
         Check.that((keepAliveMinNanos | keepAliveIntervalNanos | keepAliveTimeoutNanos) >= 0, "negative keep-alive");
     }
 
@@ -70,9 +69,7 @@ public record RpcConfig(
                 TimeUnit.HOURS.toNanos(2),
                 TimeUnit.SECONDS.toNanos(20),
                 TimeUnit.MINUTES.toNanos(5),
-                0,
-                256 * 1024,
-                64 * 1024);
+                0);
     }
 
     public RpcConfig withReceiveBytesMax(int bytes) {
@@ -84,9 +81,7 @@ public record RpcConfig(
                 keepAliveIntervalNanos,
                 keepAliveTimeoutNanos,
                 headReadNanos,
-                bodySilenceNanos,
-                queueBytesHigh,
-                queueBytesLow);
+                bodySilenceNanos);
     }
 
     public RpcConfig withMaxConcurrentStreams(long streams) {
@@ -98,9 +93,7 @@ public record RpcConfig(
                 keepAliveIntervalNanos,
                 keepAliveTimeoutNanos,
                 headReadNanos,
-                bodySilenceNanos,
-                queueBytesHigh,
-                queueBytesLow);
+                bodySilenceNanos);
     }
 
     public RpcConfig withHeaderBytesMax(int bytes) {
@@ -112,12 +105,9 @@ public record RpcConfig(
                 keepAliveIntervalNanos,
                 keepAliveTimeoutNanos,
                 headReadNanos,
-                bodySilenceNanos,
-                queueBytesHigh,
-                queueBytesLow);
+                bodySilenceNanos);
     }
 
-    /** Returns a copy with the given keep-alive settings, all in nanoseconds. */
     public RpcConfig withKeepAlive(long minNanos, long intervalNanos, long timeoutNanos) {
         return new RpcConfig(
                 receiveBytesMax,
@@ -127,12 +117,9 @@ public record RpcConfig(
                 intervalNanos,
                 timeoutNanos,
                 headReadNanos,
-                bodySilenceNanos,
-                queueBytesHigh,
-                queueBytesLow);
+                bodySilenceNanos);
     }
 
-    /** Returns a copy with the given timeout for reading request heads. */
     public RpcConfig withHeadRead(long nanos) {
         return new RpcConfig(
                 receiveBytesMax,
@@ -142,12 +129,9 @@ public record RpcConfig(
                 keepAliveIntervalNanos,
                 keepAliveTimeoutNanos,
                 nanos,
-                bodySilenceNanos,
-                queueBytesHigh,
-                queueBytesLow);
+                bodySilenceNanos);
     }
 
-    /** Returns a copy with the given timeout for stalled request bodies. */
     public RpcConfig withBodySilence(long nanos) {
         return new RpcConfig(
                 receiveBytesMax,
@@ -157,9 +141,7 @@ public record RpcConfig(
                 keepAliveIntervalNanos,
                 keepAliveTimeoutNanos,
                 headReadNanos,
-                nanos,
-                queueBytesHigh,
-                queueBytesLow);
+                nanos);
     }
 
     boolean limitsStreams() {
