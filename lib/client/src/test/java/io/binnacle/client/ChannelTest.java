@@ -2,6 +2,7 @@ package io.binnacle.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -24,7 +25,7 @@ final class ChannelTest {
     private static final String PATH = "/etcdserverpb.KV/Range";
     private static final byte[] HELLO = {1, 2, 3};
 
-    private static Channel channel(int messageBytesMax, int keepaliveMillis, List<String> endpoints) {
+    static Channel channel(int messageBytesMax, int keepaliveMillis, List<String> endpoints) {
         return new Channel(new ChannelSettings(
                 endpoints.stream().map(Endpoint::of).toList(),
                 null,
@@ -206,7 +207,7 @@ final class ChannelTest {
         void make(FrameWriter out, int stream) throws IOException;
     }
 
-    private static Status ending(Ending ending) throws InterruptedException {
+    private static Status ending(Ending ending) throws Exception {
         try (ScriptedServer server = new ScriptedServer((in, out, socket) -> {
                     ScriptedServer.settings(out);
                     ending.make(out, ScriptedServer.request(in));
@@ -263,7 +264,7 @@ final class ChannelTest {
         ScriptedServer.end(out, stream, "grpc-status", "0");
     }
 
-    private static ScriptedServer answering() {
+    private static ScriptedServer answering() throws IOException {
         return new ScriptedServer((in, out, socket) -> {
             ScriptedServer.settings(out);
             while (true) answer(out, ScriptedServer.request(in));
@@ -273,10 +274,7 @@ final class ChannelTest {
     @Test
     void thousandsOfEndpointsWithOneThatAnswersAreNoHindrance() throws Exception {
         List<String> endpoints = new ArrayList<>();
-        String nobody;
-        try (ServerSocket dead = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            nobody = "127.0.0.1:" + dead.getLocalPort();
-        }
+        String nobody = "127.0.0.1:" + Ports.reserve();
         try (ScriptedServer server = answering()) {
             for (int i = 0; i < 3_000; i++) endpoints.add(nobody);
             endpoints.add(1_234, server.address());
@@ -290,7 +288,7 @@ final class ChannelTest {
     void callsGoRoundTheServersAndPassOverTheDead() throws Exception {
         try (ScriptedServer one = answering();
                 ScriptedServer two = answering();
-                Channel channel = channel("127.0.0.1:1", one.address(), two.address())) {
+                Channel channel = channel("127.0.0.1:" + Ports.reserve(), one.address(), two.address())) {
             // Calls do not wait for the second server once the first is connected.
             for (int i = 0; i < 30 || one.connections() == 0 || two.connections() == 0; i++) {
                 assertThat(i).as("calls to one server alone").isLessThan(100_000);
@@ -303,12 +301,13 @@ final class ChannelTest {
 
     @Test
     void whereNobodyAnswersTheTroubleIsNamed() throws Exception {
-        try (Channel channel = channel("127.0.0.1:1")) {
+        String nobody = "127.0.0.1:" + Ports.reserve();
+        try (Channel channel = channel(nobody)) {
             assertThat(end(ask(channel, HELLO, in(300))))
                     .isEqualTo(new Status(
                             Code.DEADLINE_EXCEEDED,
                             "latest balancer error: connection error: desc = \"transport: Error while dialing:"
-                                    + " dial tcp 127.0.0.1:1: connect: connection refused\""));
+                                    + " dial tcp " + nobody + ": connect: connection refused\""));
         }
     }
 
@@ -384,10 +383,7 @@ final class ChannelTest {
 
     @Test
     void whoLooksUpBetweenTimesIsToldThatThereIsNoConnectionYet() throws Exception {
-        String nobody;
-        try (ServerSocket dead = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            nobody = "127.0.0.1:" + dead.getLocalPort();
-        }
+        String nobody = "127.0.0.1:" + Ports.reserve();
         try (Channel channel = channel(nobody)) {
             assertThat(channel.start(PATH, Map.of(), Call.FOREVER, in(50))).isNull();
             assertThat(channel.overdue().description()).contains("connection refused");

@@ -3,10 +3,10 @@ package io.binnacle.client;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A server that handles each connection with a test-supplied script, on a daemon thread. */
@@ -19,12 +19,8 @@ final class ScriptedServer implements AutoCloseable {
     private final ServerSocket listener;
     private final AtomicInteger connections = new AtomicInteger();
 
-    ScriptedServer(Script script) {
-        try {
-            listener = new ServerSocket(0, 64, InetAddress.getLoopbackAddress());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    ScriptedServer(Script script) throws IOException {
+        listener = new ServerSocket(0, 64, InetAddress.getLoopbackAddress());
         ClientThreads.start(() -> {
             while (!listener.isClosed()) {
                 try {
@@ -88,13 +84,10 @@ final class ScriptedServer implements AutoCloseable {
     }
 
     static byte[] framed(byte[] message) {
-        byte[] framed = new byte[message.length + 5];
-        framed[1] = (byte) (message.length >>> 24);
-        framed[2] = (byte) (message.length >>> 16);
-        framed[3] = (byte) (message.length >>> 8);
-        framed[4] = (byte) message.length;
-        System.arraycopy(message, 0, framed, 5, message.length);
-        return framed;
+        return ByteBuffer.allocate(5 + message.length)
+                .putInt(1, message.length)
+                .put(5, message)
+                .array();
     }
 
     int connections() {
@@ -106,11 +99,7 @@ final class ScriptedServer implements AutoCloseable {
     }
 
     @Override
-    public void close() {
-        try {
-            listener.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    public void close() throws IOException {
+        listener.close();
     }
 }

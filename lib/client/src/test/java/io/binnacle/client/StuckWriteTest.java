@@ -27,17 +27,7 @@ class StuckWriteTest {
                         Thread.currentThread().interrupt();
                     }
                 });
-                Channel channel = new Channel(new ChannelSettings(
-                        List.of(Endpoint.of(server.address())),
-                        null,
-                        true,
-                        "",
-                        "test",
-                        1 << 20,
-                        keepaliveMillis,
-                        keepaliveMillis,
-                        false,
-                        ClientThreads::of))) {
+                Channel channel = ChannelTest.channel(1 << 20, keepaliveMillis, List.of(server.address()))) {
             long deadline = deadlineMillis == 0
                     ? Call.FOREVER
                     : System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(deadlineMillis);

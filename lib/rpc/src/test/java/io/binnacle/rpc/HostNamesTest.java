@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.rpc.CertificateMaker.Subject;
 import io.binnacle.tls.HostNames;
-import java.security.SecureRandom;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -14,17 +11,9 @@ import org.junit.jupiter.api.Test;
 class HostNamesTest {
 
     private static String mismatch(String host, String commonName, String... names) throws Exception {
-        Instant now = Instant.now();
+        Subject subject = new Subject("", commonName, List.of(names), false, List.of(Subject.SERVER));
         return HostNames.mismatch(
-                CertificateMaker.make(
-                                new Subject("", commonName, List.of(names), false, List.of(Subject.SERVER)),
-                                "secp256r1",
-                                now,
-                                now.plus(Duration.ofHours(1)),
-                                null,
-                                new SecureRandom())
-                        .certificate(),
-                host);
+                TlsFixtures.certificate(subject, "secp256r1", null).certificate(), host);
     }
 
     @Test

@@ -36,24 +36,8 @@ final class FakeNameServer implements AutoCloseable {
     }
 
     /** A received query. */
-    static final class Asked {
-        private final String name;
-        private final boolean stream;
-        private final byte[] message;
-
-        Asked(String name, boolean stream, byte[] message) {
-            this.name = name;
-            this.stream = stream;
-            this.message = message;
-        }
-
-        String name() {
-            return name;
-        }
-
-        boolean stream() {
-            return stream;
-        }
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Asked(String name, boolean stream, byte[] message) {
 
         /** A response with these records, whose names are encoded as pointers to the question's name. */
         byte[] records(SrvRecord... records) {

@@ -6,10 +6,9 @@ import io.binnacle.base.url.IpLiterals;
 import io.binnacle.base.url.Lookups;
 import io.binnacle.base.url.Lookups.Found;
 import io.binnacle.rpc.CertificateMaker;
+import io.binnacle.rpc.TlsFixtures;
 import java.net.InetAddress;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -30,13 +29,8 @@ class AddressCheckTest {
     }
 
     private static String flaw(Supplier<Found<String>> names, String... hosts) throws GeneralSecurityException {
-        CertificateMaker.Made made = CertificateMaker.make(
-                new CertificateMaker.Subject("", "peer", List.of(hosts), false, List.of()),
-                "secp256r1",
-                Instant.EPOCH,
-                Instant.EPOCH.plusSeconds(1),
-                null,
-                new SecureRandom());
+        var subject = new CertificateMaker.Subject("", "peer", List.of(hosts), false, List.of());
+        CertificateMaker.Made made = TlsFixtures.certificate(subject, "secp256r1", null);
         return new AddressCheck(new Lookups<>(AddressCheckTest::addresses), new Lookups<>(unused -> names.get()))
                 .flaw(made.certificate(), PEER)
                 .join();

@@ -3,27 +3,20 @@ package io.binnacle.rpc.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.rpc.CertificateMaker;
 import io.binnacle.rpc.CertificateMaker.Made;
 import io.binnacle.rpc.CertificateMaker.Subject;
 import io.binnacle.rpc.Metadata;
+import io.binnacle.rpc.TlsFixtures;
 import io.binnacle.rpc.TlsSettings;
 import io.binnacle.tls.Authorities;
-import io.binnacle.tls.CertifiedKey;
-import io.binnacle.tls.OwnKey;
 import io.binnacle.tls.Trust;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
@@ -57,10 +50,7 @@ class AuthorityReloadTest {
     }
 
     private static Made make(String name, String curve, @Nullable Made issuer) throws GeneralSecurityException {
-        Subject subject = new Subject("", name, List.of(), issuer == null, List.of());
-        Instant now = Instant.now();
-        return CertificateMaker.make(
-                subject, curve, now.minusSeconds(60), now.plusSeconds(3600), issuer, new SecureRandom());
+        return TlsFixtures.certificate(new Subject("", name, List.of(), issuer == null, List.of()), curve, issuer);
     }
 
     private RpcServer serve(String curve) throws Exception {
@@ -78,20 +68,9 @@ class AuthorityReloadTest {
                 List.of("TLSv1.2", "TLSv1.3"),
                 List.of(),
                 false);
-        RpcServer server = RpcServer.builder(loops)
+        return TestServer.serve(RpcServer.builder(loops)
                 .http(exchange -> exchange.respond(200, Metadata.EMPTY, Bytes.utf8("served")))
-                .encryption(new TlsEncryption(settings, TestServer.NO_NAMES, (remote, name, chain, why) -> {}))
-                .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
-        server.serve();
-        return server;
-    }
-
-    /** A client that resumes its sessions wherever the server lets it. */
-    private static SSLContext client(Made own) throws GeneralSecurityException {
-        SSLContext context = SSLContext.getInstance("TLS");
-        CertifiedKey pair = new CertifiedKey(List.of(own.certificate()), own.key());
-        context.init(new KeyManager[] {new OwnKey(() -> pair)}, Trust.everybody(), null);
-        return context;
+                .encryption(new TlsEncryption(settings, TestServer.NO_NAMES, (remote, name, chain, why) -> {})));
     }
 
     private static boolean served(SSLContext client, RpcServer server, String version) {
@@ -114,8 +93,8 @@ class AuthorityReloadTest {
     @ParameterizedTest
     @CsvSource({"secp256r1,TLSv1.2", "secp256r1,TLSv1.3", "secp521r1,TLSv1.2", "secp521r1,TLSv1.3"}) // both libraries
     void anAddedAuthorityCountsAndNoSessionOutlivesARemovedOne(String curve, String version) throws Exception {
-        SSLContext veteran = client(make("veteran", P256, old));
-        SSLContext newcomer = client(make("newcomer", P256, next));
+        SSLContext veteran = TlsFixtures.client(make("veteran", P256, old), Trust.everybody());
+        SSLContext newcomer = TlsFixtures.client(make("newcomer", P256, next), Trust.everybody());
         try (RpcServer server = serve(curve)) {
             assertThat(served(newcomer, server, version)).isFalse();
 
@@ -165,7 +144,7 @@ class AuthorityReloadTest {
 
     @Test
     void aClientWithAnUncommonKeyIsServedAtItsSecondAttempt() throws Exception {
-        SSLContext client = client(make("long", "secp521r1", old));
+        SSLContext client = TlsFixtures.client(make("long", "secp521r1", old), Trust.everybody());
         try (RpcServer server = serve(P256)) {
             assertThat(served(client, server, "TLSv1.3")).isFalse();
             assertThat(served(client, server, "TLSv1.3")).isTrue();

@@ -1,5 +1,6 @@
 package io.binnacle.rpc.netty;
 
+import static io.binnacle.rpc.netty.TestServer.ECHO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
@@ -14,9 +15,6 @@ import io.binnacle.rpc.RequestFailure;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,18 +27,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** An exception thrown by a service fails only the call it was thrown for. */
 class BrokenServiceTest {
 
-    private static final RpcMethod ECHO = new RpcMethod(
-            "test.Test", "Echo", CallKind.UNARY, TestServer.onMessage((call, message) -> call.reply(message)));
-
     /** The places where service code is invoked. */
     @SuppressWarnings("ImmutableEnumChecker") // the handlers have no state
     enum Place {
         START(call -> {
             throw new IllegalStateException("broken");
         }),
-        MESSAGE(TestServer.onMessage((call, message) -> {
-            throw new IllegalStateException("broken");
-        })),
+        MESSAGE(TestServer.onMessage((call, message) -> broken())),
         DEEP(TestServer.onMessage((call, message) -> deeper(0))),
         MEMORY(TestServer.onMessage((call, message) -> {
             throw new OutOfMemoryError("Cannot reserve direct buffer memory");
@@ -51,21 +44,12 @@ class BrokenServiceTest {
                 throw new IllegalStateException("broken");
             }
         }),
-        TASK(TestServer.onMessage((call, unused) -> call.loop().execute(() -> {
-            throw new IllegalStateException("broken");
-        }))),
+        TASK(TestServer.onMessage((call, unused) -> call.loop().execute(BrokenServiceTest::broken))),
         TIMER(TestServer.onMessage((call, unused) -> {
-            var ignored = call.loop()
-                    .schedule(
-                            () -> {
-                                throw new IllegalStateException("broken");
-                            },
-                            1000);
+            var ignored = call.loop().schedule(BrokenServiceTest::broken, 1000);
         })),
-        ELSEWHERE(TestServer.onMessage((call, unused) -> Thread.ofVirtual()
-                .start(call.loop().elsewhere(() -> {
-                    throw new IllegalStateException("broken");
-                })))),
+        ELSEWHERE(TestServer.onMessage(
+                (call, unused) -> Thread.ofVirtual().start(call.loop().elsewhere(BrokenServiceTest::broken)))),
         BODY(TestServer.onMessage((call, unused) -> {
             call.send(10, new BrokenBody());
             call.finish(Status.OK);
@@ -80,6 +64,10 @@ class BrokenServiceTest {
         private static int deeper(int depth) {
             return depth < 0 ? 0 : 1 + deeper(depth + 1);
         }
+    }
+
+    private static void broken() {
+        throw new IllegalStateException("broken");
     }
 
     private static class Ends implements CallReceiver {
@@ -106,12 +94,6 @@ class BrokenServiceTest {
         }
     }
 
-    private static void ask(RawClient client, int stream, String path) throws IOException {
-        client.send(RawClient.HEADERS, RawClient.END_HEADERS, stream, RawClient.grpcHeaders(path));
-        client.send(RawClient.DATA, RawClient.END_STREAM, stream, RawClient.message(new byte[3]));
-        client.flush();
-    }
-
     private static void withServer(Consumer<RequestFailure> reported, Asked asked, RpcMethod... methods)
             throws Exception {
         List<Throwable> failures;
@@ -135,12 +117,12 @@ class BrokenServiceTest {
         withServer(
                 failure -> assertThat(failure.path()).isEqualTo("/test.Test/Broken"),
                 client -> {
-                    ask(client, 1, "/test.Test/Broken");
+                    client.call(1, "/test.Test/Broken", 3);
                     RawClient.Answer broken = client.answer(1);
                     assertThat(broken.trailers().isEmpty() ? broken.headers() : broken.trailers())
                             .containsEntry("grpc-status", "13");
 
-                    ask(client, 3, "/test.Test/Echo");
+                    client.call(3, "/test.Test/Echo", 3);
                     assertThat(client.answer(3).trailers()).containsEntry("grpc-status", "0");
                 },
                 ECHO,
@@ -163,9 +145,9 @@ class BrokenServiceTest {
         withServer(
                 failure -> assertThat(failure).hasRootCauseMessage("broken"),
                 client -> {
-                    ask(client, 1, "/test.Test/Waits");
-                    client.send(RawClient.RST_STREAM, 0, 1, (byte) 0, (byte) 0, (byte) 0, (byte) 8);
-                    ask(client, 3, "/test.Test/Echo");
+                    client.call(1, "/test.Test/Waits", 3);
+                    client.cancel(1);
+                    client.call(3, "/test.Test/Echo", 3);
                     assertThat(client.answer(3).trailers()).containsEntry("grpc-status", "0");
                     assertThat(heard.get(5, TimeUnit.SECONDS)).isEqualTo(GrpcCall.CANCELLED);
                 },
@@ -192,13 +174,12 @@ class BrokenServiceTest {
         withServer(
                 failure -> assertThat(failure).hasRootCauseMessage("broken"),
                 client -> {
-                    ask(client, 1, "/test.Test/Flood");
-                    client.send(RawClient.WINDOW_UPDATE, 0, 0, (byte) 0, (byte) 64, (byte) 0, (byte) 0);
-                    client.send(RawClient.WINDOW_UPDATE, 0, 1, (byte) 0, (byte) 64, (byte) 0, (byte) 0);
-                    client.flush();
+                    client.call(1, "/test.Test/Flood", 3);
+                    client.widen(0, 4 << 20);
+                    client.widen(1, 4 << 20);
                     assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "13");
 
-                    ask(client, 3, "/test.Test/Echo");
+                    client.call(3, "/test.Test/Echo", 3);
                     assertThat(client.answer(3).trailers()).containsEntry("grpc-status", "0");
                 },
                 ECHO,
@@ -208,33 +189,20 @@ class BrokenServiceTest {
     @Test
     void anHttpRequestWhoseHandlerThrowsIsAnsweredWith500AndOthersAsEver() throws IOException {
         HttpRoutes routes = HttpRoutes.builder(exchange -> exchange.respond(200, Metadata.EMPTY, Bytes.EMPTY))
-                .exact("/handler", unused -> {
-                    throw new IllegalStateException("broken");
-                })
-                .exact(
-                        "/body",
-                        exchange -> exchange.readAll(
-                                10,
-                                unused -> {
-                                    throw new IllegalStateException("broken");
-                                },
-                                () -> {}))
-                .exact(
-                        "/task",
-                        exchange -> exchange.loop().execute(() -> {
-                            throw new IllegalStateException("broken");
-                        }))
+                .exact("/handler", unused -> broken())
+                .exact("/body", exchange -> exchange.readAll(10, unused -> broken(), () -> {}))
+                .exact("/task", exchange -> exchange.loop().execute(BrokenServiceTest::broken))
                 .exact("/started", exchange -> {
                     exchange.start(200, Metadata.EMPTY);
                     throw new IllegalStateException("broken");
                 })
                 .build();
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
+        try (TestServer server = new TestServer(routes)) {
             for (String path : new String[] {"/handler", "/body", "/task"}) {
-                assertThat(get(server.port(), path)).as(path).startsWith("HTTP/1.1 500 Internal Server Error\r\n");
+                assertThat(get(server, path)).as(path).startsWith("HTTP/1.1 500 Internal Server Error\r\n");
             }
-            assertThat(get(server.port(), "/started")).doesNotContain("\r\n0\r\n\r\n"); // truncated response
-            assertThat(get(server.port(), "/other")).startsWith("HTTP/1.1 200 OK\r\n");
+            assertThat(get(server, "/started")).doesNotContain("\r\n0\r\n\r\n"); // truncated response
+            assertThat(get(server, "/other")).startsWith("HTTP/1.1 200 OK\r\n");
             assertThat(server.failures)
                     .extracting(each -> ((RequestFailure) each).path())
                     .containsExactly("/handler", "/body", "/task", "/started");
@@ -242,13 +210,10 @@ class BrokenServiceTest {
         }
     }
 
-    private static String get(int port, String path) throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout(5000);
-            socket.getOutputStream()
-                    .write(("GET " + path + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n")
-                            .getBytes(StandardCharsets.US_ASCII));
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+    private static String get(TestServer server, String path) throws IOException {
+        try (HttpConversation talk = new HttpConversation(server)) {
+            return talk.send("GET " + path + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n")
+                    .rest();
         }
     }
 

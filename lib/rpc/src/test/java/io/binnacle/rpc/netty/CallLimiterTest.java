@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.HttpClientCall;
-import io.binnacle.rpc.HttpClientReceiver;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpTarget;
 import io.binnacle.rpc.Metadata;
@@ -24,31 +23,15 @@ class CallLimiterTest {
     private final BlockingQueue<String> outcomes = new LinkedBlockingQueue<>();
 
     private HttpClientCall open(NettyHttpClient client, TestServer server, int port, String path) {
-        HttpClientReceiver receiver = new HttpClientReceiver() {
-            @Override
-            public void head(int status, Metadata headers) {}
-
-            @Override
-            public void chunk(Bytes bytes) {}
-
-            @Override
-            public void end() {
-                outcomes.add(path);
-            }
-
-            @Override
-            public void failed(String why) {
-                outcomes.add(path + " failed");
-            }
-        };
+        Collected answer = new Collected();
+        var unused = answer.done.thenRun(() -> outcomes.add(answer.failure.isEmpty() ? path : path + " failed"));
         HttpTarget target = new HttpTarget(false, "127.0.0.1", port);
-        long nanos = TimeUnit.SECONDS.toNanos(30);
-        return client.open(server.loops.at(0), target, "GET", path, Metadata.EMPTY, 0, nanos, receiver);
+        return answer.get(client, server.loops.at(0), target, path, TimeUnit.SECONDS.toNanos(30));
     }
 
     @Test
     void requestsBeyondTheLimitWaitInOrderHoweverTheEarlierOnesEnd() throws IOException, InterruptedException {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), arrived::add)) {
+        try (TestServer server = new TestServer(arrived::add)) {
             NettyLoop loop = server.loops.at(0);
             NettyHttpClient client = new NettyHttpClient(server.loops, null, null, 1);
             List<HttpClientCall> calls = new ArrayList<>();

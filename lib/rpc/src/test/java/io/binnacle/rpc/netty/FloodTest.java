@@ -1,5 +1,7 @@
 package io.binnacle.rpc.netty;
 
+import static io.binnacle.rpc.netty.TestServer.ECHO;
+import static io.binnacle.rpc.netty.TestServer.NEVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
@@ -19,34 +21,22 @@ import org.junit.jupiter.api.Test;
 /** Clients that flood the server do not affect other clients. */
 class FloodTest {
 
-    private static final byte[] CANCEL = {0, 0, 0, 8};
     private static final int REFUSED_STREAM = 7;
-    private static final RpcMethod ECHO = new RpcMethod(
-            "test.Test", "Echo", CallKind.UNARY, TestServer.onMessage((call, message) -> call.reply(message)));
-    private static final RpcMethod NEVER =
-            new RpcMethod("test.Test", "Never", CallKind.UNARY, TestServer.onMessage((call, message) -> {}));
-
-    private static void ask(RawClient client, int stream, String method) throws IOException {
-        client.send(RawClient.HEADERS, RawClient.END_HEADERS, stream, RawClient.grpcHeaders("/test.Test/" + method));
-        client.send(RawClient.DATA, RawClient.END_STREAM, stream, RawClient.message(new byte[3]));
-    }
 
     @Test
     void whoCancelsAtOnceTimeAndAgainIsToldToGoAndItsOpenCallsEndWell() throws IOException {
         try (TestServer server = new TestServer(ECHO, NEVER);
                 RawClient client = RawClient.open(server.port())) {
-            client.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, RawClient.grpcHeaders("/test.Test/Echo"));
+            client.begin(1, "/test.Test/Echo");
             for (int at = 0; at <= 200; at++) {
-                ask(client, 3 + 2 * at, "Never");
-                client.send(RawClient.RST_STREAM, 0, 3 + 2 * at, CANCEL);
+                client.call(3 + 2 * at, "/test.Test/Never", 3);
+                client.cancel(3 + 2 * at);
             }
-            client.flush();
             RawClient.Frame away = client.next(RawClient.GOAWAY);
             assertThat(new String(away.payload(), 8, away.payload().length - 8, StandardCharsets.US_ASCII))
                     .isEqualTo("too_many_resets");
 
             client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[3]));
-            client.flush();
             assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "0");
             assertThat(client.next()).isNull();
         }
@@ -57,11 +47,9 @@ class FloodTest {
         try (TestServer server = new TestServer(NEVER);
                 RawClient client = RawClient.open(server.port())) {
             for (int at = 0; at <= 200; at++) {
-                ask(client, 1 + 2 * at, "Never");
-                // too large
-                client.send(RawClient.WINDOW_UPDATE, 0, 1 + 2 * at, (byte) 0x7f, (byte) 0xff, (byte) 0xff, (byte) 0xff);
+                client.call(1 + 2 * at, "/test.Test/Never", 3);
+                client.widen(1 + 2 * at, Integer.MAX_VALUE); // too large
             }
-            client.flush();
             RawClient.Frame away = client.next(RawClient.GOAWAY);
             assertThat(new String(away.payload(), 8, away.payload().length - 8, StandardCharsets.US_ASCII))
                     .isEqualTo("too_many_resets");
@@ -78,13 +66,11 @@ class FloodTest {
         try (TestServer server = new TestServer(ECHO, stream);
                 RawClient client = RawClient.open(server.port())) {
             for (int at = 0; at < 500; at++) {
-                ask(client, 1 + 2 * at, "Stream");
-                client.flush();
+                client.call(1 + 2 * at, "/test.Test/Stream", 3);
                 client.headers(client.next(RawClient.HEADERS));
-                client.send(RawClient.RST_STREAM, 0, 1 + 2 * at, CANCEL);
+                client.cancel(1 + 2 * at);
             }
-            ask(client, 1001, "Echo");
-            client.flush();
+            client.call(1001, "/test.Test/Echo", 3);
             assertThat(client.answer(1001).trailers()).containsEntry("grpc-status", "0");
         }
     }
@@ -93,28 +79,24 @@ class FloodTest {
     void workThatGoesOnForACancelledCallCountsAsOne() throws Exception {
         CountDownLatch begun = new CountDownLatch(1);
         CountDownLatch goOn = new CountDownLatch(1);
-        RpcMethod aside = new RpcMethod(
-                "test.Test",
+        RpcMethod aside = TestServer.unary(
                 "Aside",
-                CallKind.UNARY,
-                TestServer.onMessage((call, unused) -> Thread.ofVirtual()
-                        .start(call.loop().elsewhere(() -> {
-                            begun.countDown();
-                            try {
-                                goOn.await();
-                            } catch (InterruptedException stopped) {
-                                throw new IllegalStateException(stopped);
-                            }
-                        }))));
+                (call, unused) -> Thread.ofVirtual().start(call.loop().elsewhere(() -> {
+                    begun.countDown();
+                    try {
+                        goOn.await();
+                    } catch (InterruptedException stopped) {
+                        throw new IllegalStateException(stopped);
+                    }
+                })));
         RpcConfig one = RpcConfig.defaults().withMaxConcurrentStreams(1);
         try (TestServer server = new TestServer(one, exchange -> exchange.abort(), ECHO, aside);
                 RawClient client = RawClient.open(server.port())) {
-            ask(client, 1, "Aside");
+            client.call(1, "/test.Test/Aside", 3);
             client.flush();
             assertThat(begun.await(10, TimeUnit.SECONDS)).isTrue();
-            client.send(RawClient.RST_STREAM, 0, 1, CANCEL);
-            ask(client, 3, "Echo");
-            client.flush();
+            client.cancel(1);
+            client.call(3, "/test.Test/Echo", 3);
             RawClient.Frame refusal = client.next(RawClient.RST_STREAM);
             assertThat(refusal.stream()).isEqualTo(3);
             assertThat(refusal.payload()[3]).isEqualTo((byte) REFUSED_STREAM);
@@ -123,8 +105,7 @@ class FloodTest {
             int stream = 5;
             RawClient.Frame answer = null; // the pending work finishes soon
             while (answer == null || answer.type() == RawClient.RST_STREAM) {
-                ask(client, stream, "Echo");
-                client.flush();
+                client.call(stream, "/test.Test/Echo", 3);
                 answer = client.must();
                 while (answer.stream() != stream) answer = client.must();
                 stream += 2;
@@ -136,7 +117,7 @@ class FloodTest {
     @Test
     void anAnswerLongerThanAMessageCanBeIsRefused() throws IOException {
         AtomicBoolean closed = new AtomicBoolean();
-        RpcMethod huge = new RpcMethod("test.Test", "Huge", CallKind.UNARY, TestServer.onMessage((call, unused) -> {
+        RpcMethod huge = TestServer.unary("Huge", (call, unused) -> {
             call.send(5L << 30, new MessageBody() {
                 @Override
                 public Bytes next(int maxBytes) {
@@ -149,11 +130,10 @@ class FloodTest {
                 }
             });
             call.finish(Status.OK);
-        }));
+        });
         try (TestServer server = new TestServer(huge);
                 RawClient client = RawClient.open(server.port())) {
-            ask(client, 1, "Huge");
-            client.flush();
+            client.call(1, "/test.Test/Huge", 3);
             assertThat(client.answer(1).headers())
                     .containsEntry("grpc-status", Integer.toString(Code.RESOURCE_EXHAUSTED.number()))
                     .containsEntry(
@@ -197,9 +177,8 @@ class FloodTest {
             byte[] head = RawClient.grpcHeaders("/test.Test/Counted");
             for (int stream = 1; stream < 4000; stream += 2) { // fits in a single read
                 client.send(RawClient.HEADERS, RawClient.END_HEADERS, stream, head);
-                client.send(RawClient.RST_STREAM, 0, stream, CANCEL);
+                client.cancel(stream);
             }
-            client.flush();
             client.next(RawClient.GOAWAY);
             assertThat(begun.get()).isEqualTo(201);
         }

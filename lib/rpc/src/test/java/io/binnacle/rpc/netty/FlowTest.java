@@ -10,7 +10,6 @@ import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.MessageBody;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
-import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -23,19 +22,6 @@ import org.junit.jupiter.api.Test;
 
 /** Flow control in both directions: the data buffered for a slow peer is bounded. */
 class FlowTest {
-
-    private static final byte[] BIG_WINDOW = {0x3f, (byte) 0xff, 0, 0};
-
-    private static void window(RawClient client, int stream, int bytes) throws IOException {
-        client.send(
-                RawClient.WINDOW_UPDATE,
-                0,
-                stream,
-                (byte) (bytes >> 24),
-                (byte) (bytes >> 16),
-                (byte) (bytes >> 8),
-                (byte) bytes);
-    }
 
     @Test
     void aClientThatStopsReadingAStreamStopsItsProduction() throws Exception {
@@ -69,8 +55,7 @@ class FlowTest {
         });
         try (TestServer server = new TestServer(flood);
                 RawClient client = RawClient.open(server.port())) {
-            client.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, RawClient.grpcHeaders("/test.Test/Flood"));
-            client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[0]));
+            client.call(1, "/test.Test/Flood", 0);
             client.flush();
             assertThat(stopped.await(5, TimeUnit.SECONDS)).isTrue();
             // Only the 65,535-byte window and the call's queue are filled, however long we wait.
@@ -82,9 +67,8 @@ class FlowTest {
             long held = produced.get();
             assertThat(held).isLessThan(256 * 1024 + 65_535 + 20_000L);
 
-            window(client, 0, 1 << 20);
-            window(client, 1, 1 << 20);
-            client.flush();
+            client.widen(0, 1 << 20);
+            client.widen(1, 1 << 20);
             while (got < 65_535 + (1 << 20)) got += client.next(RawClient.DATA).payload().length;
             assertThat(resumed.get()).isPositive();
             assertThat(produced.get()).isLessThan(held + (1 << 20) + 256 * 1024 + 20_000L);
@@ -103,19 +87,14 @@ class FlowTest {
             @Override
             public void close() {}
         };
-        RpcMethod big = new RpcMethod(
-                "test.Test",
-                "Big",
-                CallKind.UNARY,
-                TestServer.onMessage((call, unused) -> call.send(1 << 29, endless)));
+        RpcMethod big = TestServer.unary("Big", (call, unused) -> call.send(1 << 29, endless));
         try (TestServer server = new TestServer(big);
                 RawClient client = RawClient.open(server.port())) {
             byte[] headers = RawClient.grpcHeaders("/test.Test/Big", "grpc-timeout", "1S");
             client.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, headers);
-            window(client, 0, 1 << 29);
-            window(client, 1, 1 << 29);
+            client.widen(0, 1 << 29);
+            client.widen(1, 1 << 29);
             client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[0]));
-            client.flush();
             RawClient.Frame frame = client.next(RawClient.DATA);
             while (frame.stream() == 0 || frame.type() == RawClient.DATA) frame = client.must();
 
@@ -127,25 +106,18 @@ class FlowTest {
 
     @Test
     void aPingPerReadOfALongAnswerIsNoOffence() throws Exception {
-        RpcMethod big = new RpcMethod(
-                "test.Test",
-                "Big",
-                CallKind.UNARY,
-                TestServer.onMessage((call, unused) -> call.reply(Bytes.of(new byte[400_000]))));
+        RpcMethod big = TestServer.unary("Big", (call, unused) -> call.reply(Bytes.of(new byte[400_000])));
         try (TestServer server = new TestServer(big);
                 RawClient client = RawClient.open(server.port())) {
-            client.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, RawClient.grpcHeaders("/test.Test/Big"));
-            client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[0]));
+            client.call(1, "/test.Test/Big", 0);
             client.flush();
             int got = 0;
             while (got < 65_535) got += client.next(RawClient.DATA).payload().length;
             for (int read = 0; read < 10; read++) { // all of it was queued before the first ping
-                window(client, 0, 10_000);
-                window(client, 1, 10_000);
-                client.flush();
+                client.widen(0, 10_000);
+                client.widen(1, 10_000);
                 assertThat(client.next(RawClient.DATA).payload()).hasSize(10_000);
                 client.send(RawClient.PING, 0, 0, new byte[8]);
-                client.flush();
                 assertThat(client.must().type()).isEqualTo(RawClient.PING);
             }
         }
@@ -175,15 +147,14 @@ class FlowTest {
     void aLongMessageIsPulledOnlyAsFastAsTheClientReads() throws Exception {
         long length = 200L << 20;
         Pulled pulled = new Pulled();
-        RpcMethod big = new RpcMethod("test.Test", "Big", CallKind.UNARY, TestServer.onMessage((call, unused) -> {
+        RpcMethod big = TestServer.unary("Big", (call, unused) -> {
             call.send(length, pulled);
             call.finish(Status.OK);
-        }));
+        });
         try (TestServer server = new TestServer(big);
                 RawClient client = RawClient.open(server.port())) {
-            client.send(RawClient.WINDOW_UPDATE, 0, 0, BIG_WINDOW);
-            client.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, RawClient.grpcHeaders("/test.Test/Big"));
-            client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[0]));
+            client.widen(0, 0x3fff0000);
+            client.call(1, "/test.Test/Big", 0);
             client.flush();
 
             long got = 0;
@@ -193,7 +164,7 @@ class FlowTest {
                 if (frame.type() == RawClient.DATA) {
                     got += frame.payload().length;
                     ahead = Math.max(ahead, pulled.bytes.get() - got);
-                    window(client, 1, frame.payload().length);
+                    client.widen(1, frame.payload().length);
                     client.flush();
                 }
                 frame = client.must();
@@ -209,16 +180,10 @@ class FlowTest {
     @Test
     void aBodyIsClosedWhenItsClientLeaves() throws Exception {
         Pulled pulled = new Pulled();
-        RpcMethod big = new RpcMethod(
-                "test.Test",
-                "Big",
-                CallKind.UNARY,
-                TestServer.onMessage((call, unused) -> call.send(1L << 30, pulled)));
+        RpcMethod big = TestServer.unary("Big", (call, unused) -> call.send(1L << 30, pulled));
         try (TestServer server = new TestServer(big)) {
             try (RawClient client = RawClient.open(server.port())) {
-                client.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, RawClient.grpcHeaders("/test.Test/Big"));
-                client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[0]));
-                client.flush();
+                client.call(1, "/test.Test/Big", 0);
                 client.next(RawClient.DATA);
             }
             assertThat(pulled.closed.await(5, TimeUnit.SECONDS)).isTrue();
@@ -252,11 +217,10 @@ class FlowTest {
         });
         try (TestServer server = new TestServer(slow);
                 RawClient client = RawClient.open(server.port())) {
-            client.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, RawClient.grpcHeaders("/test.Test/Slow"));
+            client.begin(1, "/test.Test/Slow");
             byte[] message = RawClient.message(new byte[1000]);
             for (int sent = 0; sent < 65; sent++) client.send(RawClient.DATA, 0, 1, message);
             client.send(RawClient.PING, 0, 0, new byte[8]);
-            client.flush();
             RawClient.Frame frame = client.must();
             while (frame.type() != RawClient.PING) {
                 assertThat(frame.type() == RawClient.WINDOW_UPDATE && frame.stream() == 1)

@@ -206,9 +206,7 @@ class FrameFuzzTest {
 
     private static void alive(int port) throws IOException {
         try (RawClient client = RawClient.open(port)) {
-            client.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, RawClient.grpcHeaders("/t.T/Echo"));
-            client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[10]));
-            client.flush();
+            client.call(1, "/t.T/Echo", 10);
             assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "0");
         }
     }

@@ -111,7 +111,6 @@ class GrpcWireTest {
                     1,
                     RawClient.block(fields.toArray(String[]::new)));
             if (!empty) client.send(RawClient.DATA, RawClient.END_STREAM, 1, body);
-            client.flush();
             return client.answer(1);
         }
     }

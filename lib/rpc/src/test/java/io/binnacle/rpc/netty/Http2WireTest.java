@@ -1,5 +1,7 @@
 package io.binnacle.rpc.netty;
 
+import static io.binnacle.rpc.netty.TestServer.ECHO;
+import static io.binnacle.rpc.netty.TestServer.NEVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.rpc.CallKind;
@@ -15,18 +17,12 @@ import org.junit.jupiter.api.Test;
 /** Checks connection-level behaviour against recordings: settings, pings and GOAWAY. */
 class Http2WireTest {
 
-    private static final RpcMethod ECHO = new RpcMethod(
-            "test.Test", "Echo", CallKind.UNARY, TestServer.onMessage((call, message) -> call.reply(message)));
-    private static final RpcMethod NEVER =
-            new RpcMethod("test.Test", "Never", CallKind.UNARY, TestServer.onMessage((call, message) -> {}));
-
     private static String firstFrames(RpcConfig config) throws IOException {
         try (TestServer server = new TestServer(config, exchange -> exchange.abort(), ECHO);
                 RawClient client = new RawClient(server.port())) {
             client.bytes(RawClient.PREFACE.getBytes(StandardCharsets.US_ASCII));
             client.send(RawClient.SETTINGS, 0, 0);
             client.send(RawClient.PING, 0, 0, new byte[8]);
-            client.flush();
             RawClient.Frame settings = client.next(RawClient.SETTINGS);
             RawClient.Frame second = client.must();
             RawClient.Frame third = client.must();
@@ -78,7 +74,6 @@ class Http2WireTest {
                 .withKeepAlive(0, TimeUnit.MILLISECONDS.toNanos(100), TimeUnit.MILLISECONDS.toNanos(100));
         try (TestServer server = new TestServer(config, exchange -> exchange.abort(), ECHO);
                 RawClient client = RawClient.open(server.port())) {
-            client.flush();
             RawClient.Frame ping = client.must();
             assertThat(ping.type()).isEqualTo(RawClient.PING);
             assertThat(ping.payload()).containsOnly(0);
@@ -90,10 +85,9 @@ class Http2WireTest {
     void gracefulShutdownLetsOpenCallsEndAndStopsAtTheDeadline() throws IOException {
         try (TestServer server = new TestServer(ECHO, NEVER);
                 RawClient client = RawClient.open(server.port())) {
-            client.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, RawClient.grpcHeaders("/test.Test/Echo"));
-            client.send(RawClient.HEADERS, RawClient.END_HEADERS, 3, RawClient.grpcHeaders("/test.Test/Never"));
+            client.begin(1, "/test.Test/Echo");
+            client.begin(3, "/test.Test/Never");
             client.send(RawClient.PING, 0, 0, new byte[8]);
-            client.flush();
             client.next(RawClient.PING);
 
             CompletableFuture<Void> gone = server.server.shutdownGracefully(TimeUnit.SECONDS.toNanos(1));
@@ -101,12 +95,10 @@ class Http2WireTest {
             assertThat(HexFormat.of().formatHex(first.payload())).isEqualTo("7fffffff00000000");
             RawClient.Frame ping = client.next(RawClient.PING);
             client.send(RawClient.PING, RawClient.ACK, 0, ping.payload());
-            client.flush();
             RawClient.Frame second = client.next(RawClient.GOAWAY);
             assertThat(HexFormat.of().formatHex(second.payload())).isEqualTo("0000000300000000");
 
             client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[3]));
-            client.flush();
             assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "0");
             assertThat(client.answer(3).headers()).containsEntry("grpc-status", "14");
             gone.join();
@@ -124,7 +116,6 @@ class Http2WireTest {
             }) {
                 try (RawClient client = new RawClient(server.port())) {
                     client.bytes(sent.getBytes(StandardCharsets.ISO_8859_1));
-                    client.flush();
                     assertThat(client.next()).as(sent).isNull();
                 }
             }
@@ -137,10 +128,8 @@ class Http2WireTest {
                         RpcConfig.defaults().withMaxConcurrentStreams(2), exchange -> exchange.abort(), NEVER);
                 RawClient client = RawClient.open(server.port())) {
             for (int stream = 1; stream <= 5; stream += 2) {
-                client.send(
-                        RawClient.HEADERS, RawClient.END_HEADERS, stream, RawClient.grpcHeaders("/test.Test/Never"));
+                client.begin(stream, "/test.Test/Never");
             }
-            client.flush();
             RawClient.Frame reset = client.next(RawClient.RST_STREAM);
             assertThat(reset.stream()).isEqualTo(5);
             assertThat(reset.payload()).containsExactly(0, 0, 0, 7);
@@ -163,13 +152,9 @@ class Http2WireTest {
                 });
         try (TestServer server = new TestServer(waits);
                 RawClient client = RawClient.open(server.port())) {
-            client.send(
-                    RawClient.HEADERS,
-                    RawClient.END_HEADERS,
-                    1,
-                    RawClient.grpcHeaders("/test.Test/Waits", "grpc-timeout", "50m"));
+            client.begin(1, "/test.Test/Waits", "grpc-timeout", "50m");
             client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[0]));
-            client.send(RawClient.HEADERS, RawClient.END_HEADERS, 3, RawClient.grpcHeaders("/test.Test/Waits"));
+            client.begin(3, "/test.Test/Waits");
             client.flush();
             long before = System.nanoTime();
             assertThat(client.answer(1).headers())
@@ -178,7 +163,7 @@ class Http2WireTest {
             assertThat(System.nanoTime() - before).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(30));
             assertThat(late.get(5, TimeUnit.SECONDS)).isEqualTo(GrpcCall.DEADLINE);
 
-            client.send(RawClient.RST_STREAM, 0, 3, (byte) 0, (byte) 0, (byte) 0, (byte) 8);
+            client.cancel(3);
             client.flush();
             assertThat(cancelled.get(5, TimeUnit.SECONDS)).isEqualTo(GrpcCall.CANCELLED);
         }
@@ -187,20 +172,17 @@ class Http2WireTest {
     /** The client sends everything at once, before it can learn that the request was rejected. */
     @Test
     void trailersOfARefusedRequestHarmNobody() throws IOException {
-        try (TestServer server = new TestServer(new RpcMethod(
-                "t.T", "Echo", CallKind.UNARY, TestServer.onMessage((call, message) -> call.reply(message))))) {
+        try (TestServer server = new TestServer(ECHO)) {
             try (RawClient client = RawClient.open(server.port())) {
                 int[] streams = {1, 3, 5};
                 String[][] heads = {
-                    {"/t.T/Nope"}, {"/t.T/Echo", "grpc-encoding", "x"}, {"/t.T/Echo", "grpc-timeout", "0m"}
+                    {"/test.Test/Nope"},
+                    {"/test.Test/Echo", "grpc-encoding", "x"},
+                    {"/test.Test/Echo", "grpc-timeout", "0m"}
                 };
                 for (int at = 0; at < streams.length; at++) {
                     String[] more = java.util.Arrays.copyOfRange(heads[at], 1, heads[at].length);
-                    client.send(
-                            RawClient.HEADERS,
-                            RawClient.END_HEADERS,
-                            streams[at],
-                            RawClient.grpcHeaders(heads[at][0], more));
+                    client.begin(streams[at], heads[at][0], more);
                     client.send(RawClient.DATA, 0, streams[at], RawClient.message(new byte[3]));
                     client.send(
                             RawClient.HEADERS,
@@ -208,15 +190,12 @@ class Http2WireTest {
                             streams[at],
                             RawClient.block("x", "y"));
                 }
-                client.flush();
 
                 assertThat(client.answer(1).headers()).containsEntry("grpc-status", "12");
                 assertThat(client.answer(3).headers()).containsEntry("grpc-status", "12");
                 assertThat(client.answer(5).headers()).containsEntry("grpc-status", "4");
 
-                client.send(RawClient.HEADERS, RawClient.END_HEADERS, 7, RawClient.grpcHeaders("/t.T/Echo"));
-                client.send(RawClient.DATA, RawClient.END_STREAM, 7, RawClient.message(new byte[10]));
-                client.flush();
+                client.call(7, "/test.Test/Echo", 10);
                 assertThat(client.answer(7).trailers()).containsEntry("grpc-status", "0");
             }
             assertThat(server.failures).isEmpty();
@@ -225,24 +204,17 @@ class Http2WireTest {
 
     @Test
     void blanksAroundAValueAreTaken() throws IOException {
-        try (TestServer server = new TestServer(new RpcMethod(
-                        "t.T", "Echo", CallKind.UNARY, TestServer.onMessage((call, message) -> call.reply(message))));
+        try (TestServer server = new TestServer(ECHO);
                 RawClient client = RawClient.open(server.port())) {
-            client.send(
-                    RawClient.HEADERS,
-                    RawClient.END_HEADERS,
-                    1,
-                    RawClient.grpcHeaders("/t.T/Echo", "token", " a\t", "hasleader", " "));
+            client.begin(1, "/test.Test/Echo", "token", " a\t", "hasleader", " ");
             client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[10]));
-            client.flush();
             assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "0");
         }
     }
 
     @Test
     void aRequestWithoutABodyIsAnswered() throws IOException {
-        try (TestServer server = new TestServer(new RpcMethod(
-                        "t.T", "Echo", CallKind.UNARY, TestServer.onMessage((call, message) -> call.reply(message))));
+        try (TestServer server = new TestServer(ECHO);
                 RawClient client = RawClient.open(server.port())) {
             client.send(
                     RawClient.HEADERS,
@@ -253,8 +225,7 @@ class Http2WireTest {
                     RawClient.HEADERS,
                     RawClient.END_HEADERS | RawClient.END_STREAM,
                     3,
-                    RawClient.grpcHeaders("/t.T/Nope"));
-            client.flush();
+                    RawClient.grpcHeaders("/test.Test/Nope"));
 
             assertThat(client.answer(1).headers()).containsKey(":status");
             assertThat(client.answer(3).headers()).containsEntry("grpc-status", "12");
@@ -270,7 +241,6 @@ class Http2WireTest {
                     RawClient.END_HEADERS | RawClient.END_STREAM,
                     1,
                     RawClient.grpcHeaders("test.Test/Echo"));
-            client.flush();
             assertThat(client.answer(1).headers())
                     .containsEntry("grpc-status", "12")
                     .containsEntry("grpc-message", "malformed method name: \"test.Test/Echo\"");

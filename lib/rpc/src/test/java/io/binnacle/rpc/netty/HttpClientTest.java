@@ -3,18 +3,16 @@ package io.binnacle.rpc.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Ports;
 import io.binnacle.base.Seed;
 import io.binnacle.base.url.Lookups;
-import io.binnacle.rpc.HttpBody;
 import io.binnacle.rpc.HttpClientCall;
-import io.binnacle.rpc.HttpClientReceiver;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.HttpRoutes;
 import io.binnacle.rpc.HttpTarget;
 import io.binnacle.rpc.Loop;
 import io.binnacle.rpc.Metadata;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -33,7 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,19 +58,17 @@ class HttpClientTest {
             .exact("/endless", HttpClientTest::endless)
             .build();
 
+    @AutoClose
+    private final TestServer server = new TestServer(routes);
+
+    private final Loop loop = server.loops.at(0);
+    private final NettyHttpClient client = new NettyHttpClient(server.loops, null);
+
+    HttpClientTest() throws IOException {}
+
     private static void echo(HttpExchange exchange) {
         exchange.start(200, Metadata.EMPTY);
-        exchange.read(new HttpBody() {
-            @Override
-            public void chunk(Bytes bytes) {
-                exchange.write(bytes);
-            }
-
-            @Override
-            public void end() {
-                exchange.end();
-            }
-        });
+        exchange.read(HttpTest.echo(exchange));
     }
 
     private static void endless(HttpExchange exchange) {
@@ -85,73 +81,26 @@ class HttpClientTest {
         fill.run();
     }
 
-    /** Collects a response. */
-    private static final class Collected implements HttpClientReceiver {
-        final CompletableFuture<Collected> done = new CompletableFuture<>();
-        final CompletableFuture<Integer> head = new CompletableFuture<>();
-        final ByteArrayOutputStream body = new ByteArrayOutputStream();
-        final AtomicLong received = new AtomicLong();
-        Metadata headers = Metadata.EMPTY;
-        int status;
-        String failure = "";
-
-        @Override
-        public void head(int code, Metadata fields) {
-            status = code;
-            headers = fields;
-            head.complete(code);
-        }
-
-        @Override
-        public void chunk(Bytes bytes) {
-            received.addAndGet(bytes.length());
-            if (body.size() < 1 << 20) body.write(bytes.array(), bytes.offset(), bytes.length());
-        }
-
-        @Override
-        public void end() {
-            if (!done.complete(this)) throw new AssertionError("ended twice");
-        }
-
-        @Override
-        public void failed(String why) {
-            failure = why;
-            if (!done.complete(this)) throw new AssertionError("failed after the end");
-        }
-
-        Collected await() {
-            return done.orTimeout(10, TimeUnit.SECONDS).join();
-        }
-    }
-
     private static HttpTarget here(int port) {
         return new HttpTarget(false, "127.0.0.1", port);
     }
 
-    private static NettyHttpClient client(TestServer server) {
-        return new NettyHttpClient(server.loops, null);
-    }
-
-    private static Collected get(NettyHttpClient client, TestServer server, HttpTarget target, String path) {
+    private Collected get(NettyHttpClient through, HttpTarget target, String path) {
         Collected answer = new Collected();
-        client.open(server.loops.loops().getFirst(), target, "GET", path, Metadata.EMPTY, 0, SECOND, answer);
+        answer.get(through, loop, target, path, SECOND);
         return answer.await();
     }
 
     @Test
     void requestsOneAfterTheOtherShareAConnection() throws IOException {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
-            NettyHttpClient client = client(server);
-            for (int round = 0; round < 5; round++) {
-                Collected answer = get(client, server, here(server.port()), "/hello");
-                assertThat(answer.status).isEqualTo(200);
-                assertThat(answer.headers.get("x-asked")).isEqualTo("GET 127.0.0.1:" + server.port());
-                assertThat(answer.body.toString(StandardCharsets.UTF_8)).isEqualTo("world");
-                assertThat(get(client, server, here(server.port()), "/empty").status)
-                        .isEqualTo(204);
-            }
-            assertThat(clients).hasSize(1);
+        for (int round = 0; round < 5; round++) {
+            Collected answer = get(client, here(server.port()), "/hello");
+            assertThat(answer.status).isEqualTo(200);
+            assertThat(answer.headers.get("x-asked")).isEqualTo("GET 127.0.0.1:" + server.port());
+            assertThat(answer.body.toString(StandardCharsets.UTF_8)).isEqualTo("world");
+            assertThat(get(client, here(server.port()), "/empty").status).isEqualTo(204);
         }
+        assertThat(clients).hasSize(1);
     }
 
     @Test
@@ -162,203 +111,159 @@ class HttpClientTest {
             asked.incrementAndGet();
             return answer.join();
         });
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
-            NettyHttpClient client = new NettyHttpClient(server.loops, null, null, 1, lookups);
-            HttpTarget target = new HttpTarget(false, "member", server.port());
-            Collected first = new Collected();
-            client.open(server.loops.at(0), target, "GET", "/hello", Metadata.EMPTY, 0, SECOND / 20, first);
-            assertThat(first.await().failure).isEqualTo("dial tcp: lookup member: i/o timeout");
+        NettyHttpClient resolving = new NettyHttpClient(server.loops, null, null, 1, lookups);
+        HttpTarget target = new HttpTarget(false, "member", server.port());
+        Collected first = new Collected();
+        first.get(resolving, loop, target, "/hello", SECOND / 20);
+        assertThat(first.await().failure).isEqualTo("dial tcp: lookup member: i/o timeout");
 
-            answer.complete(Lookups.Found.of(List.of(InetAddress.getLoopbackAddress())));
-            assertThat(get(client, server, target, "/hello").status).isEqualTo(200);
-            assertThat(asked).hasValue(1);
-        }
+        answer.complete(Lookups.Found.of(List.of(InetAddress.getLoopbackAddress())));
+        assertThat(get(resolving, target, "/hello").status).isEqualTo(200);
+        assertThat(asked).hasValue(1);
     }
 
     @Test
     void namesAreLookedUpByTheSystem() throws IOException {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
-            NettyHttpClient client = client(server);
-            assertThat(get(client, server, new HttpTarget(false, "localhost", server.port()), "/hello").status)
-                    .isEqualTo(200);
-            assertThat(get(client, server, new HttpTarget(false, "no-such-host.invalid", 1), "/").failure)
-                    .isEqualTo("dial tcp: lookup no-such-host.invalid: no such host");
-        }
+        assertThat(get(client, new HttpTarget(false, "localhost", server.port()), "/hello").status)
+                .isEqualTo(200);
+        assertThat(get(client, new HttpTarget(false, "no-such-host.invalid", 1), "/").failure)
+                .isEqualTo("dial tcp: lookup no-such-host.invalid: no such host");
     }
 
     @Test
     void aPortThatNoHostHasIsToldToTheCaller() throws IOException {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
-            for (String host : new String[] {"127.0.0.1", "localhost"}) {
-                assertThat(get(client(server), server, new HttpTarget(false, host, 66_000), "/").failure)
-                        .isEqualTo("dial tcp: address 66000: invalid port");
-            }
+        for (String host : new String[] {"127.0.0.1", "localhost"}) {
+            assertThat(get(client, new HttpTarget(false, host, 66_000), "/").failure)
+                    .isEqualTo("dial tcp: address 66000: invalid port");
         }
     }
 
     @Test
     void aUnixSocketIsAskedLikeAPort(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("socket");
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes);
-                RpcServer onFile =
-                        RpcServer.builder(server.loops).http(routes).bind(List.of(UnixDomainSocketAddress.of(file)))) {
+        try (RpcServer onFile =
+                RpcServer.builder(server.loops).http(routes).bind(List.of(UnixDomainSocketAddress.of(file)))) {
             onFile.serve();
-            Collected answer = get(client(server), server, HttpTarget.ofFile(false, file.toString()), "/hello");
+            Collected answer = get(client, HttpTarget.ofFile(false, file.toString()), "/hello");
             assertThat(answer.failure).isEmpty();
             assertThat(answer.headers.get("x-asked")).isEqualTo("GET localhost");
             String nobody = directory.resolve("nobody").toString();
-            assertThat(get(client(server), server, HttpTarget.ofFile(false, nobody), "/").failure)
+            assertThat(get(client, HttpTarget.ofFile(false, nobody), "/").failure)
                     .isEqualTo("dial unix " + nobody + ": connect: no such file or directory");
         }
     }
 
     @Test
     void aLongBodyIsSentAsTheServerTakesItAndComesBackWhole() throws IOException {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
-            Loop loop = server.loops.loops().getFirst();
-            Collected answer = new Collected();
-            long total = 32 << 20;
-            loop.execute(() -> {
-                HttpClientCall call = client(server)
-                        .open(loop, here(server.port()), "POST", "/echo", Metadata.EMPTY, -1, SECOND, answer);
-                Bytes piece = Bytes.of(new byte[32_768]);
-                long[] left = {total};
-                Runnable fill = () -> {
-                    while (left[0] > 0 && call.writable()) {
-                        call.write(piece);
-                        left[0] -= piece.length();
-                    }
-                    if (left[0] == 0) call.endBody();
-                };
-                call.onWritable(fill);
-                fill.run();
-            });
-            answer.await();
-            assertThat(answer.failure).isEmpty();
-            assertThat(answer.received.get()).isEqualTo(total);
-        }
+        Collected answer = new Collected();
+        long total = 32 << 20;
+        loop.execute(() -> {
+            HttpClientCall call =
+                    client.open(loop, here(server.port()), "POST", "/echo", Metadata.EMPTY, -1, SECOND, answer);
+            Bytes piece = Bytes.of(new byte[32_768]);
+            long[] left = {total};
+            Runnable fill = () -> {
+                while (left[0] > 0 && call.writable()) {
+                    call.write(piece);
+                    left[0] -= piece.length();
+                }
+                if (left[0] == 0) call.endBody();
+            };
+            call.onWritable(fill);
+            fill.run();
+        });
+        answer.await();
+        assertThat(answer.failure).isEmpty();
+        assertThat(answer.received.get()).isEqualTo(total);
     }
 
     @Test
     void bytesOutsideTheHeapAreTheSendersAgainWhenTheyAreSent() throws IOException {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
-            Loop loop = server.loops.loops().getFirst();
-            Collected answer = new Collected();
-            ByteBuffer piece = ByteBuffer.allocateDirect(100_000);
-            loop.execute(() -> {
-                HttpClientCall call = client(server)
-                        .open(loop, here(server.port()), "POST", "/echo", Metadata.EMPTY, -1, SECOND, answer);
-                int[] sent = {0};
-                new Runnable() {
-                    @Override
-                    public void run() {
-                        if (sent[0] == 8) {
-                            call.endBody();
-                            return;
-                        }
-                        piece.clear();
-                        while (piece.hasRemaining()) piece.put((byte) sent[0]);
-                        sent[0]++;
-                        call.write(piece.flip(), this);
+        Collected answer = new Collected();
+        ByteBuffer piece = ByteBuffer.allocateDirect(100_000);
+        loop.execute(() -> {
+            HttpClientCall call =
+                    client.open(loop, here(server.port()), "POST", "/echo", Metadata.EMPTY, -1, SECOND, answer);
+            int[] sent = {0};
+            new Runnable() {
+                @Override
+                public void run() {
+                    if (sent[0] == 8) {
+                        call.endBody();
+                        return;
                     }
-                }.run();
-            });
-            assertThat(answer.await().failure).isEmpty();
-            byte[] body = answer.body.toByteArray();
-            assertThat(body).hasSize(800_000);
-            for (int at = 0; at < body.length; at++) assertThat(body[at]).isEqualTo((byte) (at / 100_000));
-        }
+                    piece.clear();
+                    while (piece.hasRemaining()) piece.put((byte) sent[0]);
+                    sent[0]++;
+                    call.write(piece.flip(), this);
+                }
+            }.run();
+        });
+        assertThat(answer.await().failure).isEmpty();
+        byte[] body = answer.body.toByteArray();
+        assertThat(body).hasSize(800_000);
+        for (int at = 0; at < body.length; at++) assertThat(body[at]).isEqualTo((byte) (at / 100_000));
     }
 
     @Test
     void anAnswerBeforeTheBodyIsCompleteEndsTheCall() throws IOException {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
-            Loop loop = server.loops.loops().getFirst();
-            Collected answer = new Collected();
-            loop.execute(() -> client(server)
-                    .open(loop, here(server.port()), "POST", "/refuse", Metadata.EMPTY, -1, SECOND, answer)
-                    .write(Bytes.utf8("begun")));
-            assertThat(answer.await().status).isEqualTo(412);
-            assertThat(answer.body.toString(StandardCharsets.UTF_8)).isEqualTo("no");
-        }
+        Collected answer = new Collected();
+        loop.execute(() -> client.open(loop, here(server.port()), "POST", "/refuse", Metadata.EMPTY, -1, SECOND, answer)
+                .write(Bytes.utf8("begun")));
+        assertThat(answer.await().status).isEqualTo(412);
+        assertThat(answer.body.toString(StandardCharsets.UTF_8)).isEqualTo("no");
     }
 
     @Test
     void whoDoesNotReadIsNotFlooded() throws IOException {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
-            Loop loop = server.loops.loops().getFirst();
-            Collected answer = new Collected();
-            CompletableFuture<HttpClientCall> opened = new CompletableFuture<>();
-            loop.execute(() -> {
-                HttpClientCall call = client(server)
-                        .open(loop, here(server.port()), "GET", "/endless", Metadata.EMPTY, 0, SECOND, answer);
-                call.pause(true);
-                opened.complete(call);
-            });
-            HttpClientCall call = opened.orTimeout(5, TimeUnit.SECONDS).join();
-            CompletableFuture<Long> later = new CompletableFuture<>();
-            loop.execute(() -> {
-                var unused = loop.schedule(() -> later.complete(answer.received.get()), SECOND / 5);
-            });
-            assertThat(later.orTimeout(5, TimeUnit.SECONDS).join()).isLessThan(1 << 20);
-            loop.execute(() -> call.pause(false));
-            assertThat(answer.head.orTimeout(5, TimeUnit.SECONDS).join()).isEqualTo(200);
-            loop.execute(call::abort);
-            CompletableFuture<Boolean> ended = new CompletableFuture<>();
-            loop.execute(() -> ended.complete(call.writable()));
-            assertThat(ended.orTimeout(5, TimeUnit.SECONDS).join()).isFalse();
-            assertThat(answer.done).isNotDone();
-        }
+        Collected answer = new Collected();
+        CompletableFuture<HttpClientCall> opened = new CompletableFuture<>();
+        loop.execute(() -> {
+            HttpClientCall call =
+                    client.open(loop, here(server.port()), "GET", "/endless", Metadata.EMPTY, 0, SECOND, answer);
+            call.pause(true);
+            opened.complete(call);
+        });
+        HttpClientCall call = opened.orTimeout(5, TimeUnit.SECONDS).join();
+        CompletableFuture<Long> later = new CompletableFuture<>();
+        loop.execute(() -> {
+            var unused = loop.schedule(() -> later.complete(answer.received.get()), SECOND / 5);
+        });
+        assertThat(later.orTimeout(5, TimeUnit.SECONDS).join()).isLessThan(1 << 20);
+        loop.execute(() -> call.pause(false));
+        assertThat(answer.head.orTimeout(5, TimeUnit.SECONDS).join()).isEqualTo(200);
+        loop.execute(call::abort);
+        CompletableFuture<Boolean> ended = new CompletableFuture<>();
+        loop.execute(() -> ended.complete(call.writable()));
+        assertThat(ended.orTimeout(5, TimeUnit.SECONDS).join()).isFalse();
+        assertThat(answer.done).isNotDone();
     }
 
     @Test
     void whatNoRequestMayHoldIsToldToTheCaller() throws Exception {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
-            assertThat(get(client(server), server, here(server.port()), "/a\u007f").failure)
-                    .isEqualTo("net/url: invalid character in a path");
-            assertThat(get(client(server), server, new HttpTarget(false, "a\nb", 1), "/").failure)
-                    .isEqualTo("net/url: invalid character in host name");
-            Collected answer = new Collected();
-            Loop loop = server.loops.loops().getFirst();
-            client(server)
-                    .open(
-                            loop,
-                            here(server.port()),
-                            "GET",
-                            "/",
-                            Metadata.of("Authorization", "\u007f"),
-                            0,
-                            SECOND,
-                            answer);
-            answer.done.get(5, TimeUnit.SECONDS);
-            assertThat(answer.failure).isEqualTo("net/http: invalid header field value for \"Authorization\"");
-        }
+        assertThat(get(client, here(server.port()), "/a\u007f").failure)
+                .isEqualTo("net/url: invalid character in a path");
+        assertThat(get(client, new HttpTarget(false, "a\nb", 1), "/").failure)
+                .isEqualTo("net/url: invalid character in host name");
+        Collected answer = new Collected();
+        client.open(loop, here(server.port()), "GET", "/", Metadata.of("Authorization", "\u007f"), 0, SECOND, answer);
+        answer.done.get(5, TimeUnit.SECONDS);
+        assertThat(answer.failure).isEqualTo("net/http: invalid header field value for \"Authorization\"");
     }
 
     @Test
     void failuresAreToldInGosWords() throws IOException {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
-            NettyHttpClient client = client(server);
-            int closed;
-            try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                closed = socket.getLocalPort();
-            }
-            assertThat(get(client, server, here(closed), "/").failure)
-                    .isEqualTo("dial tcp 127.0.0.1:" + closed + ": connect: connection refused");
-            assertThat(get(client, server, new HttpTarget(true, "127.0.0.1", closed), "/").failure)
-                    .isEqualTo("TLS is not set up");
-            assertThat(answerOf(client, server, "").failure).isEqualTo("EOF");
-            assertThat(answerOf(client, server, "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nhe").failure)
-                    .isEqualTo("unexpected EOF");
-            assertThat(answerOf(client, server, "SSH-2.0-OpenSSH\r\n\r\n").failure)
-                    .startsWith("malformed HTTP response");
-            assertThat(answerOf(
-                                    client,
-                                    server,
-                                    "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok")
-                            .status)
-                    .isEqualTo(200);
-        }
+        int closed = Ports.reserve();
+        assertThat(get(client, here(closed), "/").failure)
+                .isEqualTo("dial tcp 127.0.0.1:" + closed + ": connect: connection refused");
+        assertThat(get(client, new HttpTarget(true, "127.0.0.1", closed), "/").failure)
+                .isEqualTo("TLS is not set up");
+        assertThat(answerOf("").failure).isEqualTo("EOF");
+        assertThat(answerOf("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nhe").failure)
+                .isEqualTo("unexpected EOF");
+        assertThat(answerOf("SSH-2.0-OpenSSH\r\n\r\n").failure).startsWith("malformed HTTP response");
+        assertThat(answerOf("HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok").status)
+                .isEqualTo(200);
     }
 
     @Test
@@ -371,28 +276,23 @@ class HttpClientTest {
                 "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\nX-A: b\r\n\r\n5\r\nhello\r\n0\r\n\r\n",
                 "HTTP/1.1 204 No Content\r\nConnection: close\r\n\r\n",
                 "HTTP/1.0 200 OK\r\n\r\nuntil the end");
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
-            NettyHttpClient client = client(server);
-            for (String sample : samples) {
-                assertThat(answerOf(client, server, sample).failure).isEmpty();
-                assertThat(answerOf(client, server, sample.substring(0, 5)).failure)
-                        .isNotEmpty();
+        for (String sample : samples) {
+            assertThat(answerOf(sample).failure).isEmpty();
+            assertThat(answerOf(sample.substring(0, 5)).failure).isNotEmpty();
+        }
+        for (int round = 0; round < count; round++) {
+            char[] said = samples.get(random.nextInt(samples.size())).toCharArray();
+            for (int flips = random.nextInt(4); flips > 0; flips--) {
+                said[random.nextInt(said.length)] = (char) random.nextInt(128);
             }
-            for (int round = 0; round < count; round++) {
-                char[] said = samples.get(random.nextInt(samples.size())).toCharArray();
-                for (int flips = random.nextInt(4); flips > 0; flips--) {
-                    said[random.nextInt(said.length)] = (char) random.nextInt(128);
-                }
-                Collected answer =
-                        answerOf(client, server, new String(said, 0, random.nextInt(said.length / 2, said.length + 1)));
-                assertThat(answer.failure.isEmpty() ? answer.status : 1)
-                        .as("seed %d", seed)
-                        .isPositive();
-            }
+            Collected answer = answerOf(new String(said, 0, random.nextInt(said.length / 2, said.length + 1)));
+            assertThat(answer.failure.isEmpty() ? answer.status : 1)
+                    .as("seed %d", seed)
+                    .isPositive();
         }
     }
 
-    private static Collected answerOf(NettyHttpClient client, TestServer server, String said) throws IOException {
+    private Collected answerOf(String said) throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             AtomicInteger asked = new AtomicInteger();
             Thread.ofVirtual().start(() -> {
@@ -406,7 +306,7 @@ class HttpClientTest {
                     throw new AssertionError(broken);
                 }
             });
-            Collected answer = get(client, server, here(socket.getLocalPort()), "/");
+            Collected answer = get(client, here(socket.getLocalPort()), "/");
             assertThat(asked).hasValue(1);
             return answer;
         }
@@ -419,19 +319,17 @@ class HttpClientTest {
         List<InetAddress[]> known = new ArrayList<>();
         known.add(new InetAddress[] {nobody, nobody});
         known.add(new InetAddress[] {nobody, somebody});
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
-            NettyHttpClient client = new NettyHttpClient(
-                    server.loops,
-                    null,
-                    null,
-                    1,
-                    new Lookups<>(unused -> new Lookups.Found<>(List.of(known.removeFirst()), "", 0)));
-            HttpTarget target = new HttpTarget(false, "member", server.port());
-            assertThat(get(client, server, target, "/hello").failure)
-                    .isEqualTo("dial tcp member:" + server.port() + ": connect: connection refused");
-            assertThat(get(client, server, target, "/hello").status).isEqualTo(200);
-            assertThat(known).isEmpty();
-        }
+        NettyHttpClient resolving = new NettyHttpClient(
+                server.loops,
+                null,
+                null,
+                1,
+                new Lookups<>(unused -> new Lookups.Found<>(List.of(known.removeFirst()), "", 0)));
+        HttpTarget target = new HttpTarget(false, "member", server.port());
+        assertThat(get(resolving, target, "/hello").failure)
+                .isEqualTo("dial tcp member:" + server.port() + ": connect: connection refused");
+        assertThat(get(resolving, target, "/hello").status).isEqualTo(200);
+        assertThat(known).isEmpty();
     }
 
     /**
@@ -454,10 +352,7 @@ class HttpClientTest {
 
     @Test
     void silentConnectionsAreProbedAtBothEnds() throws IOException {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes)) {
-            assertThat(get(client(server), server, here(server.port()), "/hello").status)
-                    .isEqualTo(200);
-            assertThat(probesOf(server.port())).hasSize(2).allMatch(left -> left > 0 && left <= 3000);
-        }
+        assertThat(get(client, here(server.port()), "/hello").status).isEqualTo(200);
+        assertThat(probesOf(server.port())).hasSize(2).allMatch(left -> left > 0 && left <= 3000);
     }
 }

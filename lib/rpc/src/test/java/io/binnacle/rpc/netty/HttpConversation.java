@@ -56,10 +56,6 @@ final class HttpConversation implements AutoCloseable {
         return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
     }
 
-    Socket socket() {
-        return socket;
-    }
-
     @Override
     public void close() throws IOException {
         socket.close();

@@ -86,7 +86,7 @@ class HttpFaultsTest {
 
     @Test
     void whatIsThrownForARequestIsAnsweredAndHarmsNoOther() throws Exception {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes);
+        try (TestServer server = new TestServer(routes);
                 HttpConversation other = new HttpConversation(server)) {
             assertThat(other.send(request("GET", "/fine")).answer()).endsWith("fine");
             for (String path : new String[] {"/throws", "/overflows", "/later", "/timer", "/body", "/chunk", "/held"}) {
@@ -101,7 +101,7 @@ class HttpFaultsTest {
 
     @Test
     void anAnswerThatHasBegunIsBrokenOff() throws IOException {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes);
+        try (TestServer server = new TestServer(routes);
                 HttpConversation talk = new HttpConversation(server)) {
             assertThat(talk.send(request("GET", "/begun") + request("GET", "/fine"))
                             .rest())
@@ -112,7 +112,7 @@ class HttpFaultsTest {
 
     @Test
     void anAnswerHoldsWhateverItIsGiven() throws IOException {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes);
+        try (TestServer server = new TestServer(routes);
                 HttpConversation talk = new HttpConversation(server)) {
             assertThat(talk.send(request("GET", "/fields")).answer())
                     .contains("\r\nX-A: a b  X-B: c\r\n", "\r\nX-C: \r\n", "\r\nX-F: \u00e9\r\n")

@@ -78,7 +78,7 @@ class HttpFlowTest {
 
     @Test
     void theNextRequestIsTakenAfterAnAnswerThatHadToWait() throws IOException {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes);
+        try (TestServer server = new TestServer(routes);
                 HttpConversation talk = new HttpConversation(server)) {
             for (int round = 0; round < 3; round++) {
                 assertThat(talk.send(get("/long")).answer()).hasSizeGreaterThan(LONG_BYTES);
@@ -89,7 +89,7 @@ class HttpFlowTest {
 
     @Test
     void whatIsSentBehindALongAnswerWaitsWithTheClient() throws IOException {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes);
+        try (TestServer server = new TestServer(routes);
                 SocketChannel client =
                         SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port()))) {
             client.write(ByteBuffer.wrap(get("/endless").getBytes(StandardCharsets.US_ASCII)));
@@ -160,7 +160,7 @@ class HttpFlowTest {
 
     @Test
     void anUploadThatIsBrokenOffIsOver() throws Exception {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes);
+        try (TestServer server = new TestServer(routes);
                 HttpConversation talk = new HttpConversation(server);
                 HttpConversation whole = new HttpConversation(server);
                 HttpConversation unread = new HttpConversation(server)) {

@@ -19,7 +19,7 @@ class HttpRequestsTest {
             () -> exchange.respond(413, Metadata.EMPTY, Bytes.EMPTY));
 
     private String talk(String sent) throws IOException {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), echo);
+        try (TestServer server = new TestServer(echo);
                 HttpConversation talk = new HttpConversation(server)) {
             return talk.send(sent).halfClose().rest();
         }

@@ -9,9 +9,6 @@ import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.HttpRoutes;
 import io.binnacle.rpc.Metadata;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -62,7 +59,7 @@ class HttpTest {
                         TimeUnit.MILLISECONDS.toNanos(5));
     }
 
-    private static HttpBody echo(HttpExchange exchange) {
+    static HttpBody echo(HttpExchange exchange) {
         return new HttpBody() {
             @Override
             public void chunk(Bytes bytes) {
@@ -77,13 +74,9 @@ class HttpTest {
     }
 
     private String talk(String sent) throws IOException {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes);
-                Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
-            socket.setSoTimeout(5000);
-            socket.getOutputStream().write(sent.getBytes(StandardCharsets.ISO_8859_1));
-            socket.shutdownOutput();
-            String got = new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
-            return got.replaceAll("(?i)date: [^\r]*\r\n", "");
+        try (TestServer server = new TestServer(routes);
+                HttpConversation talk = new HttpConversation(server)) {
+            return talk.send(sent).halfClose().rest().replaceAll("(?i)date: [^\r]*\r\n", "");
         }
     }
 
@@ -142,13 +135,10 @@ class HttpTest {
 
     @Test
     void streamsAreChunkedAndNotForOldClients() throws IOException {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes);
-                Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
-            socket.setSoTimeout(5000);
-            socket.getOutputStream()
-                    .write("GET /stream HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n"
-                            .getBytes(StandardCharsets.US_ASCII));
-            assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+        try (TestServer server = new TestServer(routes);
+                HttpConversation talk = new HttpConversation(server)) {
+            talk.send("GET /stream HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n");
+            assertThat(talk.rest())
                     .contains("transfer-encoding: chunked")
                     .endsWith("\r\n\r\n4\r\none\n\r\n4\r\ntwo\n\r\n0\r\n\r\n");
         }
@@ -165,21 +155,11 @@ class HttpTest {
 
     @Test
     void anUpgradedConnectionIsAPlainStream() throws IOException {
-        try (TestServer server = new TestServer(RpcConfig.defaults(), routes);
-                Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
-            socket.setSoTimeout(5000);
-            socket.getOutputStream()
-                    .write("GET /upgrade HTTP/1.1\r\nHost: a\r\nConnection: Upgrade\r\nUpgrade: echo\r\n\r\n"
-                            .getBytes(StandardCharsets.US_ASCII));
-            StringBuilder head = new StringBuilder();
-            while (head.indexOf("\r\n\r\n") < 0) {
-                head.append((char) socket.getInputStream().read());
-            }
-            assertThat(head.toString()).startsWith("HTTP/1.1 101 Switching Protocols\r\n");
-            socket.getOutputStream().write("hello".getBytes(StandardCharsets.US_ASCII));
-            socket.shutdownOutput();
-            assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
-                    .isEqualTo("hello");
+        try (TestServer server = new TestServer(routes);
+                HttpConversation talk = new HttpConversation(server)) {
+            talk.send("GET /upgrade HTTP/1.1\r\nHost: a\r\nConnection: Upgrade\r\nUpgrade: echo\r\n\r\n");
+            assertThat(talk.head()).startsWith("HTTP/1.1 101 Switching Protocols\r\n");
+            assertThat(talk.send("hello").halfClose().rest()).isEqualTo("hello");
         }
     }
 }

@@ -49,10 +49,8 @@ class InteropTest {
 
     @BeforeEach
     void open() throws Exception {
-        server = new TestServer(
-                RpcConfig.defaults(),
-                exchange -> exchange.abort(),
-                InteropService.methods().toArray(RpcMethod[]::new));
+        server = new TestServer(InteropService.methods().toArray(RpcMethod[]::new));
+
         channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port())
                 .usePlaintext()
                 .maxInboundMessageSize(16 << 20)

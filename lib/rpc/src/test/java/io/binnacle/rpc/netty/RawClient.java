@@ -13,9 +13,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +73,6 @@ final class RawClient implements AutoCloseable {
         RawClient client = new RawClient(port);
         client.bytes(PREFACE.getBytes(StandardCharsets.US_ASCII));
         client.send(SETTINGS, 0, 0);
-        client.flush();
         client.next();
         client.next();
         client.send(SETTINGS, ACK, 0);
@@ -88,6 +90,25 @@ final class RawClient implements AutoCloseable {
         out.writeByte(flags);
         out.writeInt(stream);
         out.write(payload);
+    }
+
+    /** Opens a gRPC call, with further headers as alternating names and values. */
+    void begin(int stream, String path, String... more) throws IOException {
+        send(HEADERS, END_HEADERS, stream, grpcHeaders(path, more));
+    }
+
+    /** Sends a whole gRPC request, with one message of zeros. */
+    void call(int stream, String path, int messageBytes) throws IOException {
+        begin(stream, path);
+        send(DATA, END_STREAM, stream, message(new byte[messageBytes]));
+    }
+
+    void cancel(int stream) throws IOException {
+        send(RST_STREAM, 0, stream, new byte[] {0, 0, 0, 8});
+    }
+
+    void widen(int stream, int bytes) throws IOException {
+        send(WINDOW_UPDATE, 0, stream, ByteBuffer.allocate(4).putInt(bytes).array());
     }
 
     void flush() throws IOException {
@@ -122,37 +143,22 @@ final class RawClient implements AutoCloseable {
     }
 
     static byte[] grpcHeaders(String path, String... more) {
-        String[] fields = new String[10 + more.length];
-        System.arraycopy(
-                new String[] {
-                    ":method",
-                    "POST",
-                    ":scheme",
-                    "http",
-                    ":path",
-                    path,
-                    "content-type",
-                    "application/grpc",
-                    "te",
-                    "trailers"
-                },
-                0,
-                fields,
-                0,
-                10);
-        System.arraycopy(more, 0, fields, 10, more.length);
-        return block(fields);
+        List<String> fields = new ArrayList<>(List.of(":method", "POST", ":scheme", "http", ":path", path));
+        fields.addAll(List.of("content-type", "application/grpc", "te", "trailers"));
+        fields.addAll(List.of(more));
+        return block(fields.toArray(String[]::new));
     }
 
     static byte[] message(byte[] payload) {
         byte[] framed = new byte[5 + payload.length];
-        java.nio.ByteBuffer.wrap(framed).put((byte) 0).putInt(payload.length).put(payload);
+        ByteBuffer.wrap(framed).put((byte) 0).putInt(payload.length).put(payload);
         return framed;
     }
 
-    /** The next frame; null at the end of the connection. */
+    /** Flushes what was sent, and reads the next frame; null at the end of the connection. */
     @Nullable
     Frame next() throws IOException {
+        flush();
         int high = in.read();
         if (high < 0) return null;
         try {
@@ -216,10 +222,6 @@ final class RawClient implements AutoCloseable {
             }
         }
         throw new EOFException("closed before the end of stream " + stream);
-    }
-
-    Socket socket() {
-        return socket;
     }
 
     @Override

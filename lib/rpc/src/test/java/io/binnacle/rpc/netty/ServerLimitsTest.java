@@ -1,16 +1,14 @@
 package io.binnacle.rpc.netty;
 
+import static io.binnacle.rpc.netty.TestServer.ECHO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Allowance;
 import io.binnacle.base.Bytes;
-import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.Metadata;
-import io.binnacle.rpc.RpcMethod;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -35,8 +33,6 @@ class ServerLimitsTest {
     private static final int REFUSED_STREAM = 7;
     private static final String GET = "GET / HTTP/1.1\r\nHost: a\r\n\r\n";
     private static final String NEVER = "GET /never HTTP/1.1\r\nHost: a\r\n\r\n";
-    private static final RpcMethod ECHO = new RpcMethod(
-            "test.Test", "Echo", CallKind.UNARY, TestServer.onMessage((call, message) -> call.reply(message)));
 
     private final ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
     private final RpcLoops loops = RpcLoops.start(1, "test-loop", failures::add);
@@ -52,13 +48,11 @@ class ServerLimitsTest {
     }
 
     private int serve(boolean closesIdle) throws IOException {
-        RpcServer server = RpcServer.builder(loops)
+        RpcServer server = TestServer.serve(RpcServer.builder(loops)
                 .limits(new ServerLimits(connections, closesIdle, callBytes))
                 .methods(List.of(ECHO))
-                .http(ServerLimitsTest::handle)
-                .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
+                .http(ServerLimitsTest::handle));
         opened.add(server);
-        server.serve();
         return server.port();
     }
 
@@ -145,7 +139,6 @@ class ServerLimitsTest {
             for (int stream = 1; stream < 400; stream += 2) {
                 greedy.send(RawClient.HEADERS, RawClient.END_HEADERS, stream, head);
             }
-            greedy.flush();
             RawClient.Frame refusal = greedy.next(RawClient.RST_STREAM);
             assertThat(refusal.payload()[3]).isEqualTo((byte) REFUSED_STREAM);
             assertThat(refusal.stream() / 2).isBetween(20, (int) callBytes.max() / CallMemory.STREAM_BYTES);
@@ -156,7 +149,6 @@ class ServerLimitsTest {
             other.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, head);
             for (RawClient client : List.of(other, greedy)) {
                 client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[3]));
-                client.flush();
                 assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "0");
             }
             callBytes.give(rest);
@@ -171,7 +163,6 @@ class ServerLimitsTest {
             for (int stream = 1; stream < 20; stream += 2) {
                 client.send(RawClient.HEADERS, RawClient.END_HEADERS, stream, head);
             }
-            client.flush();
             assertThat(client.next(RawClient.RST_STREAM).payload()[3]).isEqualTo((byte) REFUSED_STREAM);
         }
     }

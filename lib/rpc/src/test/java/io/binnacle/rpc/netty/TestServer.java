@@ -4,6 +4,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.url.Lookups;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallHandler;
+import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.RpcMethod;
@@ -20,21 +21,34 @@ final class TestServer implements AutoCloseable {
 
     static final Lookups<InetAddress, String> NO_NAMES = new Lookups<>(unused -> Lookups.Found.none("no names"));
 
+    static final RpcMethod ECHO = unary("Echo", Call::reply);
+    static final RpcMethod NEVER = unary("Never", (call, message) -> {});
+
     final ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
     final RpcLoops loops = RpcLoops.start(1, "test-loop", failures::add);
     final RpcServer server;
 
     TestServer(RpcConfig config, HttpHandler http, RpcMethod... methods) throws IOException {
-        server = RpcServer.builder(loops)
-                .config(config)
-                .http(http)
-                .methods(List.of(methods))
-                .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
-        server.serve();
+        server = serve(RpcServer.builder(loops).config(config).http(http).methods(List.of(methods)));
+    }
+
+    TestServer(HttpHandler http) throws IOException {
+        this(RpcConfig.defaults(), http);
     }
 
     TestServer(RpcMethod... methods) throws IOException {
         this(RpcConfig.defaults(), exchange -> exchange.abort(), methods);
+    }
+
+    /** Starts a server on a free loopback port. */
+    static RpcServer serve(RpcServer.Builder builder) throws IOException {
+        RpcServer server = builder.bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
+        server.serve();
+        return server;
+    }
+
+    static RpcMethod unary(String name, BiConsumer<Call, Bytes> answer) {
+        return new RpcMethod("test.Test", name, CallKind.UNARY, onMessage(answer));
     }
 
     /** A handler that responds to each message independently. */

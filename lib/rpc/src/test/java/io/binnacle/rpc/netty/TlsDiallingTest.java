@@ -5,30 +5,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.url.IpLiterals;
-import io.binnacle.rpc.CertificateMaker;
 import io.binnacle.rpc.CertificateMaker.Made;
 import io.binnacle.rpc.CertificateMaker.Subject;
-import io.binnacle.rpc.HttpClientReceiver;
 import io.binnacle.rpc.HttpTarget;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.TlsDialSettings;
+import io.binnacle.rpc.TlsFixtures;
 import io.binnacle.rpc.TlsSettings;
 import io.binnacle.tls.Authorities;
 import io.binnacle.tls.CertifiedKey;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,24 +35,17 @@ class TlsDiallingTest {
     private static final List<String> USAGES = List.of(Subject.SERVER, Subject.CLIENT);
     private static final long SECONDS_MAX = 20;
 
-    @TempDir
-    @SuppressWarnings("NullAway.Init") // set before each test
-    private Path directory;
+    private final Path directory;
 
     private final LinkedBlockingQueue<String> refused = new LinkedBlockingQueue<>();
     private final RpcLoops loops = RpcLoops.start(1, "dial-loop", failure -> refused.add("failure: " + failure));
     private @Nullable RpcServer server;
 
-    @SuppressWarnings("NullAway.Init") // set before each test
-    private Made authority;
+    private final Made authority = make("authority", "secp256r1", List.of(), null);
+    private final Made stranger = make("stranger", "secp256r1", List.of(), null);
 
-    @SuppressWarnings("NullAway.Init") // set before each test
-    private Made stranger;
-
-    @BeforeEach
-    void makeAuthorities() throws Exception {
-        authority = make("authority", "secp256r1", List.of(), null);
-        stranger = make("stranger", "secp256r1", List.of(), null);
+    TlsDiallingTest(@TempDir Path directory) throws Exception {
+        this.directory = directory;
         store("member", make("member", "secp256r1", List.of("127.0.0.1"), authority));
     }
 
@@ -71,14 +57,8 @@ class TlsDiallingTest {
     }
 
     private static Made make(String name, String curve, List<String> hosts, @Nullable Made issuer) throws Exception {
-        Instant now = Instant.now();
-        return CertificateMaker.make(
-                new Subject("", name, hosts, issuer == null, issuer == null ? List.of() : USAGES),
-                curve,
-                now.minus(Duration.ofHours(1)),
-                now.plus(Duration.ofHours(1)),
-                issuer,
-                new SecureRandom());
+        Subject subject = new Subject("", name, hosts, issuer == null, issuer == null ? List.of() : USAGES);
+        return TlsFixtures.certificate(subject, curve, issuer);
     }
 
     private void store(String name, Made made) throws Exception {
@@ -105,17 +85,14 @@ class TlsDiallingTest {
                 BOTH,
                 List.of("h2"),
                 false);
-        RpcServer started = RpcServer.builder(loops)
+        server = TestServer.serve(RpcServer.builder(loops)
                 .http(exchange -> exchange.respond(
                         200,
                         Metadata.EMPTY,
                         Bytes.utf8(exchange.peerCertificates().size() + " shown")))
                 .encryption(new TlsEncryption(
-                        settings, TestServer.NO_NAMES, (remote, asked, shown, why) -> refused.add(why)))
-                .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
-        server = started;
-        started.serve();
-        return started.port();
+                        settings, TestServer.NO_NAMES, (remote, asked, shown, why) -> refused.add(why))));
+        return server.port();
     }
 
     private TlsDialSettings dialling(@Nullable String name, Made trusted, boolean unchecked, List<String> names)
@@ -135,39 +112,11 @@ class TlsDiallingTest {
     /** Returns the response, or the error message if the request failed. */
     private String get(TlsDialSettings settings, int port) throws Exception {
         NettyHttpClient client = new NettyHttpClient(loops, new TlsDialling(settings));
-        CompletableFuture<String> outcome = new CompletableFuture<>();
-        HttpClientReceiver receiver = new HttpClientReceiver() {
-            private String text = "";
-
-            @Override
-            public void head(int status, Metadata headers) {}
-
-            @Override
-            public void chunk(Bytes bytes) {
-                text += bytes.toUtf8();
-            }
-
-            @Override
-            public void end() {
-                outcome.complete(text);
-            }
-
-            @Override
-            public void failed(String why) {
-                outcome.complete(why);
-            }
-        };
-        loops.at(0)
-                .execute(() -> client.open(
-                        loops.at(0),
-                        new HttpTarget(true, "127.0.0.1", port),
-                        "GET",
-                        "/",
-                        Metadata.EMPTY,
-                        0,
-                        TimeUnit.SECONDS.toNanos(SECONDS_MAX),
-                        receiver));
-        return outcome.get(SECONDS_MAX, TimeUnit.SECONDS);
+        HttpTarget target = new HttpTarget(true, "127.0.0.1", port);
+        Collected answer = new Collected();
+        loops.at(0).execute(() -> answer.get(client, loops.at(0), target, "/", TimeUnit.SECONDS.toNanos(SECONDS_MAX)));
+        answer.done.get(SECONDS_MAX, TimeUnit.SECONDS);
+        return answer.failure.isEmpty() ? answer.body.toString(StandardCharsets.UTF_8) : answer.failure;
     }
 
     private String refusal() throws InterruptedException {

@@ -5,21 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.Skip;
-import io.binnacle.rpc.CertificateMaker;
 import io.binnacle.rpc.CertificateMaker.Made;
 import io.binnacle.rpc.CertificateMaker.Subject;
 import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;
+import io.binnacle.rpc.TlsFixtures;
 import io.binnacle.rpc.TlsSettings;
 import io.binnacle.tls.Authorities;
 import io.binnacle.tls.Der;
 import io.binnacle.tls.HostNames;
+import io.binnacle.tls.Trust;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -31,26 +31,18 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,32 +53,21 @@ class TlsTest {
     private static final int BODY_BYTES = 300_000;
     private static final Subject ALICE =
             new Subject("", "alice", List.of("alice.example"), false, List.of(Subject.CLIENT));
-    private static Made authority;
-    private static Made stranger;
-
-    @TempDir
-    @SuppressWarnings("NullAway.Init") // set before each test
-    private Path directory;
+    private final Made authority = make(new Subject("", "authority", List.of(), true, List.of()), null);
+    private final Made stranger = make(new Subject("", "stranger", List.of(), true, List.of()), null);
+    private final Path directory;
 
     private final LinkedBlockingQueue<String> refused = new LinkedBlockingQueue<>();
     private final RpcLoops loops = RpcLoops.start(1, "tls-loop", failure -> refused.add("failure: " + failure));
     private @Nullable RpcServer server;
 
-    @BeforeAll
-    static void makeAuthorities() throws Exception {
-        authority = make(new Subject("", "authority", List.of(), true, List.of()), null);
-        stranger = make(new Subject("", "stranger", List.of(), true, List.of()), null);
+    TlsTest(@TempDir Path directory) throws Exception {
+        this.directory = directory;
+        certify("localhost");
     }
 
     private static Made make(Subject subject, @Nullable Made issuer) throws GeneralSecurityException {
-        Instant now = Instant.now();
-        return CertificateMaker.make(
-                subject,
-                "secp256r1",
-                now.minus(Duration.ofHours(1)),
-                now.plus(Duration.ofHours(1)),
-                issuer,
-                new SecureRandom());
+        return TlsFixtures.certificate(subject, "secp256r1", issuer);
     }
 
     @AfterEach
@@ -108,6 +89,17 @@ class TlsTest {
 
     private TlsSettings settings(boolean requireClientCertificate, @Nullable Path revocations, List<String> hosts)
             throws Exception {
+        return settings(requireClientCertificate, revocations, hosts, List.of(), BOTH, false);
+    }
+
+    private TlsSettings settings(
+            boolean requireClientCertificate,
+            @Nullable Path revocations,
+            List<String> hosts,
+            List<String> suites,
+            List<String> versions,
+            boolean plainToo)
+            throws Exception {
         return new TlsSettings(
                 directory.resolve("server.crt"),
                 directory.resolve("server.key"),
@@ -117,10 +109,10 @@ class TlsTest {
                 hosts,
                 List.of(),
                 false,
-                List.of(),
-                BOTH,
+                suites,
+                versions,
                 List.of("h2", "http/1.1"),
-                false);
+                plainToo);
     }
 
     private void serve(TlsSettings settings) throws Exception {
@@ -136,13 +128,10 @@ class TlsTest {
                         () -> exchange.respond(413, Metadata.EMPTY, Bytes.EMPTY));
             }
         };
-        RpcServer started = RpcServer.builder(loops)
+        server = TestServer.serve(RpcServer.builder(loops)
                 .http(answer)
                 .encryption(new TlsEncryption(
-                        settings, TestServer.NO_NAMES, (remote, name, shown, why) -> refused.add(why)))
-                .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
-        server = started;
-        started.serve();
+                        settings, TestServer.NO_NAMES, (remote, name, shown, why) -> refused.add(why))));
     }
 
     /** Returns the response to an HTTP request over TLS, or the end of the client's error message. */
@@ -182,23 +171,8 @@ class TlsTest {
         return (SSLSocket) context(client).getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port());
     }
 
-    private static SSLContext context(@Nullable Made client) throws Exception {
-        KeyStore trusted = KeyStore.getInstance("PKCS12");
-        trusted.load(null, null);
-        trusted.setCertificateEntry("authority", authority.certificate());
-        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-        trust.init(trusted);
-        KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
-        KeyStore own = KeyStore.getInstance("PKCS12");
-        own.load(null, null);
-        if (client != null) {
-            own.setKeyEntry("own", client.key(), new char[0], new X509Certificate[] {client.certificate()});
-        }
-        keys.init(own, new char[0]);
-        SSLContext context = SSLContext.getInstance("TLS");
-        // a key manager that presents its certificate regardless of the CAs the server advertises
-        context.init(new KeyManager[] {new ShowsAlways(keys)}, trust.getTrustManagers(), null);
-        return context;
+    private SSLContext context(@Nullable Made client) throws Exception {
+        return TlsFixtures.client(client, Trust.only(List.of(authority.certificate())));
     }
 
     private int port() {
@@ -211,7 +185,6 @@ class TlsTest {
 
     @Test
     void bothVersionsAreServedAndTheProtocolIsAgreedOn() throws Exception {
-        certify("localhost");
         serve(settings(false, null, List.of()));
 
         assertThat(ask(null, "TLSv1.3")).isEqualTo("secure 0");
@@ -228,7 +201,6 @@ class TlsTest {
 
     @Test
     void aClientWithAGoodCertificateIsServedAndKnown() throws Exception {
-        certify("localhost");
         serve(settings(true, null, List.of()));
 
         assertThat(ask(make(ALICE, authority))).isEqualTo("secure 1");
@@ -238,7 +210,6 @@ class TlsTest {
     @Test
     void clientsWithoutAGoodCertificateGetTheAlertsOfGo() throws Exception {
         if (!TlsEncryption.isNative()) throw Skip.absent("BoringSSL; the JDK's TLS sends other alerts");
-        certify("localhost");
         serve(settings(true, null, List.of()));
 
         assertThat(complaint(null, "TLSv1.3")).contains("certificate_required");
@@ -258,7 +229,6 @@ class TlsTest {
     @Test
     void onlyAllowedNamesAreServed() throws Exception {
         if (!TlsEncryption.isNative()) throw Skip.absent("BoringSSL; the JDK's TLS sends other alerts");
-        certify("localhost");
         serve(settings(true, null, List.of("bob.example", "x")));
 
         assertThat(complaint(make(ALICE, authority))).contains("bad_certificate");
@@ -269,7 +239,6 @@ class TlsTest {
 
     @Test
     void aListThatCannotBeReadRefusesEveryClient() throws Exception {
-        certify("localhost");
         Path list = directory.resolve("revoked.crl");
         serve(settings(true, list, List.of()));
 
@@ -282,7 +251,6 @@ class TlsTest {
 
     @Test
     void aNewCertificateNeedsNoRestartAndABrokenOneIsMendedWithoutOne() throws Exception {
-        certify("localhost");
         serve(settings(false, null, List.of()));
         assertThat(names()).containsExactly("localhost");
 
@@ -306,7 +274,6 @@ class TlsTest {
 
     @Test
     void requestsThatAreNotGrpcsAreServedOverHttp2() throws Exception {
-        certify("localhost");
         serve(settings(false, null, List.of()));
         URI address = URI.create("https://localhost:" + port() + "/some/path?query");
         String body = "x".repeat(BODY_BYTES);
@@ -336,7 +303,6 @@ class TlsTest {
 
     @Test
     void plainTextIsClosedWithoutAByte() throws Exception {
-        certify("localhost");
         serve(settings(false, null, List.of()));
 
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port())) {
@@ -347,21 +313,7 @@ class TlsTest {
 
     @Test
     void aPortForBothServesBoth() throws Exception {
-        certify("localhost");
-        TlsSettings tls = settings(false, null, List.of());
-        serve(new TlsSettings(
-                tls.certificate(),
-                tls.key(),
-                false,
-                tls.authorities(),
-                null,
-                List.of(),
-                List.of(),
-                false,
-                List.of(),
-                BOTH,
-                tls.protocols(),
-                true));
+        serve(settings(false, null, List.of(), List.of(), BOTH, true));
 
         assertThat(ask((Made) null)).isEqualTo("secure 0");
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port())) {
@@ -371,21 +323,8 @@ class TlsTest {
 
     @Test
     void onlyTheSuitesAndVersionsAskedForAreServed() throws Exception {
-        certify("localhost");
-        TlsSettings tls = settings(false, null, List.of());
-        serve(new TlsSettings(
-                tls.certificate(),
-                tls.key(),
-                false,
-                tls.authorities(),
-                null,
-                List.of(),
-                List.of(),
-                false,
-                List.of("TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384"),
-                List.of("TLSv1.2"),
-                tls.protocols(),
-                false));
+        serve(settings(
+                false, null, List.of(), List.of("TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384"), List.of("TLSv1.2"), false));
 
         try (SSLSocket socket = connect(null)) {
             socket.startHandshake();
@@ -419,7 +358,6 @@ class TlsTest {
 
     @Test
     void aClientIsRefusedOnceItsCertificateIsRevokedThoughItResumesAnOldSession() throws Exception {
-        certify("localhost");
         Made alice = make(ALICE, authority);
         Made other = make(ALICE, authority);
         serve(settings(true, revoking(other.certificate()), List.of()));
@@ -449,7 +387,6 @@ class TlsTest {
 
     @Test
     void whoDoesNotEndItsHandshakeIsClosedAfterTenSeconds() throws Exception {
-        certify("localhost");
         TlsEncryption tls = new TlsEncryption(
                 settings(false, null, List.of()), TestServer.NO_NAMES, (at, name, chain, why) -> refused.add(why));
         EmbeddedChannel channel = new EmbeddedChannel(new WriteGate(Outflow.ofLoop(1)));
@@ -467,7 +404,6 @@ class TlsTest {
 
     @Test
     void aHelloInFragmentsIsReadAndNoPromisedLengthIsBelieved() throws Exception {
-        certify("localhost");
         serve(settings(false, null, List.of()));
         byte[] hello = hello();
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port())) {
@@ -490,7 +426,7 @@ class TlsTest {
     }
 
     /** The ClientHello that the JDK's client sends. */
-    private static byte[] hello() throws Exception {
+    private byte[] hello() throws Exception {
         SSLEngine engine = context(null).createSSLEngine();
         engine.setUseClientMode(true);
         ByteBuffer record = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());

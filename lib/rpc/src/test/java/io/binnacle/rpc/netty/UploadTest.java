@@ -1,5 +1,6 @@
 package io.binnacle.rpc.netty;
 
+import static io.binnacle.rpc.netty.TestServer.NEVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -27,8 +28,6 @@ class UploadTest {
     private static final int ATTEMPTS = 3; // one undisturbed attempt shows what the windows allow
     private static final RpcMethod NEVER_READ = new RpcMethod(
             "test.Test", "NeverRead", CallKind.CLIENT_STREAM, TestServer.onMessage((call, message) -> {}));
-    private static final RpcMethod NEVER =
-            new RpcMethod("test.Test", "Never", CallKind.UNARY, TestServer.onMessage((call, message) -> {}));
 
     private static SimpleRequest request(int bytes) {
         return SimpleRequest.newBuilder()
@@ -84,9 +83,7 @@ class UploadTest {
     void oneConnectionCarriesManyRequestsAtOnce() throws Exception {
         try (TestServer server = new TestServer(NEVER);
                 RawClient client = RawClient.open(server.port())) {
-            client.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, RawClient.grpcHeaders("/test.Test/Never"));
-            client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[1]));
-            client.flush();
+            client.call(1, "/test.Test/Never", 1);
             RawClient.Frame more = client.next(RawClient.WINDOW_UPDATE);
             assertThat(more.stream()).isZero();
             assertThat(ByteBuffer.wrap(more.payload()).getInt()).isGreaterThan(10 << 20);
@@ -101,7 +98,6 @@ class UploadTest {
     /** Waits until the server has processed everything sent so far. */
     private static void settle(RawClient client) throws IOException {
         client.send(RawClient.PING, 0, 0, new byte[8]);
-        client.flush();
         client.next(RawClient.PING);
     }
 
@@ -111,24 +107,20 @@ class UploadTest {
             try (RawClient client = RawClient.open(server.port())) {
                 byte[] piece = RawClient.message(new byte[10_000]);
                 for (int stream = 1; stream < 80; stream += 2) {
-                    client.send(
-                            RawClient.HEADERS,
-                            RawClient.END_HEADERS,
-                            stream,
-                            RawClient.grpcHeaders("/test.Test/NeverRead"));
+                    client.begin(stream, "/test.Test/NeverRead");
                     for (int sent = 0; sent < 6; sent++) client.send(RawClient.DATA, 0, stream, piece);
                 }
                 settle(client);
                 assertThat(heldBytes(server)).isEqualTo(40 * 6 * 10_005L);
 
                 byte[] begun = {0, 0, 0x10, 0, 0, 1, 2, 3}; // start of a one-megabyte message
-                client.send(RawClient.HEADERS, RawClient.END_HEADERS, 81, RawClient.grpcHeaders("/test.Test/Never"));
+                client.begin(81, "/test.Test/Never");
                 client.send(RawClient.DATA, 0, 81, begun);
                 settle(client);
                 assertThat(heldBytes(server)).isEqualTo(40 * 6 * 10_005L + 64 * 1024);
 
                 for (int stream = 1; stream <= 81; stream += 2) {
-                    client.send(RawClient.RST_STREAM, 0, stream, (byte) 0, (byte) 0, (byte) 0, (byte) 8);
+                    client.cancel(stream);
                 }
                 settle(client);
                 assertThat(heldBytes(server)).isZero();

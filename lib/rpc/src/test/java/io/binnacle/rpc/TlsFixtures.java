@@ -1,0 +1,37 @@
+package io.binnacle.rpc;
+
+import io.binnacle.rpc.CertificateMaker.Made;
+import io.binnacle.rpc.CertificateMaker.Subject;
+import io.binnacle.tls.CertifiedKey;
+import io.binnacle.tls.OwnKey;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.List;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
+
+/** Certificates and TLS clients for this module's tests. */
+public final class TlsFixtures {
+    private TlsFixtures() {}
+
+    /** A certificate that is valid for an hour on either side of now; self-signed without an issuer. */
+    public static Made certificate(Subject subject, String curve, @Nullable Made issuer)
+            throws GeneralSecurityException {
+        Instant now = Instant.now();
+        return CertificateMaker.make(
+                subject, curve, now.minusSeconds(3600), now.plusSeconds(3600), issuer, new SecureRandom());
+    }
+
+    /** A client that presents its certificate whatever CAs the server lists, and resumes sessions where it may. */
+    public static SSLContext client(@Nullable Made own, TrustManager[] trust) throws GeneralSecurityException {
+        KeyManager[] keys = own == null
+                ? new KeyManager[0]
+                : new KeyManager[] {new OwnKey(() -> new CertifiedKey(List.of(own.certificate()), own.key()))};
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys, trust, null);
+        return context;
+    }
+}
