@@ -103,20 +103,17 @@ class BoltBackendCrashTest {
 
     @Test
     void aPowerLossAtAnyStepLeavesExactlyTheStateOfOneEntry() throws Exception {
-        long seed = Seed.value();
-        sweep(seed, new DiskFault.PowerLoss(), true);
+        sweep(Seed.value(), new DiskFault.PowerLoss(), true);
     }
 
     @Test
     void anErrorAtAnyStepEndsTheBackendOnceAndLosesNothingDurable() throws Exception {
-        long seed = Seed.value();
-        sweep(seed, new DiskFault.IoError(), true);
+        sweep(Seed.value(), new DiskFault.IoError(), true);
     }
 
     @Test
     void aFullDiskAtAnyStepEndsTheBackendOnceAndLosesNothing() throws Exception {
-        long seed = Seed.value();
-        sweep(seed, new DiskFault.ShortWrite(700), false);
+        sweep(Seed.value(), new DiskFault.ShortWrite(700), false);
     }
 
     private void sweep(long firstSeed, DiskFault fault, boolean powerLoss) throws Exception {

@@ -24,12 +24,6 @@ final class History {
         return index;
     }
 
-    /** Resumes from an index, as after a restart. */
-    void resumeAt(long consistentIndex, long lastMain) {
-        index = consistentIndex;
-        main = lastMain;
-    }
-
     /** One entry: up to a dozen writes. */
     void entry(Backend... backends) {
         long seed = random.nextLong();

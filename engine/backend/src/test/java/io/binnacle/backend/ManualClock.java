@@ -16,12 +16,9 @@ final class ManualClock implements Clock {
         return nanos / 1_000_000;
     }
 
-    private void set(long next) {
-        nanos = next;
-    }
-
     /** Only one thread may advance the clock. */
     void advanceMillis(long millis) {
-        set(nanos + millis * 1_000_000);
+        long next = nanos + millis * 1_000_000;
+        nanos = next;
     }
 }

@@ -1,9 +1,10 @@
 package io.binnacle.bolt;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
+import io.binnacle.io.ForwardingDisk;
 import io.binnacle.io.PageSource;
+import io.binnacle.io.sim.SimDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -14,13 +15,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 
 /**
  * A minimal in-memory disk for bolt that records writes and syncs and can fail on demand. Supports a single writing
  * thread.
  */
-final class MemoryDisk implements Disk {
+final class MemoryDisk extends ForwardingDisk {
 
     /** An operation on a file, recorded in order. */
     sealed interface Act {
@@ -60,6 +62,11 @@ final class MemoryDisk implements Disk {
         }
     }
 
+    /** Bolt uses only the methods that are overridden here; any other finds an empty disk. */
+    MemoryDisk() {
+        super(new SimDisk(new Random(1)));
+    }
+
     static MemoryDisk holding(Path path, byte[] bytes) {
         MemoryDisk disk = new MemoryDisk();
         disk.files.put(path, new Content(bytes.clone()));
@@ -88,55 +95,6 @@ final class MemoryDisk implements Disk {
     @Override
     public boolean exists(Path path) {
         return files.containsKey(path);
-    }
-
-    @Override
-    public boolean isDirectory(Path path) {
-        return false;
-    }
-
-    @Override
-    public long size(Path path) throws IOException {
-        return content(path).length;
-    }
-
-    @Override
-    public Object fileKey(Path path) throws IOException {
-        return content(path);
-    }
-
-    @Override
-    public long createdNanos(Path path) {
-        throw new UnsupportedOperationException("a database does not ask");
-    }
-
-    @Override
-    public List<String> list(Path directory) {
-        return files.keySet().stream()
-                .map(path -> path.getFileName().toString())
-                .toList();
-    }
-
-    @Override
-    public void createDirectories(Path directory) {}
-
-    @Override
-    public void chmod(Path path, int mode) {}
-
-    @Override
-    public void rename(Path from, Path to) throws IOException {
-        files.put(to, content(from));
-        files.remove(from);
-    }
-
-    @Override
-    public void delete(Path path) {
-        files.remove(path);
-    }
-
-    @Override
-    public void deleteTree(Path directory) {
-        files.clear();
     }
 
     @Override

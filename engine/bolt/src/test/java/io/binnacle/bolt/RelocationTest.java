@@ -62,25 +62,24 @@ final class RelocationTest {
         TreeMap<Bytes, Bytes> model = sparse(file, random);
         BoltSnapshot pinned = file.snapshot();
         byte[] image = GoldenFilesTest.image(pinned, 1 << 16);
-        for (int step = 0; step < 60; step++) {
-            BoltWriter writer = file.begin();
-            writer.relocate(50);
-            writer.commit();
-            file.shrink(Long.MAX_VALUE);
-        }
+        relocate(file);
         assertThat(file.fileBytes()).isGreaterThanOrEqualTo(pinned.lengthBytes());
         assertThat(GoldenFilesTest.image(pinned, 1 << 16)).hasSize(image.length);
         assertThat(file.check(pinned)).isEmpty();
         long end = pinned.lengthBytes();
         pinned.close();
+        relocate(file);
+        assertThat(file.fileBytes()).isLessThan(end / 2);
+        sound(file, model);
+    }
+
+    private static void relocate(BoltFile file) {
         for (int step = 0; step < 60; step++) {
             BoltWriter writer = file.begin();
             writer.relocate(50);
             writer.commit();
             file.shrink(Long.MAX_VALUE);
         }
-        assertThat(file.fileBytes()).isLessThan(end / 2);
-        sound(file, model);
     }
 
     /** Inserts ten thousand keys in order, then deletes most of them, except near the end of the file. */

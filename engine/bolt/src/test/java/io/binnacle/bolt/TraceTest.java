@@ -12,7 +12,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -103,12 +102,13 @@ final class TraceTest {
                     writer.fillPercent(KEY, op.get(1).asDouble());
                 }
                 case "put" ->
-                    open(writer)
+                    Objects.requireNonNull(writer)
                             .put(
                                     KEY,
                                     hex(op.get(1).asText()),
                                     value(op.get(2).asInt(), op.get(3).asInt()));
-                case "delete" -> open(writer).delete(KEY, hex(op.get(1).asText()));
+                case "delete" ->
+                    Objects.requireNonNull(writer).delete(KEY, hex(op.get(1).asText()));
                 case "open reader" -> readers.put(op.get(1).asInt(), file.snapshot());
                 case "close reader" -> {
                     BoltSnapshot reader = readers.remove(op.get(1).asInt());
@@ -118,11 +118,6 @@ final class TraceTest {
             }
         }
         if (writer != null) writer.commit();
-    }
-
-    private static BoltWriter open(@Nullable BoltWriter writer) {
-        if (writer == null) throw new IllegalStateException("no transaction");
-        return writer;
     }
 
     private static Bytes hex(String text) {

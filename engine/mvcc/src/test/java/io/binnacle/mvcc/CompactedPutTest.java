@@ -9,39 +9,18 @@ import io.binnacle.backend.ModelBackend;
 import io.binnacle.base.Bytes;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
+import io.binnacle.io.sim.SimClock;
+import io.binnacle.io.sim.SimTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Two compaction pitfalls that etcd clients can run into. */
 class CompactedPutTest {
 
-    private static final Clock CLOCK = new Clock() {
-        @Override
-        public long nanoTime() {
-            return 0;
-        }
-
-        @Override
-        public long wallMillis() {
-            return 0;
-        }
-    };
-
-    static final LeaseBook NO_LEASES = new LeaseBook() {
-        @Override
-        public boolean exists(long leaseId) {
-            return false;
-        }
-
-        @Override
-        public void attach(long leaseId, Bytes key) {}
-
-        @Override
-        public void detach(long leaseId, Bytes key) {}
-    };
+    private static final Clock CLOCK = new SimClock(new SimTime(), 0);
 
     private final MvccStore store = MvccStore.restore(new ModelBackend(), new MvccConfig(1000, 0), (key, lease) -> {});
-    private final KvExecutor executor = new KvExecutor(store, NO_LEASES);
+    private final KvExecutor executor = new KvExecutor(store, new NoLeases());
     private final Agent compactor = store.compactor(CLOCK, () -> {});
 
     private MvccView compacted(long revision) throws Exception {

@@ -7,26 +7,17 @@ import io.binnacle.backend.ModelBackend;
 import io.binnacle.base.Bytes;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
+import io.binnacle.io.sim.SimClock;
+import io.binnacle.io.sim.SimTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Operators and etcd's own tests wait for the message that a compaction has finished. */
 class CompactionEndTest {
 
-    private final AtomicLong nanos = new AtomicLong();
-    private final Clock clock = new Clock() {
-        @Override
-        public long nanoTime() {
-            return nanos.get();
-        }
-
-        @Override
-        public long wallMillis() {
-            return 0;
-        }
-    };
+    private final SimTime time = new SimTime();
+    private final Clock clock = new SimClock(time, 0);
     private final List<CompactionEnd> ends = new ArrayList<>();
     private final ModelBackend backend = new ModelBackend();
 
@@ -39,14 +30,14 @@ class CompactionEndTest {
             store.view();
             compactor.doWork();
             store.maintain();
-            nanos.addAndGet(5);
+            time.advance(5);
         }
     }
 
     @Test
     void theEndOfACompactionIsToldOnceAlsoWhenItBeganBeforeARestart() throws Exception {
         MvccStore store = restored();
-        KvExecutor executor = new KvExecutor(store, CompactedPutTest.NO_LEASES);
+        KvExecutor executor = new KvExecutor(store, new NoLeases());
         for (int value = 0; value < 6; value++) {
             executor.put(new Put(Bytes.utf8("k"), Bytes.utf8("v" + value), 0, false, false, false));
         }

@@ -3,7 +3,6 @@ package io.binnacle.mvcc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.backend.Backend;
 import io.binnacle.backend.BackendConfig;
@@ -13,68 +12,44 @@ import io.binnacle.base.SharedFolder;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.SystemDisk;
+import io.binnacle.io.sim.SimClock;
+import io.binnacle.io.sim.SimTime;
 import io.binnacle.mvcc.index.IndexCursor;
 import io.binnacle.mvcc.index.KeyRange;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Data directories written by real etcd are read exactly as etcd reads them: same keys, revisions and hashes. */
 class GoldenDirectoriesTest {
 
-    private static final Clock CLOCK = new Clock() {
-        @Override
-        public long nanoTime() {
-            return 0;
-        }
+    private static final Clock CLOCK = new SimClock(new SimTime(), 0);
 
-        @Override
-        public long wallMillis() {
-            return 0;
-        }
-    };
-
-    @TempDir
-    private @Nullable Path folder;
-
-    private final ObjectMapper json = new ObjectMapper();
     private int keys;
     private int hashes;
     private int leases;
 
     @Test
-    void everyRecordedDirectoryHasTheKeysRevisionsAndHashesThatEtcdFound() throws Exception {
-        List<Path> directories = new ArrayList<>();
-        try (Stream<Path> all = Files.list(SharedFolder.file("golden/etcd/data"))) {
-            all.filter(directory -> Files.exists(directory.resolve("manifest.json")))
-                    .sorted()
-                    .forEach(directories::add);
-        }
+    void everyRecordedDirectoryHasTheKeysRevisionsAndHashesThatEtcdFound(@TempDir Path folder) throws Exception {
+        List<Path> directories = SharedFolder.dataDirectories();
         assertThat(directories).hasSizeGreaterThanOrEqualTo(46);
 
-        for (Path directory : directories) check(directory);
+        for (Path directory : directories) check(directory, folder.resolve(directory.getFileName()));
 
         System.out.println("golden directories: " + directories.size() + ", live keys " + keys + ", leased keys "
                 + leases + ", hashes " + hashes);
     }
 
-    private void check(Path directory) throws Exception {
-        JsonNode manifest = json.readTree(directory.resolve("manifest.json").toFile());
-        Path database = restored(directory, manifest);
-        if (database == null) return;
+    private void check(Path directory, Path folder) throws Exception {
+        JsonNode manifest = SharedFolder.json(directory.resolve("manifest.json"));
+        SharedFolder.restore(directory, "member/snap/db", folder);
+        Path database = folder.resolve("member/snap/db");
         BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, failure -> {
                     throw new AssertionError(failure);
                 })
@@ -163,26 +138,5 @@ class GoldenDirectoriesTest {
             assertThat(HexFormat.of().formatHex(digest))
                     .isEqualTo(expected.get("valueSha256").asText());
         }
-    }
-
-    /** Restores the database of a recorded directory by unpacking it and adding back the stripped zeros. */
-    private @Nullable Path restored(Path directory, JsonNode manifest) throws IOException {
-        for (JsonNode file : manifest.get("files")) {
-            if (!file.get("path").asText().equals("member/snap/db")) continue;
-            String stored = file.has("stored")
-                    ? file.get("stored").asText()
-                    : file.get("path").asText();
-            Path source = directory.resolve("files").resolve(stored);
-            Path target = java.util.Objects.requireNonNull(folder).resolve("db");
-            try (InputStream raw = Files.newInputStream(source);
-                    InputStream in = stored.endsWith(".gz") ? new GZIPInputStream(raw) : raw) {
-                Files.copy(in, target);
-            }
-            try (RandomAccessFile whole = new RandomAccessFile(target.toFile(), "rw")) {
-                whole.setLength(file.get("length").asLong());
-            }
-            return target;
-        }
-        return null;
     }
 }

@@ -29,16 +29,16 @@ class KvHashTest {
     private final SplittableRandom random = new SplittableRandom(seed);
 
     @Test
-    void aHashDoesNotChangeWhileACompactionDeletesNorWhereEveryKeyIsGone() {
+    void aHashDoesNotChangeWhileACompactionDeletesNorWhereEveryKeyIsGone() throws Exception {
         int places = 0;
         for (int at = 0; at < STORES; at++) places += oneStore();
         assertThat(places).isGreaterThan(10 * STORES);
     }
 
     /** Returns the number of places at which a hash was taken. */
-    private int oneStore() {
+    private int oneStore() throws Exception {
         MvccStore store = MvccStore.restore(new ModelBackend(), new MvccConfig(2, 0), (key, lease) -> {});
-        KvExecutor executor = new KvExecutor(store, CompactedPutTest.NO_LEASES);
+        KvExecutor executor = new KvExecutor(store, new NoLeases());
         Agent compactor = store.compactor(new SimClock(new SimTime(), 0), () -> {});
         Map<Place, Integer> known = new HashMap<>();
         for (int step = 0; step < 60; step++) {
@@ -49,7 +49,9 @@ class KvHashTest {
                 case 3 -> executor.deleteRange(new DeleteRange(Bytes.utf8("k"), Bytes.utf8("l"), false));
                 case 4 -> store.compact(1 + random.nextLong(store.revision()));
                 default -> {
-                    compact(store, compactor);
+                    store.view();
+                    compactor.doWork();
+                    store.maintain();
                 }
             }
             MvccView view = store.view();
@@ -68,15 +70,5 @@ class KvHashTest {
             view.release();
         }
         return known.size();
-    }
-
-    private static void compact(MvccStore store, Agent compactor) {
-        store.view();
-        try {
-            compactor.doWork();
-        } catch (Exception impossible) {
-            throw new AssertionError(impossible);
-        }
-        store.maintain();
     }
 }

@@ -16,7 +16,7 @@ class LargeTxnTest {
     private static final int KEYS = 3000;
 
     private final MvccStore store = MvccStore.restore(new ModelBackend(), new MvccConfig(1000, 0), (key, lease) -> {});
-    private final KvExecutor executor = new KvExecutor(store, CompactedPutTest.NO_LEASES);
+    private final KvExecutor executor = new KvExecutor(store, new NoLeases());
 
     @Test
     void othersTakeTurnsInsideOfALargeDeletionAndReadTheStateBeforeIt() {

@@ -32,7 +32,7 @@ class LongAnswerTest {
             new ModelBackend(),
             new MvccConfig(1000, 0, new StoreCounts(), end -> {}, ANSWER_BYTES_MAX),
             (key, lease) -> {});
-    private final KvExecutor executor = new KvExecutor(store, CompactedPutTest.NO_LEASES);
+    private final KvExecutor executor = new KvExecutor(store, new NoLeases());
     private MvccView view = store.view();
 
     LongAnswerTest() {

@@ -26,7 +26,7 @@ class RestoreScanTest {
     private final MvccStore store = MvccStore.restore(backend, new MvccConfig(1000, 0), (key, lease) -> {});
 
     private void fill() {
-        KvExecutor executor = new KvExecutor(store, CompactedPutTest.NO_LEASES);
+        KvExecutor executor = new KvExecutor(store, new NoLeases());
         for (int key = 0; key < KEYS; key++) {
             executor.put(new Put(Bytes.utf8("k" + key), Bytes.utf8("v" + key), 0, false, false, false));
         }

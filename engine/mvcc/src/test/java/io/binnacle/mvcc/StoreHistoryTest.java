@@ -16,7 +16,8 @@ import io.binnacle.backend.ModelBackend;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
 import io.binnacle.io.Agent;
-import io.binnacle.io.Clock;
+import io.binnacle.io.sim.SimClock;
+import io.binnacle.io.sim.SimTime;
 import io.binnacle.mvcc.model.NaiveStore;
 import io.binnacle.mvcc.model.RandomRequests;
 import java.io.ByteArrayOutputStream;
@@ -47,8 +48,6 @@ class StoreHistoryTest {
         }
     }
 
-    private record OldView(MvccView view) {}
-
     private record SlowClient(RangeBody body, Bytes whole, ByteArrayOutputStream taken) {}
 
     /** One history: the two stores and their background activity. */
@@ -64,9 +63,9 @@ class StoreHistoryTest {
         private KvExecutor executor;
         private Agent compactor;
         private MvccView view;
-        private final List<OldView> oldViews = new ArrayList<>();
+        private final List<MvccView> oldViews = new ArrayList<>();
         private final List<SlowClient> slow = new ArrayList<>();
-        private final long[] nanos = new long[1];
+        private final SimTime time = new SimTime();
         private long index;
         private boolean compacting;
 
@@ -90,18 +89,6 @@ class StoreHistoryTest {
             }
         };
 
-        private final Clock clock = new Clock() {
-            @Override
-            public long nanoTime() {
-                return nanos[0];
-            }
-
-            @Override
-            public long wallMillis() {
-                return 0;
-            }
-        };
-
         History(long seed, int steps) {
             this.random = new Random(seed);
             this.steps = steps;
@@ -120,7 +107,7 @@ class StoreHistoryTest {
             attached.clear();
             store = MvccStore.restore(backend, new MvccConfig(3, 10).with(limits), attached::put);
             executor = new KvExecutor(store, leases);
-            compactor = store.compactor(clock, () -> {});
+            compactor = store.compactor(new SimClock(time, 0), () -> {});
             view = store.view();
         }
 
@@ -131,7 +118,7 @@ class StoreHistoryTest {
             }
             finishCompaction();
             for (long at = -2; at <= naive.revision() + 1; at++) checkHash(at);
-            oldViews.forEach(this::checkOld);
+            checkOldViews();
             restart();
             for (long at = -2; at <= naive.revision() + 1; at++) checkHash(at);
         }
@@ -154,8 +141,8 @@ class StoreHistoryTest {
                 case 12, 13, 14, 15 -> checkRange(view, requests.range(naive.revision()));
                 case 16 -> compact();
                 case 17 -> {
-                    oldViews.forEach(this::checkOld);
-                    if (oldViews.size() < 8) oldViews.add(new OldView(view));
+                    checkOldViews();
+                    if (oldViews.size() < 8) oldViews.add(view);
                 }
                 case 18 -> {
                     if (random.nextInt(3) == 0) restart();
@@ -286,11 +273,9 @@ class StoreHistoryTest {
             });
         }
 
-        private void checkOld(OldView old) {
-            try {
-                for (int read = 0; read < 3; read++) checkRange(old.view, requests.range(old.view.revision()));
-            } catch (Exception failure) {
-                throw new AssertionError(failure);
+        private void checkOldViews() throws Exception {
+            for (MvccView old : oldViews) {
+                for (int read = 0; read < 3; read++) checkRange(old, requests.range(old.revision()));
             }
         }
 
@@ -315,7 +300,7 @@ class StoreHistoryTest {
         }
 
         private void compactionSlice() throws Exception {
-            nanos[0] += random.nextInt(20);
+            time.advance(random.nextInt(20));
             compactor.doWork();
             if (random.nextBoolean() && store.maintain() > 0) {
                 backend.entryApplied(index, 1);

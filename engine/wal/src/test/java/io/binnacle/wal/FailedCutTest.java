@@ -12,24 +12,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A log that fails while starting a new segment still releases every file when it is closed. */
 class FailedCutTest {
 
     private static final Path DIRECTORY = Path.of("/d/wal");
 
-    @Test
-    void withAPreparedSegment() throws IOException {
-        failEachStep(true);
-    }
-
-    @Test
-    void withoutOne() throws IOException {
-        failEachStep(false);
-    }
-
-    private static void failEachStep(boolean prepared) throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void everyFileIsReleasedWhicheverStepFails(boolean prepared) throws IOException {
         int step = 1;
         while (fails(prepared, step)) step++;
         assertThat(step).as("disk operations in a cut").isGreaterThan(5);

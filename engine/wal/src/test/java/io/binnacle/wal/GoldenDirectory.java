@@ -10,7 +10,6 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -132,20 +131,11 @@ public final class GoldenDirectory {
 
     private static void create(JsonNode edit, Disk disk, Path target, DiskFile file) throws IOException {
         if (edit.hasNonNull("copyOf")) {
-            try (DiskFile source = disk.open(target.resolve(edit.get("copyOf").asText()), Disk.Open.READ)) {
-                ByteBuffer content = ByteBuffer.allocate((int) source.size());
-                source.read(0, content);
-                file.write(0, content.flip());
-            }
+            Path source = target.resolve(edit.get("copyOf").asText());
+            file.write(0, disk.read(source, Integer.MAX_VALUE).asByteBuffer());
         } else if (edit.hasNonNull("bytes")) {
             file.write(
                     0, ByteBuffer.wrap(HexFormat.of().parseHex(edit.get("bytes").asText())));
         }
-    }
-
-    public static List<JsonNode> list(JsonNode array) {
-        List<JsonNode> nodes = new ArrayList<>();
-        array.forEach(nodes::add);
-        return nodes;
     }
 }

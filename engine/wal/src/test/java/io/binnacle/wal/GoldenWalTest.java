@@ -52,7 +52,7 @@ class GoldenWalTest {
         Path target = directory.resolve(name);
         GoldenDirectory.restore(name, disk, target, "member/wal");
         Path wal = target.resolve("member/wal");
-        for (JsonNode segment : GoldenDirectory.list(GoldenDirectory.json(name, "wal.json"))) {
+        for (JsonNode segment : GoldenDirectory.json(name, "wal.json")) {
             checkSegment(wal.resolve(segment.get("name").asText()), segment);
         }
         List<WalSnapshot> valid = WalReading.validSnapshots(disk, wal);
@@ -78,12 +78,12 @@ class GoldenWalTest {
     }
 
     private void checkSegment(Path path, JsonNode segment) throws Exception {
-        List<JsonNode> expected = GoldenDirectory.list(segment.get("records"));
+        JsonNode expected = segment.get("records");
         try (DiskFile file = disk.open(path, Disk.Open.READ)) {
             assertThat(file.size()).isEqualTo(segment.get("length").asLong());
             FrameReader reader = new FrameReader(file, path.getFileName().toString(), true, 0);
             FrameWriter writer =
-                    new FrameWriter(64, (int) expected.getFirst().get("crc").asLong());
+                    new FrameWriter(64, (int) expected.get(0).get("crc").asLong());
             int count = 0;
             for (WalRecord record; (record = reader.next()) != null; count++) {
                 JsonNode wanted = expected.get(count);
@@ -152,7 +152,7 @@ class GoldenWalTest {
         memory.createDirectories(Path.of("/g/member/snap"));
         SnapFiles files = new SnapFiles(memory, Path.of("/g/member/snap"));
         memory.createDirectories(Path.of("/again"));
-        for (JsonNode wanted : GoldenDirectory.list(GoldenDirectory.json(name, "snap.json"))) {
+        for (JsonNode wanted : GoldenDirectory.json(name, "snap.json")) {
             String file = wanted.get("name").asText();
             Snapshot snapshot = files.read(file);
             assertThat(snapshot.metadata().index())
@@ -163,23 +163,15 @@ class GoldenWalTest {
             assertThat(conf).isNotNull();
             Path again = new SnapFiles(memory, Path.of("/again")).write(snapshot);
             assertThat(again.getFileName().toString()).isEqualTo(file);
-            assertThat(all(memory, again))
-                    .isEqualTo(all(memory, Path.of("/g/member/snap").resolve(file)));
-        }
-    }
-
-    private static byte[] all(Disk disk, Path path) throws IOException {
-        try (DiskFile file = disk.open(path, Disk.Open.READ)) {
-            byte[] bytes = new byte[(int) file.size()];
-            file.read(0, ByteBuffer.wrap(bytes));
-            return bytes;
+            assertThat(memory.read(again, Integer.MAX_VALUE))
+                    .isEqualTo(memory.read(Path.of("/g/member/snap", file), Integer.MAX_VALUE));
         }
     }
 
     @TestFactory
     List<DynamicTest> everyDamageGetsTheVerdictOfEtcd() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
-        for (JsonNode damage : GoldenDirectory.list(GoldenDirectory.damages())) {
+        for (JsonNode damage : GoldenDirectory.damages()) {
             String name = damage.get("name").asText();
             if (name.startsWith("wal-") || name.startsWith("segments-") || name.startsWith("snap-")) {
                 tests.add(DynamicTest.dynamicTest(name, () -> checkDamage(damage)));
@@ -246,7 +238,7 @@ class GoldenWalTest {
         List<DynamicTest> tests = new ArrayList<>();
         for (String name : GoldenDirectory.names()) {
             if (!GoldenDirectory.has(name, "snap.json")) continue;
-            for (JsonNode file : GoldenDirectory.list(GoldenDirectory.json(name, "snap.json"))) {
+            for (JsonNode file : GoldenDirectory.json(name, "snap.json")) {
                 JsonNode root = file.path("v2").path("Root");
                 if (root.isObject()) tests.add(DynamicTest.dynamicTest(name, () -> checkDocument(root)));
             }
@@ -291,7 +283,7 @@ class GoldenWalTest {
     }
 
     private static List<String> texts(JsonNode array) {
-        return GoldenDirectory.list(array).stream().map(JsonNode::asText).toList();
+        return array.valueStream().map(JsonNode::asText).toList();
     }
 
     /** Paths, kinds and values only, since indexes depend on Go's map iteration order. */

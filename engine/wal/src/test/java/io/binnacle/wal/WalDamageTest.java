@@ -12,10 +12,9 @@ import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.io.sim.SimDisk;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -129,11 +128,7 @@ class WalDamageTest {
     }
 
     private static byte[] content(Disk disk, Path path) throws IOException {
-        try (DiskFile file = disk.open(path, Disk.Open.READ)) {
-            byte[] bytes = new byte[(int) file.size()];
-            file.read(0, ByteBuffer.wrap(bytes));
-            return bytes;
-        }
+        return disk.read(path, Integer.MAX_VALUE).toByteArray();
     }
 
     private Path tornAt(long entry) throws IOException {
@@ -144,20 +139,12 @@ class WalDamageTest {
                 .filter(name -> name.endsWith(".wal"))
                 .findFirst()
                 .orElseThrow());
-        byte[] content = content(disk, segment);
-        byte[] wanted = ("value " + entry).getBytes(java.nio.charset.StandardCharsets.UTF_8);
-        int at = Collections.indexOfSubList(boxed(content), boxed(wanted));
+        int at = new String(content(disk, segment), StandardCharsets.ISO_8859_1).indexOf("value " + entry);
         try (DiskFile file = disk.open(segment, Disk.Open.WRITE)) {
             file.truncate(at);
             file.sync();
         }
         return segment;
-    }
-
-    private static List<Byte> boxed(byte[] bytes) {
-        List<Byte> boxed = new ArrayList<>();
-        for (byte one : bytes) boxed.add(one);
-        return boxed;
     }
 
     @Test

@@ -3,11 +3,13 @@ package io.binnacle.io;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
 class AgentThreadTest {
@@ -17,14 +19,12 @@ class AgentThreadTest {
     @Test
     void noWakeUpIsLostHoweverItFallsBetweenTurns() throws Exception {
         ConcurrentLinkedQueue<CountDownLatch> queue = new ConcurrentLinkedQueue<>();
-        Agent agent = agent(
-                () -> {
-                    CountDownLatch next = queue.poll();
-                    if (next == null) return 0;
-                    next.countDown();
-                    return 1;
-                },
-                Long.MAX_VALUE);
+        Agent agent = agent(() -> {
+            CountDownLatch next = queue.poll();
+            if (next == null) return 0;
+            next.countDown();
+            return 1;
+        });
         AtomicReference<Throwable> fatal = new AtomicReference<>();
         try (AgentThread thread = new AgentThread(agent, clock, (unused, why) -> fatal.set(why), 20).start()) {
             for (int round = 0; round < 20_000; round++) {
@@ -43,25 +43,12 @@ class AgentThreadTest {
     void aDeadlineWakesAnIdleAgent() throws Exception {
         CountDownLatch turns = new CountDownLatch(3);
         long[] next = {clock.nanoTime()};
-        Agent agent = new Agent() {
-            @Override
-            public String name() {
-                return "ticker";
-            }
-
-            @Override
-            public int doWork() {
-                if (clock.nanoTime() < next[0]) return 0;
-                next[0] += 1_000_000;
-                turns.countDown();
-                return 1;
-            }
-
-            @Override
-            public long nextDeadlineNanos() {
-                return next[0];
-            }
-        };
+        Agent agent = agent(() -> next[0], () -> {
+            if (clock.nanoTime() < next[0]) return 0;
+            next[0] += 1_000_000;
+            turns.countDown();
+            return 1;
+        });
         AgentThread thread = new AgentThread(agent, clock, (stopped, failure) -> {}, 0).start();
         try (thread) {
             assertThat(turns.await(30, TimeUnit.SECONDS)).isTrue();
@@ -101,18 +88,16 @@ class AgentThreadTest {
         CountDownLatch inTurn = new CountDownLatch(1);
         CountDownLatch goOn = new CountDownLatch(1);
         AgentThread hangs = new AgentThread(
-                        agent(
-                                () -> {
-                                    inTurn.countDown();
-                                    goOn.await();
-                                    return 0;
-                                },
-                                Long.MAX_VALUE),
+                        agent(() -> {
+                            inTurn.countDown();
+                            goOn.await();
+                            return 0;
+                        }),
                         clock,
                         (stopped, failure) -> {},
                         0)
                 .start();
-        AgentThread other = new AgentThread(agent(() -> 0, Long.MAX_VALUE), clock, (stopped, failure) -> {}, 0).start();
+        AgentThread other = new AgentThread(agent(() -> 0), clock, (stopped, failure) -> {}, 0).start();
         inTurn.await();
 
         assertThat(AgentThread.end(List.of(hangs, other), TimeUnit.SECONDS.toNanos(1)))
@@ -142,11 +127,11 @@ class AgentThreadTest {
         assertThat(told.get(30, TimeUnit.SECONDS)).hasMessage("page 7 is damaged");
     }
 
-    private interface Turn {
-        int take() throws Exception;
+    private static Agent agent(Callable<Integer> turn) {
+        return agent(() -> Long.MAX_VALUE, turn);
     }
 
-    private static Agent agent(Turn turn, long deadline) {
+    private static Agent agent(LongSupplier deadline, Callable<Integer> turn) {
         return new Agent() {
             @Override
             public String name() {
@@ -155,12 +140,12 @@ class AgentThreadTest {
 
             @Override
             public int doWork() throws Exception {
-                return turn.take();
+                return turn.call();
             }
 
             @Override
             public long nextDeadlineNanos() {
-                return deadline;
+                return deadline.getAsLong();
             }
         };
     }

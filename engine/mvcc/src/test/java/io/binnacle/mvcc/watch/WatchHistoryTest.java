@@ -2,18 +2,18 @@ package io.binnacle.mvcc.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.binnacle.api.kv.ResponseHeader;
 import io.binnacle.api.kv.WatchRequest;
 import io.binnacle.backend.ModelBackend;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
+import io.binnacle.io.sim.SimClock;
+import io.binnacle.io.sim.SimTime;
 import io.binnacle.mvcc.EventBatch;
-import io.binnacle.mvcc.LeaseBook;
 import io.binnacle.mvcc.MvccConfig;
 import io.binnacle.mvcc.MvccStore;
-import io.binnacle.mvcc.MvccView;
+import io.binnacle.mvcc.NoLeases;
 import io.binnacle.mvcc.WriteTxn;
 import io.binnacle.mvcc.index.KeyRange;
 import java.util.ArrayDeque;
@@ -54,26 +54,15 @@ class WatchHistoryTest {
                 + " progress reports");
     }
 
-    private static final class NoLeases implements LeaseBook {
-        @Override
-        public boolean exists(long leaseId) {
-            return false;
-        }
-
-        @Override
-        public void attach(long leaseId, Bytes key) {}
-
-        @Override
-        public void detach(long leaseId, Bytes key) {}
-    }
-
     /** One history. Work that runs on several threads in a member is interleaved on one thread here. */
-    private static final class History implements Clock, WatchSource {
+    private static final class History {
         private final Random random;
         private final NaiveHistory naive = new NaiveHistory();
+        private final SimTime time = new SimTime();
+        private final Clock clock = new SimClock(time, 0);
         private final ModelBackend backend = new ModelBackend();
         private final MvccStore store = MvccStore.restore(backend, new MvccConfig(3, 10), (key, lease) -> {});
-        private final Agent compactor = store.compactor(this, () -> {});
+        private final Agent compactor = store.compactor(clock, () -> {});
         private final WatchLimits limits;
         private final WatchHub hub;
         private final List<ArrayDeque<Runnable>> loops = new ArrayList<>();
@@ -81,8 +70,7 @@ class WatchHistoryTest {
         private final List<EventBatch> unpublished = new ArrayList<>();
         private final int keys;
         final List<ListeningClient> clients = new ArrayList<>();
-        private MvccView view = store.view();
-        private long nanos;
+        private final PublishedView source = new PublishedView(store.view());
         private long index;
         long longAnswers;
 
@@ -111,38 +99,7 @@ class WatchHistoryTest {
             for (int loop = 0; loop < 2; loop++) loops.add(new ArrayDeque<>());
             List<WatchLoop> watchLoops = new ArrayList<>();
             for (ArrayDeque<Runnable> loop : loops) watchLoops.add(loop::add);
-            hub = new WatchHub(watchLoops, this, limits, this, () -> {});
-        }
-
-        @Override
-        public long nanoTime() {
-            return nanos;
-        }
-
-        @Override
-        public long wallMillis() {
-            return 0;
-        }
-
-        @Override
-        public MvccView hold() {
-            assertThat(view.acquire()).isTrue();
-            return view;
-        }
-
-        @Override
-        public long revision() {
-            return view.revision();
-        }
-
-        @Override
-        public ResponseHeader header(long revision) {
-            return new ResponseHeader(1, 2, revision, 3);
-        }
-
-        @Override
-        public Object rights() {
-            return this;
+            hub = new WatchHub(watchLoops, source, limits, clock, () -> {});
         }
 
         void run(int steps) throws Exception {
@@ -157,22 +114,21 @@ class WatchHistoryTest {
             settle();
             forgetBrokenOff();
             for (int at = 0; at < streams.size(); at++) {
-                boolean reportable = clients.get(at).complete(revision());
+                boolean reportable = clients.get(at).complete(source.revision());
                 clients.get(at).reported = 0;
                 streams.get(at).request(new WatchRequest.Progress());
-                assertThat(clients.get(at).reported).isEqualTo(reportable ? revision() : 0);
+                assertThat(clients.get(at).reported).isEqualTo(reportable ? source.revision() : 0);
             }
             for (WatchStream stream : streams) stream.close();
             assertThat(hub.watchers()).isZero();
             assertThat(hub.slowWatchers()).isZero();
-            view.release();
         }
 
         /** Runs all pending work to completion. */
         private void settle() throws Exception {
             publish();
             for (int idle = 0; idle < 3; idle++) {
-                nanos += 100;
+                time.advance(100);
                 if (hub.catchUp().doWork() > 0) idle = -1;
                 for (ArrayDeque<Runnable> loop : loops) {
                     for (Runnable task = loop.poll(); task != null; task = loop.poll()) {
@@ -205,7 +161,7 @@ class WatchHistoryTest {
         }
 
         private void step(int kind) throws Exception {
-            nanos++;
+            time.advance(1);
             switch (kind) {
                 case 0, 1, 2, 3, 4, 5 -> write();
                 case 6, 7, 8 -> publish();
@@ -247,9 +203,7 @@ class WatchHistoryTest {
         }
 
         private void publish() {
-            MvccView before = view;
-            view = store.view();
-            before.release();
+            source.publish(store.view());
             if (random.nextInt(3) == 0) turn(); // between publishing the view and its events
             hub.publish(List.copyOf(unpublished));
             unpublished.clear();
@@ -260,7 +214,7 @@ class WatchHistoryTest {
             publish();
             if (random.nextBoolean()) store.compact(store.revision() - random.nextInt(6));
             for (int slice = random.nextInt(10); slice > 0; slice--) {
-                nanos += 20;
+                time.advance(20);
                 compactor.doWork();
                 if (store.maintain() > 0) backend.entryApplied(index, 0);
                 publish();
@@ -284,8 +238,8 @@ class WatchHistoryTest {
         private WatchRequest.Create create() {
             long start = switch (random.nextInt(4)) {
                 case 0, 1 -> 0;
-                case 2 -> random.nextLong(1, revision() + 1);
-                default -> Math.max(-1, revision() + random.nextInt(8) - 4);
+                case 2 -> random.nextLong(1, source.revision() + 1);
+                default -> Math.max(-1, source.revision() + random.nextInt(8) - 4);
             };
             Bytes end = switch (random.nextInt(3)) {
                 case 0 -> Bytes.EMPTY;

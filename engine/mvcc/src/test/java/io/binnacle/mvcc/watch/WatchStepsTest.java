@@ -3,23 +3,25 @@ package io.binnacle.mvcc.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.WatchResponse;
-import io.binnacle.api.kv.ResponseHeader;
 import io.binnacle.api.kv.WatchRequest;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.backend.ModelBackend;
 import io.binnacle.base.Allowance;
 import io.binnacle.base.Bytes;
 import io.binnacle.io.Clock;
+import io.binnacle.io.sim.SimClock;
+import io.binnacle.io.sim.SimTime;
 import io.binnacle.mvcc.EventBatch;
 import io.binnacle.mvcc.MvccConfig;
 import io.binnacle.mvcc.MvccStore;
-import io.binnacle.mvcc.MvccView;
+import io.binnacle.mvcc.NoLeases;
 import io.binnacle.mvcc.WriteTxn;
 import io.binnacle.mvcc.index.KeyRange;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,66 +33,31 @@ class WatchStepsTest {
     private static final WatchLimits LIMITS = WatchLimits.defaults(1 << 20);
 
     /** A store and a shard whose loop runs tasks on demand. */
-    private static final class Bed implements Clock, WatchSource {
+    private static final class Bed {
         final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
         final List<RuntimeException> thrown = new ArrayList<>();
+        private final SimTime time = new SimTime();
+        private final Clock clock = new SimClock(time, 0);
         private final ModelBackend backend = new ModelBackend();
         private final MvccStore store = MvccStore.restore(backend, MvccConfig.DEFAULT, (key, lease) -> {});
         final WatchHub hub;
-        private MvccView view = store.view();
-        private long nanos;
-        Object rights = new Object();
-        boolean headersFail;
+        private final PublishedView source = new PublishedView(store.view());
 
         Bed() {
             this(LIMITS);
         }
 
         Bed(WatchLimits limits) {
-            hub = new WatchHub(List.of(tasks::add), this, limits, this, () -> {});
-        }
-
-        @Override
-        public long nanoTime() {
-            return nanos;
-        }
-
-        @Override
-        public long wallMillis() {
-            return 0;
-        }
-
-        @Override
-        public MvccView hold() {
-            assertThat(view.acquire()).isTrue();
-            return view;
-        }
-
-        @Override
-        public long revision() {
-            return view.revision();
-        }
-
-        @Override
-        public ResponseHeader header(long revision) {
-            if (headersFail) throw new IllegalStateException("no header");
-            return new ResponseHeader(1, 2, revision, 3);
-        }
-
-        @Override
-        public Object rights() {
-            return rights;
+            hub = new WatchHub(List.of(tasks::add), source, limits, clock, () -> {});
         }
 
         /** Writes one revision and publishes it. */
-        void write(Change change) {
-            WriteTxn txn = store.write(WatchThreadsTest.NO_LEASES);
-            change.in(txn);
+        void write(Consumer<WriteTxn> change) {
+            WriteTxn txn = store.write(new NoLeases());
+            change.accept(txn);
             EventBatch batch = txn.end();
             backend.entryApplied(batch.revision(), 1);
-            MvccView before = view;
-            view = store.view();
-            before.release();
+            source.publish(store.view());
             hub.publish(List.of(batch));
         }
 
@@ -113,11 +80,6 @@ class WatchStepsTest {
         WatchStream open(WatchSink sink) {
             return hub.shard(0).open(sink, (key, end) -> null);
         }
-    }
-
-    @FunctionalInterface
-    private interface Change {
-        void in(WriteTxn txn);
     }
 
     /** A client that records its responses. */
@@ -191,7 +153,7 @@ class WatchStepsTest {
     private static int mostAtOnce(Bed bed, Client client, WatchStream stream) throws Exception {
         int most = 0;
         for (int idle = 0; idle < 2; idle++) {
-            bed.nanos += 1_000_000_000L;
+            bed.time.advance(1_000_000_000L);
             if (bed.hub.catchUp().doWork() > 0) idle = -1;
             for (int before = client.events; bed.turn(); before = client.events) {
                 most = Math.max(most, client.events - before);
@@ -227,7 +189,7 @@ class WatchStepsTest {
         if (!later) stream.request(all(0, previous, fragment));
         bed.write(txn -> txn.deleteRange(KeyRange.of(Bytes.utf8("k"), Bytes.utf8("l"))));
         bed.put("k", "v");
-        if (later) stream.request(all(bed.revision() - 1, previous, fragment));
+        if (later) stream.request(all(bed.source.revision() - 1, previous, fragment));
 
         int most = mostAtOnce(bed, client, stream);
 
@@ -318,7 +280,7 @@ class WatchStepsTest {
         WatchStream stream = bed.open(asking);
         stream.request(all(0, false, false));
         for (int at = 0; at < 200; at++) bed.put("k", "v" + at);
-        long asked = bed.revision();
+        long asked = bed.source.revision();
 
         stream.request(new WatchRequest.Progress());
 
@@ -403,18 +365,18 @@ class WatchStepsTest {
         Bed bed = new Bed();
         List<Client> clients = List.of(new Client(), new Client());
         for (Client client : clients) bed.open(client).request(all(0, false, false));
-        bed.headersFail = true;
+        bed.source.headersFail = true;
         bed.put("k", "v");
         while (bed.turn()) assertThat(clients).allMatch(client -> client.brokenOff);
         assertThat(bed.thrown)
                 .singleElement()
                 .satisfies(reason -> assertThat(reason).hasMessage("no header"));
         assertThat(bed.hub.streams() + bed.hub.watchers()).isZero();
-        bed.headersFail = false;
+        bed.source.headersFail = false;
         bed.thrown.clear();
 
         Client again = new Client();
-        bed.open(again).request(all(bed.revision(), false, false));
+        bed.open(again).request(all(bed.source.revision(), false, false));
         bed.put("k", "v");
         assertThat(mostAtOnce(bed, again, bed.open(again))).isPositive();
 

@@ -3,7 +3,6 @@ package io.binnacle.mvcc.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.WatchResponse;
-import io.binnacle.api.kv.ResponseHeader;
 import io.binnacle.api.kv.WatchRequest;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.backend.ModelBackend;
@@ -12,10 +11,9 @@ import io.binnacle.base.Check;
 import io.binnacle.io.AgentThread;
 import io.binnacle.io.SystemClock;
 import io.binnacle.mvcc.EventBatch;
-import io.binnacle.mvcc.LeaseBook;
 import io.binnacle.mvcc.MvccConfig;
 import io.binnacle.mvcc.MvccStore;
-import io.binnacle.mvcc.MvccView;
+import io.binnacle.mvcc.NoLeases;
 import io.binnacle.mvcc.WriteTxn;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,18 +29,6 @@ import org.junit.jupiter.api.Test;
 class WatchThreadsTest {
 
     private static final long REVISIONS = 500;
-    static final LeaseBook NO_LEASES = new LeaseBook() {
-        @Override
-        public boolean exists(long leaseId) {
-            return false;
-        }
-
-        @Override
-        public void attach(long leaseId, Bytes key) {}
-
-        @Override
-        public void detach(long leaseId, Bytes key) {}
-    };
 
     /** Expects every revision after its creation. Confined to one loop. */
     private static final class Client implements WatchSink {
@@ -86,48 +72,11 @@ class WatchThreadsTest {
         }
     }
 
-    private static final class Source implements WatchSource {
-        private volatile MvccView view;
-
-        Source(MvccView first) {
-            view = first;
-        }
-
-        void publish(MvccView next) {
-            MvccView before = view;
-            view = next;
-            before.release();
-        }
-
-        @Override
-        public MvccView hold() {
-            while (true) { // if the view is released before we acquire it, there is a newer one
-                MvccView now = view;
-                if (now.acquire()) return now;
-            }
-        }
-
-        @Override
-        public long revision() {
-            return view.revision();
-        }
-
-        @Override
-        public ResponseHeader header(long revision) {
-            return new ResponseHeader(1, 2, revision, 3);
-        }
-
-        @Override
-        public Object rights() {
-            return this;
-        }
-    }
-
     @Test
     void watchersThatComeWhileOthersWriteMissNothing() throws Exception {
         ModelBackend backend = new ModelBackend();
         MvccStore store = MvccStore.restore(backend, MvccConfig.DEFAULT, (key, lease) -> {});
-        Source source = new Source(store.view());
+        PublishedView source = new PublishedView(store.view());
         List<ExecutorService> loops = List.of(Executors.newSingleThreadExecutor(), Executors.newSingleThreadExecutor());
         WatchLimits limits =
                 new WatchLimits(4, 1000, 4, 1000, 8, 1000, 8, 50, 10_000, 10, 1000, 3, 1000, Integer.MAX_VALUE);
@@ -146,7 +95,7 @@ class WatchThreadsTest {
             agent.set(thread);
             thread.start();
             while (store.revision() < REVISIONS) {
-                WriteTxn txn = store.write(NO_LEASES);
+                WriteTxn txn = store.write(new NoLeases());
                 txn.put(Bytes.utf8("k" + store.revision() % 3), Bytes.utf8("v"), 0);
                 EventBatch batch = txn.end();
                 backend.entryApplied(batch.revision(), 1);

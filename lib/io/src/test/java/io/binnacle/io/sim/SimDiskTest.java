@@ -28,11 +28,7 @@ class SimDiskTest {
     }
 
     private static byte[] content(Disk disk, Path path) throws IOException {
-        try (DiskFile file = disk.open(path, Disk.Open.READ)) {
-            byte[] bytes = new byte[(int) file.size()];
-            file.read(0, ByteBuffer.wrap(bytes));
-            return bytes;
-        }
+        return disk.read(path, Integer.MAX_VALUE).toByteArray();
     }
 
     @Test
