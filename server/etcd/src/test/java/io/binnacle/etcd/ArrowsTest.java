@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -198,112 +199,44 @@ class ArrowsTest {
 
     @Test
     void applyKnowsNothingAboveTheStore() {
-        hold(noClasses()
-                .that()
-                .resideInAPackage("io.binnacle.member.apply..")
-                .should()
-                .dependOnClassesThat(resideInAnyPackage(
-                        "io.binnacle.etcd..",
-                        "io.binnacle.wal..",
-                        "io.binnacle.rpc..",
-                        "io.binnacle.bolt..",
-                        "io.binnacle.raft.core..")));
+        usesNoneOf("member.apply..", "etcd..", "wal..", "rpc..", "bolt..", "raft.core..");
     }
 
     @Test
     void consensusAndItsNeighboursKnowNoNetworkAndNoProcess() {
-        hold(noClasses()
-                .that()
-                .resideInAnyPackage(
-                        "io.binnacle.member.auth..",
-                        "io.binnacle.member.logging..",
-                        "io.binnacle.member.transport..",
-                        "io.binnacle.member.consensus..",
-                        "io.binnacle.member.start..")
-                .should()
-                .dependOnClassesThat(
-                        resideInAnyPackage("io.binnacle.etcd..", "io.binnacle.member.peer..", "io.binnacle.rpc..")));
+        for (String name : List.of("auth", "logging", "transport", "consensus", "start")) {
+            usesNoneOf("member." + name + "..", "etcd..", "member.peer..", "rpc..");
+        }
     }
 
     @Test
     void dutiesTowardTheClusterKnowNoServiceAndNoProcess() {
-        hold(noClasses()
-                .that()
-                .resideInAPackage("io.binnacle.member.cluster..")
-                .should()
-                .dependOnClassesThat(resideInAnyPackage(
-                        "io.binnacle.etcd..", "io.binnacle.wal..", "io.binnacle.raft.core..", "io.binnacle.bolt..")));
+        usesNoneOf("member.cluster..", "etcd..", "wal..", "raft.core..", "bolt..");
     }
 
     @Test
     void theTransportKnowsNoServiceNoStoreAndNoCore() {
-        hold(noClasses()
-                .that()
-                .resideInAPackage("io.binnacle.member.peer..")
-                .should()
-                .dependOnClassesThat(resideInAnyPackage(
-                        "io.binnacle.etcd..",
-                        "io.binnacle.wal..",
-                        "io.binnacle.raft.core..",
-                        "io.binnacle.mvcc..",
-                        "io.binnacle.backend..",
-                        "io.binnacle.bolt..")));
+        usesNoneOf("member.peer..", "etcd..", "wal..", "raft.core..", "mvcc..", "backend..", "bolt..");
     }
 
     @Test
     void servicesKnowNeitherBootNorTheLogNorTheCore() {
-        hold(noClasses()
-                .that()
-                .resideInAPackage("io.binnacle.member.service..")
-                .should()
-                .dependOnClassesThat(resideInAnyPackage(
-                        "io.binnacle.etcd..",
-                        "io.binnacle.member.peer..",
-                        "io.binnacle.wal..",
-                        "io.binnacle.raft.core..",
-                        "io.binnacle.bolt..")));
+        usesNoneOf("member.service..", "etcd..", "member.peer..", "wal..", "raft.core..", "bolt..");
     }
 
     @Test
     void theGatewayKnowsMessagesAndPortsAlone() {
-        hold(noClasses()
-                .that()
-                .resideInAPackage("io.binnacle.jsonapi..")
-                .should()
-                .dependOnClassesThat(resideInAPackage("io.binnacle..")
-                        .and(DescribedPredicate.not(resideInAnyPackage(
-                                "io.binnacle.jsonapi..",
-                                "io.binnacle.base.json..",
-                                "io.binnacle.api..",
-                                "io.binnacle.base..",
-                                "io.binnacle.rpc")))));
+        usesOnly("jsonapi..", "jsonapi..", "base.json..", "api..", "base..", "rpc");
     }
 
     @Test
     void jsonKnowsNothingOfTheServer() {
-        hold(noClasses()
-                .that()
-                .resideInAPackage("io.binnacle.base.json..")
-                .should()
-                .dependOnClassesThat(resideInAPackage("io.binnacle..")
-                        .and(DescribedPredicate.not(
-                                resideInAnyPackage("io.binnacle.base.json..", "io.binnacle.base..")))));
+        usesOnly("base.json..", "base.json..", "base..");
     }
 
     @Test
     void theGrpcProxyKnowsMessagesPortsAndTheClientAlone() {
-        hold(noClasses()
-                .that()
-                .resideInAPackage("io.binnacle.proxy.grpc..")
-                .should()
-                .dependOnClassesThat(resideInAPackage("io.binnacle..")
-                        .and(DescribedPredicate.not(resideInAnyPackage(
-                                "io.binnacle.proxy.grpc..",
-                                "io.binnacle.base.json..",
-                                "io.binnacle.api..",
-                                "io.binnacle.base..",
-                                "io.binnacle.client",
-                                "io.binnacle.rpc")))));
+        usesOnly("proxy.grpc..", "proxy.grpc..", "base.json..", "api..", "base..", "client", "rpc");
     }
 
     @Test
@@ -332,28 +265,8 @@ class ArrowsTest {
 
     @Test
     void raftAndStorageNeverMeet() {
-        hold(noClasses()
-                .that()
-                .resideInAPackage("io.binnacle.raft..")
-                .should()
-                .dependOnClassesThat(resideInAnyPackage(
-                        "io.binnacle.wal..",
-                        "io.binnacle.bolt..",
-                        "io.binnacle.backend..",
-                        "io.binnacle.mvcc..",
-                        "io.binnacle.io..",
-                        "io.binnacle.member..",
-                        "io.binnacle.rpc..")));
-        hold(noClasses()
-                .that()
-                .resideInAPackage("io.binnacle.mvcc..")
-                .should()
-                .dependOnClassesThat(resideInAnyPackage(
-                        "io.binnacle.raft..",
-                        "io.binnacle.wal..",
-                        "io.binnacle.bolt..",
-                        "io.binnacle.member..",
-                        "io.binnacle.rpc..")));
+        usesNoneOf("raft..", "wal..", "bolt..", "backend..", "mvcc..", "io..", "member..", "rpc..");
+        usesNoneOf("mvcc..", "raft..", "wal..", "bolt..", "member..", "rpc..");
     }
 
     @Test
@@ -380,6 +293,22 @@ class ArrowsTest {
                 .getCodeSource()
                 .getLocation()
                 .toString();
+    }
+
+    private static void usesNoneOf(String user, String... forbidden) {
+        hold(noClasses().that(ours(user)).should().dependOnClassesThat(ours(forbidden)));
+    }
+
+    /** Restricts only the use of our own packages. */
+    private static void usesOnly(String user, String... allowed) {
+        var others = resideInAPackage("io.binnacle..").and(DescribedPredicate.not(ours(allowed)));
+        hold(noClasses().that(ours(user)).should().dependOnClassesThat(others));
+    }
+
+    /** Takes names below {@code io.binnacle}. Two dots at the end include the subpackages. */
+    private static DescribedPredicate<JavaClass> ours(String... packages) {
+        return resideInAnyPackage(
+                Stream.of(packages).map("io.binnacle."::concat).toArray(String[]::new));
     }
 
     private static void hold(ArchRule rule) {

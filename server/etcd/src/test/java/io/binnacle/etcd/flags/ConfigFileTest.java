@@ -7,6 +7,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -110,16 +111,8 @@ class ConfigFileTest {
     void aDocumentThatStandsForAHugeOneIsRefused() {
         StringBuilder bomb = new StringBuilder("a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n");
         for (int i = 1; i < 9; i++) {
-            String before = "*a" + (i - 1);
-            bomb.append("a")
-                    .append(i)
-                    .append(": &a")
-                    .append(i)
-                    .append(" [")
-                    .append(String.join(
-                            ", ",
-                            List.of(before, before, before, before, before, before, before, before, before, before)))
-                    .append("]\n");
+            String aliases = String.join(", ", Collections.nCopies(10, "*a" + (i - 1)));
+            bomb.append("a%d: &a%d [%s]\n".formatted(i, i, aliases));
         }
         refused(bomb.toString(), CONVERTING + "document contains excessive aliasing");
     }

@@ -84,28 +84,18 @@ class FlagSyntaxTest {
             String type = row[1];
             if (type.equals("-")) continue; // a 3.5 flag
             FlagValue is = definition.type();
-            boolean fits = type.startsWith("ignored")
-                    ? is == FlagValue.IGNORED
-                    : type.equals("bool")
-                            ? is == FlagValue.BOOL
-                            : type.equals("duration")
-                                    ? is == FlagValue.DURATION
-                                    : type.equals("uint32")
-                                            ? is == FlagValue.UINT32
-                                            : type.startsWith("uint")
-                                                    ? is == FlagValue.UINT
-                                                    : type.startsWith("int")
-                                                            ? is == FlagValue.INT
-                                                            : type.equals("string list")
-                                                                    ? is == FlagValue.WORDS
-                                                                    : type.equals("unique string list")
-                                                                            ? is == FlagValue.TEXTS
-                                                                            : type.equals("unique url list")
-                                                                                    ? is == FlagValue.URLS
-                                                                                    : !is.isBoolean()
-                                                                                            && is != FlagValue.INT
-                                                                                            && is != FlagValue.UINT
-                                                                                            && is != FlagValue.DURATION;
+            boolean fits = switch (type) {
+                case "bool" -> is == FlagValue.BOOL;
+                case "duration" -> is == FlagValue.DURATION;
+                case "uint32" -> is == FlagValue.UINT32;
+                case "string list" -> is == FlagValue.WORDS;
+                case "unique string list" -> is == FlagValue.TEXTS;
+                case "unique url list" -> is == FlagValue.URLS;
+                case String other when other.startsWith("ignored") -> is == FlagValue.IGNORED;
+                case String other when other.startsWith("uint") -> is == FlagValue.UINT;
+                case String other when other.startsWith("int") -> is == FlagValue.INT;
+                default -> !is.isBoolean() && is != FlagValue.INT && is != FlagValue.UINT && is != FlagValue.DURATION;
+            };
             assertThat(fits)
                     .as("--%s is %s here, %s in the table", row[0], is, type)
                     .isTrue();

@@ -2,8 +2,6 @@ package io.binnacle.etcd.http;
 
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmType;
-import io.binnacle.api.kv.RaftRequest.Kind;
-import io.binnacle.base.Bytes;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.flags.EtcdFlags;
 import io.binnacle.etcd.flags.Flags;
@@ -11,10 +9,8 @@ import io.binnacle.etcd.metrics.MeteredDisk;
 import io.binnacle.etcd.metrics.Metrics;
 import io.binnacle.etcd.metrics.PeerSeries;
 import io.binnacle.io.sim.SimDisk;
-import io.binnacle.io.sim.SimTime;
 import io.binnacle.jsonapi.JsonApi;
 import io.binnacle.jsonapi.JsonMethods;
-import io.binnacle.member.apply.Identity;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.SimMember;
 import io.binnacle.member.wiring.WiredMember;
@@ -30,7 +26,7 @@ import java.util.TreeMap;
 /** The HTTP handlers for one simulated member's ports. Its gRPC services reject every call. */
 final class HttpListeners {
 
-    private final SimMember sim = new SimMember(new Random(1), new SimTime());
+    private final SimMember sim = new SimMember();
     private final SimDisk disk = new SimDisk(new Random(2));
     private final WiredMember wired;
     private final LocalMember member;
@@ -95,14 +91,6 @@ final class HttpListeners {
                 ? member.published().alarms().noSpace()
                 : member.published().alarms().corrupt();
         if (is == raised) return;
-        AlarmRequest request = AlarmRequest.newBuilder()
-                .setMemberID(member.id())
-                .setAlarm(type)
-                .setAction(raised ? AlarmRequest.AlarmAction.ACTIVATE : AlarmRequest.AlarmAction.DEACTIVATE)
-                .build();
-        boolean[] done = new boolean[1];
-        member.proposals()
-                .propose(Kind.ALARM, Bytes.of(request.toByteArray()), Identity.NONE, outcome -> done[0] = true);
-        sim.run(() -> done[0]);
+        sim.alarm(raised ? AlarmRequest.AlarmAction.ACTIVATE : AlarmRequest.AlarmAction.DEACTIVATE, member.id(), type);
     }
 }

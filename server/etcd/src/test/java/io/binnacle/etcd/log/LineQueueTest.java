@@ -19,6 +19,7 @@ class LineQueueTest {
     /** Records the lines written. Blocks until released, and rejects selected writes, numbered from 0. */
     private static final class Output implements LineOutput {
         private final CountDownLatch letGo = new CountDownLatch(1);
+        private final CountDownLatch closed = new CountDownLatch(1);
         private final List<String> lines = new ArrayList<>(); // read after a flush
         private Set<Integer> refused = Set.of();
         private Set<Integer> broken = Set.of();
@@ -36,6 +37,11 @@ class LineQueueTest {
             if (refused.contains(write)) throw new IOException("no space left");
             if (broken.contains(write)) throw new OutOfMemoryError("for this one alone");
             lines.add(text.length() > 20 ? text.substring(0, 20) : text);
+        }
+
+        @Override
+        public void close() {
+            closed.countDown();
         }
     }
 
@@ -101,25 +107,10 @@ class LineQueueTest {
     void whatIsMissingInTheEndIsSaidInTheEnd() throws Exception {
         output.refused = Set.of(0);
         output.letGo.countDown();
-        CountDownLatch closed = new CountDownLatch(1);
-        LineQueue ended = LineQueue.open(
-                new LineOutput() {
-                    @Override
-                    public void write(byte[] line) throws IOException {
-                        output.write(line);
-                    }
+        queue.put(bytes("lost"));
+        queue.close(LONG_NANOS);
 
-                    @Override
-                    public void close() {
-                        closed.countDown();
-                    }
-                },
-                missing -> bytes("missing " + missing));
-
-        ended.put(bytes("lost"));
-        ended.close(LONG_NANOS);
-
-        assertThat(closed.await(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(output.closed.await(30, TimeUnit.SECONDS)).isTrue();
         assertThat(output.lines).containsExactly("missing 1");
     }
 }

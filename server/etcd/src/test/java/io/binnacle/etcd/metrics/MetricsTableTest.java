@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmType;
-import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.etcd.config.ServerConfig;
@@ -12,7 +11,6 @@ import io.binnacle.etcd.flags.EtcdFlags;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
-import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.cluster.Reconfiguration;
 import io.binnacle.member.consensus.LocalMember;
@@ -145,8 +143,7 @@ class MetricsTableTest {
      * Scrapes a running member that has recorded at least one event of each kind and two calls, taking 6 ms and 20 s.
      */
     private static String scrape(String kind) throws Exception {
-        SimDisk disk = new SimDisk(new Random(1));
-        disk.createDirectories(Path.of("/d"));
+        SimDisk disk = SimMember.emptyDisk();
         SimMember life = new SimMember(new Random(2), new SimTime());
         ServerConfig config = ServerConfig.of(Flags.parse(EtcdFlags.all(), List.of("--metrics=" + kind)));
         WiredMember wired = life.startWired(disk, List.of());
@@ -157,8 +154,7 @@ class MetricsTableTest {
         Reconfiguration changes = wired.changes();
         changes.promote(new FakeExchange("GET", "/", Metadata.EMPTY).loop(), 1, null, Long.MAX_VALUE, result -> {});
         life.run(() -> !changes.refusedPromotions().isEmpty());
-        PeerSeries peers = new PeerSeries();
-        peersSpeak(peers, member.id());
+        PeerSeries peers = PeerSeriesTest.withAll();
         Metrics metrics = new Metrics(
                 config,
                 wired,
@@ -168,7 +164,9 @@ class MetricsTableTest {
         wired.clients().count(Bytes.utf8("3.7"), false);
         metrics.checked("readyz", "non_learner", false);
         metrics.checked("readyz", "non_learner", true);
-        happen(life, member);
+        life.alarm(AlarmRequest.AlarmAction.ACTIVATE, 1, AlarmType.NOSPACE);
+        member.counts().storeRanges[1].observeNanos(1);
+        member.counts().watchReceiveFailures.increment();
         RpcMethod put = new RpcMethod("etcdserverpb.KV", "Put", CallKind.UNARY, call -> {
             throw new AssertionError("no call is made");
         });
@@ -176,41 +174,5 @@ class MetricsTableTest {
         observer.handled(Code.OK, 6_000_000L);
         observer.handled(Code.UNAVAILABLE, 20_000_000_000L);
         return metrics.text();
-    }
-
-    private static void happen(SimMember life, LocalMember member) throws Exception {
-        boolean[] done = new boolean[1];
-        member.proposals()
-                .propose(
-                        Kind.ALARM,
-                        Bytes.of(io.binnacle.api.etcdserverpb.AlarmRequest.newBuilder()
-                                .setMemberID(1)
-                                .setAlarm(AlarmType.NOSPACE)
-                                .setAction(AlarmRequest.AlarmAction.ACTIVATE)
-                                .build()
-                                .toByteArray()),
-                        Identity.NONE,
-                        outcome -> done[0] = true);
-        life.run(() -> done[0]);
-        member.counts().storeRanges[1].observeNanos(1);
-        member.counts().watchReceiveFailures.increment();
-    }
-
-    private static void peersSpeak(PeerSeries peers, long local) {
-        peers.local(local);
-        peers.active(2, true);
-        peers.active(2, false);
-        peers.sent(2, 1);
-        peers.received(2, 1);
-        peers.sendFailed(2);
-        peers.receiveFailed("127.0.0.1:1");
-        peers.roundTrip(2, 1);
-        peers.snapshotSending(2);
-        peers.snapshotSent(2, true, 1);
-        peers.snapshotSending(2);
-        peers.snapshotSent(2, false, 1);
-        peers.snapshotReceiving("2");
-        peers.snapshotReceived("2", true, 1);
-        peers.snapshotRefused("2");
     }
 }

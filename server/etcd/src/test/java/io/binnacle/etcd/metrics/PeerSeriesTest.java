@@ -18,7 +18,8 @@ class PeerSeriesTest {
         return out.toString();
     }
 
-    private static PeerSeries withAll() {
+    /** Series that have seen an event of each kind. */
+    static PeerSeries withAll() {
         PeerSeries series = new PeerSeries();
         series.local(0x1a);
         series.active(0xffL, true);

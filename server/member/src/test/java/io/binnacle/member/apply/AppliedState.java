@@ -1,5 +1,6 @@
 package io.binnacle.member.apply;
 
+import com.google.protobuf.MessageLite;
 import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.api.raftpb.Entry;
 import io.binnacle.backend.Backend;
@@ -84,11 +85,11 @@ final class AppliedState implements ApplyEvents {
     }
 
     /** Applies a test request, anonymously or as a user. */
-    Outcome apply(RaftRequest.Kind kind, com.google.protobuf.MessageLite request, Identity who) {
-        return apply(kind, Bytes.of(request.toByteArray()), who);
+    Outcome apply(RaftRequest.Kind kind, MessageLite.Builder request, Identity who) {
+        return apply(kind, Bytes.of(request.build().toByteArray()), who);
     }
 
-    Outcome apply(RaftRequest.Kind kind, com.google.protobuf.MessageLite request) {
+    Outcome apply(RaftRequest.Kind kind, MessageLite.Builder request) {
         return apply(kind, request, Identity.NONE);
     }
 

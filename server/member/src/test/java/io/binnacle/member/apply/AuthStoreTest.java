@@ -46,10 +46,7 @@ class AuthStoreTest {
         for (String hash : List.of("YW\r\nJj\n", "YQ")) {
             state.apply(
                     Kind.AUTH_USER_ADD,
-                    AuthUserAddRequest.newBuilder()
-                            .setName(hash)
-                            .setHashedPassword(hash)
-                            .build());
+                    AuthUserAddRequest.newBuilder().setName(hash).setHashedPassword(hash));
         }
 
         assertThat(state.auth.view().users().values())
@@ -106,12 +103,10 @@ class AuthStoreTest {
     @Test
     void eachChangeButEnablingRaisesTheRevisionByOneAndFailuresDoNot() {
         assertThat(revision()).isEqualTo(1);
-        assertThat(apply(Kind.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance()))
-                .isEqualTo("ROOT_USER_MISSING");
+        assertThat(apply(Kind.AUTH_ENABLE, AuthEnableRequest.newBuilder())).isEqualTo("ROOT_USER_MISSING");
         addUser("root");
         assertThat(revision()).isEqualTo(2);
-        assertThat(apply(Kind.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance()))
-                .isEqualTo("ROOT_ROLE_MISSING");
+        assertThat(apply(Kind.AUTH_ENABLE, AuthEnableRequest.newBuilder())).isEqualTo("ROOT_ROLE_MISSING");
         assertThat(addUser("root")).isEqualTo("USER_EXISTS");
         assertThat(addUser("")).isEqualTo("USER_EMPTY");
         assertThat(revision()).isEqualTo(2);
@@ -122,29 +117,24 @@ class AuthStoreTest {
         assertThat(revision()).as("granted already").isEqualTo(3);
         assertThat(grantRole("root", "none")).isEqualTo("ROLE_NOT_FOUND");
         assertThat(grantRole("none", "root")).isEqualTo("USER_NOT_FOUND");
-        assertThat(apply(Kind.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance()))
-                .isEqualTo("ok");
+        assertThat(apply(Kind.AUTH_ENABLE, AuthEnableRequest.newBuilder())).isEqualTo("ok");
         assertThat(revision()).isEqualTo(3);
         assertThat(applyAsRoot(
                         Kind.AUTH_USER_DELETE,
-                        AuthUserDeleteRequest.newBuilder().setName("root").build()))
+                        AuthUserDeleteRequest.newBuilder().setName("root")))
                 .isEqualTo("INVALID_AUTH_MANAGEMENT");
         assertThat(applyAsRoot(
                         Kind.AUTH_USER_REVOKE_ROLE,
-                        AuthUserRevokeRoleRequest.newBuilder()
-                                .setName("root")
-                                .setRole("root")
-                                .build()))
+                        AuthUserRevokeRoleRequest.newBuilder().setName("root").setRole("root")))
                 .isEqualTo("INVALID_AUTH_MANAGEMENT");
         assertThat(applyAsRoot(
                         Kind.AUTH_ROLE_DELETE,
-                        AuthRoleDeleteRequest.newBuilder().setRole("root").build()))
+                        AuthRoleDeleteRequest.newBuilder().setRole("root")))
                 .isEqualTo("INVALID_AUTH_MANAGEMENT");
-        assertThat(applyAsRoot(Kind.AUTH_DISABLE, AuthDisableRequest.getDefaultInstance()))
+        assertThat(applyAsRoot(Kind.AUTH_DISABLE, AuthDisableRequest.newBuilder()))
                 .isEqualTo("ok");
         assertThat(revision()).isEqualTo(4);
-        assertThat(apply(Kind.AUTH_DISABLE, AuthDisableRequest.getDefaultInstance()))
-                .isEqualTo("ok");
+        assertThat(apply(Kind.AUTH_DISABLE, AuthDisableRequest.newBuilder())).isEqualTo("ok");
         assertThat(revision()).as("off already").isEqualTo(4);
     }
 
@@ -156,7 +146,7 @@ class AuthStoreTest {
 
         assertThat(applyAsRoot(
                         Kind.AUTH_ROLE_DELETE,
-                        AuthRoleDeleteRequest.newBuilder().setRole(role).build()))
+                        AuthRoleDeleteRequest.newBuilder().setRole(role)))
                 .isEqualTo("ok");
 
         assertThat(mayRead("u", "b", "")).isFalse();
@@ -171,8 +161,7 @@ class AuthStoreTest {
     @Test
     void onlyTheFirstEntryOfAKeyIsComparedWhenAPermissionIsGranted() {
         addRootAndEnable();
-        applyAsRoot(
-                Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("r").build());
+        applyAsRoot(Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("r"));
         grant("r", read("a", ""));
         grant("r", read("a", "b"));
         grant("r", read("a", "b"));
@@ -251,8 +240,7 @@ class AuthStoreTest {
     private void addRootAndEnable() {
         addUser("root");
         grantRole("root", "root");
-        assertThat(apply(Kind.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance()))
-                .isEqualTo("ok");
+        assertThat(apply(Kind.AUTH_ENABLE, AuthEnableRequest.newBuilder())).isEqualTo("ok");
     }
 
     private String addUser(String name) {
@@ -260,17 +248,13 @@ class AuthStoreTest {
                 Kind.AUTH_USER_ADD,
                 AuthUserAddRequest.newBuilder()
                         .setName(name)
-                        .setOptions(UserAddOptions.newBuilder().setNoPassword(true))
-                        .build());
+                        .setOptions(UserAddOptions.newBuilder().setNoPassword(true)));
     }
 
     private String grantRole(String user, String role) {
         return applyAsRoot(
                 Kind.AUTH_USER_GRANT_ROLE,
-                AuthUserGrantRoleRequest.newBuilder()
-                        .setUser(user)
-                        .setRole(role)
-                        .build());
+                AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(role));
     }
 
     /** Adds a user with a separate role for each permission. */
@@ -278,9 +262,7 @@ class AuthStoreTest {
         addUser(name);
         for (Permission permission : permissions) {
             String role = "role" + grants++;
-            applyAsRoot(
-                    Kind.AUTH_ROLE_ADD,
-                    AuthRoleAddRequest.newBuilder().setName(role).build());
+            applyAsRoot(Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName(role));
             assertThat(grant(role, permission)).isEqualTo("ok");
             grantRole(name, role);
         }
@@ -289,10 +271,7 @@ class AuthStoreTest {
     private String grant(String role, Permission permission) {
         return applyAsRoot(
                 Kind.AUTH_ROLE_GRANT_PERMISSION,
-                AuthRoleGrantPermissionRequest.newBuilder()
-                        .setName(role)
-                        .setPerm(permission)
-                        .build());
+                AuthRoleGrantPermissionRequest.newBuilder().setName(role).setPerm(permission));
     }
 
     private static Permission read(String key, String end) {
@@ -327,11 +306,11 @@ class AuthStoreTest {
         return state.auth.view().revision();
     }
 
-    private String apply(Kind kind, MessageLite request) {
+    private String apply(Kind kind, MessageLite.Builder request) {
         return said(state.apply(kind, request));
     }
 
-    private String applyAsRoot(Kind kind, MessageLite request) {
+    private String applyAsRoot(Kind kind, MessageLite.Builder request) {
         return said(state.apply(kind, request, who("root")));
     }
 

@@ -2,13 +2,11 @@ package io.binnacle.member.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.etcdserverpb.LeaseCheckpoint;
 import io.binnacle.api.etcdserverpb.LeaseCheckpointRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
-import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.kv.Put;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
@@ -108,13 +106,7 @@ class LeasesTest {
         assertThat(found(2).keys()).containsExactly(Bytes.utf8("k"));
         put("k", 0);
         assertThat(found(2).keys()).isEmpty();
-        assertThat(said(state.apply(
-                        Kind.PUT,
-                        PutRequest.newBuilder()
-                                .setKey(ByteString.copyFromUtf8("k"))
-                                .setLease(99)
-                                .build())))
-                .isEqualTo("LEASE_NOT_FOUND");
+        assertThat(tryPut("k", 99)).isEqualTo("LEASE_NOT_FOUND");
     }
 
     @Test
@@ -155,15 +147,13 @@ class LeasesTest {
         state.apply(
                 Kind.CLUSTER_VERSION_SET,
                 io.binnacle.api.membershippb.ClusterVersionSetRequest.newBuilder()
-                        .setVer("3.7.0")
-                        .build());
+                        .setVer("3.7.0"));
         grant(1, 100);
         put("k", 1);
         state.apply(
                 Kind.LEASE_CHECKPOINT,
                 LeaseCheckpointRequest.newBuilder()
-                        .addCheckpoints(LeaseCheckpoint.newBuilder().setID(1).setRemainingTTL(30))
-                        .build());
+                        .addCheckpoints(LeaseCheckpoint.newBuilder().setID(1).setRemainingTTL(30)));
 
         AppliedState again = new AppliedState(state.backend, -1);
         again.leases.promote(0, 0);
@@ -185,7 +175,7 @@ class LeasesTest {
         assertThat(found(1).remainingNanos(20 * SECOND))
                 .as("it must not end while the log is written")
                 .isEqualTo(100 * SECOND);
-        state.apply(Kind.LEASE_CHECKPOINT, parsed(Leases.wholeAgain(1)));
+        state.apply(Kind.LEASE_CHECKPOINT, Leases.wholeAgain(1), Identity.NONE);
 
         assertThat(state.leases.renew(1, 21 * SECOND)).isEqualTo(new Renewal.Renewed(100));
         state.leases.promote(0, 0);
@@ -236,34 +226,23 @@ class LeasesTest {
         assertThat(state.leases.takeExpired(10, 21 * SECOND)).containsExactly(1L);
     }
 
-    private static LeaseCheckpointRequest parsed(Bytes request) {
-        try {
-            return LeaseCheckpointRequest.parseFrom(request.toByteArray());
-        } catch (InvalidProtocolBufferException malformed) {
-            throw new AssertionError(malformed);
-        }
-    }
-
     private String grant(long id, long ttl) {
         return said(state.apply(
-                Kind.LEASE_GRANT,
-                LeaseGrantRequest.newBuilder().setID(id).setTTL(ttl).build()));
+                Kind.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(id).setTTL(ttl)));
     }
 
     private String revoke(long id) {
-        return said(state.apply(
-                Kind.LEASE_REVOKE, LeaseRevokeRequest.newBuilder().setID(id).build()));
+        return said(
+                state.apply(Kind.LEASE_REVOKE, LeaseRevokeRequest.newBuilder().setID(id)));
     }
 
     private void put(String key, long lease) {
-        assertThat(said(state.apply(
-                        Kind.PUT,
-                        PutRequest.newBuilder()
-                                .setKey(ByteString.copyFromUtf8(key))
-                                .setValue(ByteString.copyFromUtf8("v"))
-                                .setLease(lease)
-                                .build())))
-                .isEqualTo("ok");
+        assertThat(tryPut(key, lease)).isEqualTo("ok");
+    }
+
+    private String tryPut(String key, long lease) {
+        Put put = new Put(Bytes.utf8(key), Bytes.utf8("v"), lease, false, false, false);
+        return said(state.apply(Kind.PUT, put.encoded(), Identity.NONE));
     }
 
     private Lease found(long id) {

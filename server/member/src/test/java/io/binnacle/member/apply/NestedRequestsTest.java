@@ -51,16 +51,11 @@ class NestedRequestsTest {
     @Test
     void permissionsAreJudgedAtAnyDepth() throws Exception {
         AppliedState state = new AppliedState();
-        state.apply(
-                Kind.AUTH_USER_ADD,
-                AuthUserAddRequest.newBuilder().setName("root").build());
+        state.apply(Kind.AUTH_USER_ADD, AuthUserAddRequest.newBuilder().setName("root"));
         state.apply(
                 Kind.AUTH_USER_GRANT_ROLE,
-                AuthUserGrantRoleRequest.newBuilder()
-                        .setUser("root")
-                        .setRole("root")
-                        .build());
-        state.apply(Kind.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
+                AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root"));
+        state.apply(Kind.AUTH_ENABLE, AuthEnableRequest.newBuilder());
         Permissions permissions = new Permissions(state.auth.view(), state.leases);
         Txn deep = Txn.decode(DeepMessages.transactions(DEEP, new Txn(List.of(), List.of(PUT), List.of()).encoded()));
 
@@ -73,33 +68,24 @@ class NestedRequestsTest {
     @Test
     void aNestedPutNeedsTheRightsOfAnyOther() throws Exception {
         AppliedState state = new AppliedState();
-        state.apply(
-                Kind.LEASE_GRANT,
-                LeaseGrantRequest.newBuilder().setID(5).setTTL(50).build());
+        state.apply(Kind.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(5).setTTL(50));
         state.apply(
                 Kind.PUT, new Put(Bytes.utf8("foreign"), Bytes.EMPTY, 5, false, false, false).encoded(), Identity.NONE);
-        state.apply(
-                Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("w").build());
+        state.apply(Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("w"));
         state.apply(
                 Kind.AUTH_ROLE_GRANT_PERMISSION,
                 AuthRoleGrantPermissionRequest.newBuilder()
                         .setName("w")
                         .setPerm(Permission.newBuilder()
                                 .setPermType(Permission.Type.WRITE)
-                                .setKey(ByteString.copyFromUtf8("k")))
-                        .build());
+                                .setKey(ByteString.copyFromUtf8("k"))));
         for (String user : List.of("root", "w")) {
-            state.apply(
-                    Kind.AUTH_USER_ADD,
-                    AuthUserAddRequest.newBuilder().setName(user).build());
+            state.apply(Kind.AUTH_USER_ADD, AuthUserAddRequest.newBuilder().setName(user));
             state.apply(
                     Kind.AUTH_USER_GRANT_ROLE,
-                    AuthUserGrantRoleRequest.newBuilder()
-                            .setUser(user)
-                            .setRole(user)
-                            .build());
+                    AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(user));
         }
-        state.apply(Kind.AUTH_ENABLE, AuthEnableRequest.getDefaultInstance());
+        state.apply(Kind.AUTH_ENABLE, AuthEnableRequest.newBuilder());
         Identity writer = new Identity("w", state.auth.view().revision());
 
         assertThat(state.apply(Kind.TXN, nested(PUT), writer)).isInstanceOf(Outcome.Done.class);

@@ -48,11 +48,10 @@ class OddValuesTest {
         return Bytes.of(message.build().toByteArray());
     }
 
-    private static AuthUserAddRequest user(String name) {
+    private static AuthUserAddRequest.Builder user(String name) {
         return AuthUserAddRequest.newBuilder()
                 .setName(name)
-                .setOptions(UserAddOptions.newBuilder().setNoPassword(true))
-                .build();
+                .setOptions(UserAddOptions.newBuilder().setNoPassword(true));
     }
 
     @Test
@@ -61,16 +60,14 @@ class OddValuesTest {
         long revision = state.auth.view().revision();
 
         assertThat(state.apply(
-                        Kind.AUTH_ROLE_ADD,
-                        AuthRoleAddRequest.newBuilder().setName(longest + "k").build()))
+                        Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName(longest + "k")))
                 .isEqualTo(new Outcome.Refused(Refusal.REQUEST_TOO_LARGE));
         assertThat(state.apply(Kind.AUTH_USER_ADD, user(longest + "k")))
                 .isEqualTo(new Outcome.Refused(Refusal.REQUEST_TOO_LARGE));
         assertThat(state.auth.view().revision()).isEqualTo(revision);
 
         assertThat(state.apply(
-                        Kind.AUTH_ROLE_ADD,
-                        AuthRoleAddRequest.newBuilder().setName(longest).build()))
+                        Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName(longest)))
                 .isInstanceOf(Outcome.Done.class);
         assertThat(state.apply(Kind.AUTH_USER_ADD, user(longest))).isInstanceOf(Outcome.Done.class);
         assertThat(new AppliedState(backend, -1).auth.view().roles()).containsOnlyKeys(longest);
@@ -243,18 +240,13 @@ class OddValuesTest {
     void theLongestLeaseLivesOnWhateverTheClockSays() {
         state.leases.promote(0, 0);
         state.nowNanos = Long.MAX_VALUE - TimeUnit.DAYS.toNanos(1000);
-        LeaseGrantRequest longest = LeaseGrantRequest.newBuilder()
-                .setID(Long.MIN_VALUE)
-                .setTTL(Leases.TTL_SECONDS_MAX)
-                .build();
+        var longest = LeaseGrantRequest.newBuilder().setID(Long.MIN_VALUE).setTTL(Leases.TTL_SECONDS_MAX);
 
         assertThat(state.apply(Kind.LEASE_GRANT, longest)).isInstanceOf(Outcome.Done.class);
         assertThat(state.leases.takeExpired(9, state.nowNanos)).isEmpty();
         state.leases.promote(0, state.nowNanos);
         assertThat(state.leases.takeExpired(9, state.nowNanos)).isEmpty();
-        assertThat(state.apply(
-                        Kind.LEASE_GRANT,
-                        LeaseGrantRequest.newBuilder().setTTL(9).build()))
+        assertThat(state.apply(Kind.LEASE_GRANT, LeaseGrantRequest.newBuilder().setTTL(9)))
                 .isEqualTo(new Outcome.Refused(Refusal.LEASE_NOT_FOUND));
     }
 
@@ -263,32 +255,20 @@ class OddValuesTest {
         for (String name : new String[] {"same", "changed", "gone"}) {
             state.apply(
                     Kind.AUTH_USER_ADD,
-                    AuthUserAddRequest.newBuilder()
-                            .setName(name)
-                            .setHashedPassword("YQ==")
-                            .build());
+                    AuthUserAddRequest.newBuilder().setName(name).setHashedPassword("YQ=="));
             state.auth.tokens().assign(name, 1, name, 0);
         }
         ModelBackend other = new ModelBackend();
         AppliedState received = new AppliedState(other, -1);
         received.apply(
                 Kind.AUTH_USER_ADD,
-                AuthUserAddRequest.newBuilder()
-                        .setName("same")
-                        .setHashedPassword("YQ==")
-                        .build());
+                AuthUserAddRequest.newBuilder().setName("same").setHashedPassword("YQ=="));
         received.apply(
                 Kind.AUTH_USER_ADD,
-                AuthUserAddRequest.newBuilder()
-                        .setName("changed")
-                        .setHashedPassword("YQ==")
-                        .build());
+                AuthUserAddRequest.newBuilder().setName("changed").setHashedPassword("YQ=="));
         received.apply(
                 Kind.AUTH_USER_CHANGE_PASSWORD,
-                AuthUserChangePasswordRequest.newBuilder()
-                        .setName("changed")
-                        .setHashedPassword("Yg==")
-                        .build());
+                AuthUserChangePasswordRequest.newBuilder().setName("changed").setHashedPassword("Yg=="));
         other.put(Bucket.AUTH, Bytes.utf8("authEnabled"), Bytes.of(new byte[] {1}));
         other.entryApplied(9, 1);
         AuthStore now = AuthStore.restore(other, Long.MAX_VALUE);

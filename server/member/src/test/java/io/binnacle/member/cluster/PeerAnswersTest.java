@@ -9,8 +9,6 @@ import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.SharedFolder;
-import io.binnacle.io.sim.SimTime;
-import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.apply.SemVer;
@@ -28,7 +26,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -50,7 +47,7 @@ class PeerAnswersTest {
     private static final long LEASE = 119;
     private static final Bytes LEASED = Bytes.utf8("leased");
 
-    private final SimMember sim = new SimMember(new Random(1), new SimTime());
+    private final SimMember sim = new SimMember();
     private final LocalMember member;
     private final HttpHandler port;
     private final OtherMembers others;
@@ -65,25 +62,13 @@ class PeerAnswersTest {
         HttpRoutes.Builder rest = HttpRoutes.builder(exchange -> PeerHttp.error(exchange, 404, "404 page not found"));
         new HashHttp(member, Runnable::run).addTo(rest);
         port = new PeerHttp(member, changes, token -> denied).routes(rest.build());
-        propose(
-                Kind.LEASE_GRANT,
-                Bytes.of(LeaseGrantRequest.newBuilder()
-                        .setID(LEASE)
-                        .setTTL(600)
-                        .build()
-                        .toByteArray()));
+        sim.commit(Kind.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(LEASE).setTTL(600));
         for (int put = 0; put < REVISION_ASKED; put++) {
-            propose(Kind.PUT, new Put(LEASED, Bytes.utf8("v"), LEASE, false, false, false).encoded());
+            sim.commit(Kind.PUT, new Put(LEASED, Bytes.utf8("v"), LEASE, false, false, false).encoded());
         }
         sim.run(() -> member.database().storageVersion().minor() == 7
                 && member.published().leases().primary());
         self = member.membership().members().getFirst();
-    }
-
-    private void propose(Kind kind, Bytes request) throws Exception {
-        boolean[] done = new boolean[1];
-        member.proposals().propose(kind, request, Identity.NONE, outcome -> done[0] = true);
-        sim.run(() -> done[0]);
     }
 
     /** Routes a call to this member's own peer port. */

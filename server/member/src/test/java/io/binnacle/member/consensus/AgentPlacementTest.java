@@ -3,7 +3,6 @@ package io.binnacle.member.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.kv.DeleteRange;
-import io.binnacle.api.kv.Put;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.backend.BackendConfig;
 import io.binnacle.base.Bytes;
@@ -11,23 +10,17 @@ import io.binnacle.io.Agent;
 import io.binnacle.io.AgentGroup;
 import io.binnacle.io.AgentThread;
 import io.binnacle.io.Clock;
-import io.binnacle.io.ReadAhead;
 import io.binnacle.io.SystemClock;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.io.Waker;
 import io.binnacle.io.sim.DiskOperation;
 import io.binnacle.io.sim.SimDisk;
-import io.binnacle.io.sim.SimTime;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.applyloop.ApplyLoop;
 import io.binnacle.member.setup.MemberLimits;
 import io.binnacle.member.setup.MemberSetup;
-import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.member.start.MemberStart;
-import io.binnacle.member.transport.RemoteCluster;
-import io.binnacle.member.transport.TransportFactory;
-import io.binnacle.raft.RaftLogger;
 import io.binnacle.wal.WalConfig;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -88,9 +81,8 @@ class AgentPlacementTest {
     /** Consensus keeps queueing batches during a sync and then stalls while the log writer finishes them all. */
     @Test
     void theLogWriterCannotOverrunAStalledConsensus() throws Exception {
-        SimMember sim = new SimMember(new Random(1), new SimTime());
-        SimDisk disk = new SimDisk(new Random(1));
-        disk.createDirectories(Path.of("/d"));
+        SimMember sim = new SimMember();
+        SimDisk disk = SimMember.emptyDisk();
         LocalMember member = sim.start(disk, SimMember.setup(10_000));
         List<Agent> steps = new ArrayList<>(member.agents().core().subList(1, 3));
         steps.addAll(member.agents().log());
@@ -145,8 +137,7 @@ class AgentPlacementTest {
     }
 
     private void put(LocalMember member, String key) {
-        Bytes request = new Put(Bytes.utf8(key), Bytes.EMPTY, 0, false, false, false).encoded();
-        member.proposals().propose(Kind.PUT, request, Identity.NONE, outcomes::add);
+        member.proposals().propose(Kind.PUT, SimMember.put(key, ""), Identity.NONE, outcomes::add);
     }
 
     private LocalMember open(Path data) throws Exception {
@@ -159,19 +150,9 @@ class AgentPlacementTest {
                 new MemberSetup.Log(data.resolve("member/wal"), 500, 2, 5, 2, 1 << 20),
                 new MemberSetup.Storage(data, -1, 1000, 0));
         Waker all = () -> threads.forEach(AgentThread::wake);
-        MemberWorld world = new MemberWorld(
-                SystemDisk.unsynced(),
-                clock,
-                new Random(1),
-                RaftLogger.SILENT,
-                unused -> all,
-                BackendConfig.defaults(all, all, failures::add),
-                new WalConfig(1 << 20, 64 << 10),
-                Runnable::run,
-                ReadAhead.BY_TURNS,
-                TransportFactory.NONE,
-                RemoteCluster.NONE,
-                MemberLimits.DEFAULT);
+        BackendConfig backend = BackendConfig.defaults(all, all, failures::add);
+        WalConfig log = new WalConfig(1 << 20, 64 << 10);
+        var world = SimMember.alone(SystemDisk.unsynced(), clock, new Random(1), all, backend, log, Runnable::run);
         return new MemberStart(setup, world).start();
     }
 }

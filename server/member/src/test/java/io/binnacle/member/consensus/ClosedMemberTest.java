@@ -3,9 +3,7 @@ package io.binnacle.member.consensus;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import io.binnacle.io.sim.SimTime;
 import java.time.Duration;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Reads during shutdown must not keep a member from stopping. */
@@ -13,7 +11,7 @@ class ClosedMemberTest {
 
     @Test
     void aReadThatComesAfterTheEndIsRefusedInsteadOfWaitingForANewerState() throws Exception {
-        SimMember life = new SimMember(new Random(1), new SimTime());
+        SimMember life = new SimMember();
         LocalMember member = life.start();
 
         life.endAgents(); // their final turns may take a long time

@@ -3,8 +3,6 @@ package io.binnacle.member.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.ByteString;
-import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.raftpb.ConfState;
 import io.binnacle.api.raftpb.HardState;
@@ -15,7 +13,6 @@ import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
-import io.binnacle.member.apply.Identity;
 import io.binnacle.member.start.StartError;
 import io.binnacle.wal.Wal;
 import io.binnacle.wal.WalConfig;
@@ -52,12 +49,7 @@ class DamagedLogTest {
         SimMember life = new SimMember(new Random(2), time);
         LocalMember member = life.start(disk, SimMember.setup(10_000));
         for (int put = 0; put < PUTS; put++) {
-            PutRequest request = PutRequest.newBuilder()
-                    .setKey(ByteString.copyFromUtf8("k" + put))
-                    .setValue(ByteString.copyFromUtf8("v"))
-                    .build();
-            member.proposals().propose(Kind.PUT, Bytes.of(request.toByteArray()), Identity.NONE, unused -> {});
-            life.run(() -> member.proposals().pending() == 0);
+            life.commit(Kind.PUT, SimMember.put("k" + put, "v"));
         }
         life.run(() -> member.published().kv().revision() == PUTS + 1);
         life.stop();

@@ -2,15 +2,11 @@ package io.binnacle.member.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
-import io.binnacle.base.Bytes;
 import io.binnacle.io.sim.SimTime;
-import io.binnacle.member.apply.Identity;
-import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.cluster.LeaderCalls;
 import io.binnacle.member.cluster.LeaderLeases;
@@ -81,18 +77,8 @@ class ExpiredLeaseTest {
     @Test
     void whoKeepsItAliveIsToldAfterTheRequestTimeout() throws Exception {
         LocalMember member = life.start();
-        propose(
-                member,
-                Kind.LEASE_GRANT,
-                LeaseGrantRequest.newBuilder().setID(7).setTTL(2).build());
-        propose(
-                member,
-                Kind.ALARM,
-                AlarmRequest.newBuilder()
-                        .setAction(AlarmRequest.AlarmAction.ACTIVATE)
-                        .setMemberID(1)
-                        .setAlarm(AlarmType.CORRUPT)
-                        .build());
+        life.commit(Kind.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(7).setTTL(2));
+        life.alarm(AlarmRequest.AlarmAction.ACTIVATE, 1, AlarmType.CORRUPT);
         long expiredNanos = time.nanos() + TimeUnit.SECONDS.toNanos(3);
         life.run(() -> time.nanos() >= expiredNanos);
 
@@ -111,12 +97,5 @@ class ExpiredLeaseTest {
         assertThat(time.nanos() - expiredNanos)
                 .isGreaterThanOrEqualTo(member.setup().timing().requestTimeoutNanos());
         life.stop();
-    }
-
-    private void propose(LocalMember member, Kind kind, MessageLite request) throws Exception {
-        List<Outcome> outcomes = new ArrayList<>();
-        member.proposals().propose(kind, Bytes.of(request.toByteArray()), Identity.NONE, outcomes::add);
-        life.run(() -> !outcomes.isEmpty());
-        assertThat(outcomes.getFirst()).isInstanceOf(Outcome.Done.class);
     }
 }

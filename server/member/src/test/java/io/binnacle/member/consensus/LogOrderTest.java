@@ -69,8 +69,7 @@ class LogOrderTest {
     }
 
     private static SimDisk newMemberStopped() throws Exception {
-        SimDisk disk = new SimDisk(new Random(1));
-        disk.createDirectories(Path.of("/d"));
+        SimDisk disk = SimMember.emptyDisk();
         SimMember life = new SimMember(new Random(2), new SimTime());
         LocalMember member = life.start(disk, SimMember.setup(10_000));
         Bytes version = Bytes.of(

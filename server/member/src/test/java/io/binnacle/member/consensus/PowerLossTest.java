@@ -2,11 +2,8 @@ package io.binnacle.member.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.MessageLite;
-import io.binnacle.api.etcdserverpb.CompactionRequest;
-import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
-import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.kv.Compaction;
+import io.binnacle.api.kv.DeleteRange;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
@@ -25,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -108,20 +106,9 @@ class PowerLossTest {
 
         /** Whether the member's failure reports the injected fault. */
         private boolean isFault(@Nullable Throwable failed) {
-            return fills ? says(failed, "No space left on device") : isPowerLoss(failed);
-        }
-
-        private static boolean says(@Nullable Throwable failed, String text) {
+            String text = fills ? "No space left on device" : "power lost";
             for (Throwable cause = failed; cause != null; cause = cause.getCause()) {
                 if (String.valueOf(cause.getMessage()).contains(text)) return true;
-            }
-            return false;
-        }
-
-        private static boolean isPowerLoss(@Nullable Throwable failed) {
-            for (Throwable cause = failed; cause != null; cause = cause.getCause()) {
-                if (cause instanceof io.binnacle.io.sim.PowerLost) return true;
-                if (String.valueOf(cause.getMessage()).contains("power lost")) return true;
             }
             return false;
         }
@@ -131,36 +118,22 @@ class PowerLossTest {
             int kind = random.nextInt(20);
             if (kind == 0 && !byRevision.isEmpty()) {
                 long at = byRevision.lastKey() - random.nextInt(5);
-                propose(
-                        member,
-                        Kind.COMPACTION,
-                        CompactionRequest.newBuilder().setRevision(at).build(),
-                        done -> {
-                            compacted = Math.max(compacted, at);
-                        });
+                Bytes compaction = new Compaction(at, false).encoded();
+                propose(member, Kind.COMPACTION, compaction, done -> compacted = Math.max(compacted, at));
             } else if (kind <= 3) {
-                propose(
-                        member,
-                        Kind.DELETE_RANGE,
-                        DeleteRangeRequest.newBuilder()
-                                .setKey(ByteString.copyFromUtf8(key))
-                                .build(),
-                        done -> {
-                            if (!done.body().isEmpty()) acknowledge(done.revision(), new Acknowledged(key, null));
-                        });
+                Bytes delete = new DeleteRange(Bytes.utf8(key), Bytes.EMPTY, false).encoded();
+                propose(member, Kind.DELETE_RANGE, delete, done -> {
+                    if (!done.body().isEmpty()) acknowledge(done.revision(), new Acknowledged(key, null));
+                });
             } else {
                 String value = "v" + values++ + "-".repeat(random.nextInt(300));
-                PutRequest put = PutRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8(key))
-                        .setValue(ByteString.copyFromUtf8(value))
-                        .build();
+                Bytes put = SimMember.put(key, value);
                 propose(member, Kind.PUT, put, done -> acknowledge(done.revision(), new Acknowledged(key, value)));
             }
         }
 
-        private static void propose(
-                LocalMember member, Kind kind, MessageLite request, java.util.function.Consumer<Outcome.Done> then) {
-            member.proposals().propose(kind, Bytes.of(request.toByteArray()), Identity.NONE, outcome -> {
+        private static void propose(LocalMember member, Kind kind, Bytes request, Consumer<Outcome.Done> then) {
+            member.proposals().propose(kind, request, Identity.NONE, outcome -> {
                 if (outcome instanceof Outcome.Done done) then.accept(done);
             });
         }

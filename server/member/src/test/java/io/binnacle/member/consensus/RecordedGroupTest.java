@@ -3,18 +3,15 @@ package io.binnacle.member.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.protobuf.ByteString;
-import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.raftpb.Entry;
 import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.backend.BackendConfig;
-import io.binnacle.base.Bytes;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.io.Agent;
 import io.binnacle.io.AgentGroup;
-import io.binnacle.io.ReadAhead;
 import io.binnacle.io.SystemDisk;
+import io.binnacle.io.Waker;
 import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimScheduler;
 import io.binnacle.io.sim.SimTime;
@@ -22,14 +19,10 @@ import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.applyloop.Published;
-import io.binnacle.member.setup.MemberLimits;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.setup.MemberWorld;
 import io.binnacle.member.start.MemberStart;
-import io.binnacle.member.transport.RemoteCluster;
-import io.binnacle.member.transport.TransportFactory;
 import io.binnacle.mvcc.HashAnswer;
-import io.binnacle.raft.RaftLogger;
 import io.binnacle.wal.WalConfig;
 import io.binnacle.wal.WalReading;
 import java.nio.file.Path;
@@ -87,11 +80,7 @@ class RecordedGroupTest {
         LocalMember member = start(data, true);
         scheduler.runUntil(member.health()::isReady, 1_000_000);
         List<Outcome> outcomes = new ArrayList<>();
-        PutRequest put = PutRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8("alone"))
-                .setValue(ByteString.copyFromUtf8("again"))
-                .build();
-        member.proposals().propose(Kind.PUT, Bytes.of(put.toByteArray()), Identity.NONE, outcomes::add);
+        member.proposals().propose(Kind.PUT, SimMember.put("alone", "again"), Identity.NONE, outcomes::add);
         scheduler.runUntil(() -> !outcomes.isEmpty(), 1_000_000);
 
         assertThat(failures).isEmpty();
@@ -177,27 +166,12 @@ class RecordedGroupTest {
                 new MemberSetup.Log(data.resolve("member/wal"), 10_000, 5, 5_000, 5, 256L << 20),
                 new MemberSetup.Storage(data, -1, 1000, 0));
         List<SimScheduler.Handle> handles = new ArrayList<>();
-        BackendConfig backend = BackendConfig.defaults(
-                        () -> handles.forEach(SimScheduler.Handle::wake),
-                        () -> handles.forEach(SimScheduler.Handle::wake),
-                        why -> failures.add(new IllegalStateException(why)))
+        Waker all = () -> handles.forEach(SimScheduler.Handle::wake);
+        BackendConfig backend = BackendConfig.defaults(all, all, why -> failures.add(new IllegalStateException(why)))
                 .withFile(0, false);
-        LocalMember member = new MemberStart(
-                        setup,
-                        new MemberWorld(
-                                new SystemDisk(),
-                                clock,
-                                new Random(2),
-                                RaftLogger.SILENT,
-                                unused -> () -> handles.forEach(SimScheduler.Handle::wake),
-                                backend,
-                                WalConfig.DEFAULT,
-                                Runnable::run,
-                                ReadAhead.BY_TURNS,
-                                TransportFactory.NONE,
-                                RemoteCluster.NONE,
-                                MemberLimits.DEFAULT))
-                .start();
+        MemberWorld world =
+                SimMember.alone(new SystemDisk(), clock, new Random(2), all, backend, WalConfig.DEFAULT, Runnable::run);
+        LocalMember member = new MemberStart(setup, world).start();
         agents.clear();
         agents.addAll(List.of(
                 new AgentGroup("core", member.agents().core()),

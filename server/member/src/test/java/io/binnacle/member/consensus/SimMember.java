@@ -1,12 +1,26 @@
 package io.binnacle.member.consensus;
 
+import com.google.protobuf.MessageLite;
+import io.binnacle.api.etcdserverpb.AlarmRequest;
+import io.binnacle.api.etcdserverpb.AlarmRequest.AlarmAction;
+import io.binnacle.api.etcdserverpb.AlarmType;
+import io.binnacle.api.kv.Put;
+import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.backend.BackendConfig;
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.io.Agent;
+import io.binnacle.io.Clock;
+import io.binnacle.io.Disk;
+import io.binnacle.io.Offload;
 import io.binnacle.io.ReadAhead;
+import io.binnacle.io.Waker;
 import io.binnacle.io.WatchedDisk;
 import io.binnacle.io.sim.SimClock;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.io.sim.SimTime;
+import io.binnacle.member.apply.Identity;
+import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.cluster.CompactionPolicy;
 import io.binnacle.member.cluster.PeerCalls;
@@ -55,6 +69,11 @@ public final class SimMember {
     private @Nullable Agent stalled;
     private long turns;
 
+    /** For a test that needs neither its own seed nor the time. */
+    public SimMember() {
+        this(new Random(1), new SimTime());
+    }
+
     /** Uses the given randomness and time source. Starts nothing yet. */
     public SimMember(Random random, SimTime time) {
         this.random = random;
@@ -75,11 +94,17 @@ public final class SimMember {
                 new MemberSetup.Storage(DATA, quotaBytes, 1000, 0));
     }
 
-    /** Starts the member on an empty disk. */
-    public LocalMember start() throws StartError, IOException, Failed {
+    /** A disk that has only the parent of the data directory. */
+    public static SimDisk emptyDisk() throws IOException {
         SimDisk disk = new SimDisk(new Random(1));
         disk.createDirectories(Path.of("/d"));
-        return start(disk, setup(10_000));
+        disk.syncDirectory(Path.of("/"));
+        return disk;
+    }
+
+    /** Starts the member on an empty disk. */
+    public LocalMember start() throws StartError, IOException, Failed {
+        return start(emptyDisk(), setup(10_000));
     }
 
     /** Starts the member and lets it run until it has published itself. */
@@ -126,15 +151,21 @@ public final class SimMember {
         BackendConfig backend = BackendConfig.defaults(() -> {}, () -> {}, fatal::add)
                 .withBytes(1 << 20, 2 << 10, 4 << 10)
                 .withFile(0, false);
+        return alone(disk, clock, random, () -> {}, backend, WalConfig.DEFAULT, Runnable::run);
+    }
+
+    /** The surroundings of a member that has no peers. {@code waker} wakes all of its threads. */
+    public static MemberWorld alone(
+            Disk disk, Clock clock, Random random, Waker waker, BackendConfig backend, WalConfig log, Offload offload) {
         return new MemberWorld(
                 disk,
                 clock,
                 random,
                 RaftLogger.SILENT,
-                unused -> () -> {},
+                unused -> waker,
                 backend,
-                WalConfig.DEFAULT,
-                Runnable::run,
+                log,
+                offload,
                 ReadAhead.BY_TURNS,
                 TransportFactory.NONE,
                 RemoteCluster.NONE,
@@ -152,6 +183,29 @@ public final class SimMember {
                 made.agents().compactor(),
                 made.agents().logFiles()));
         return made;
+    }
+
+    /** Proposes a request in nobody's name, and runs until it is applied. It must succeed. */
+    public Outcome.Done commit(Kind kind, Bytes request) throws Failed {
+        List<Outcome> outcomes = new ArrayList<>();
+        Check.present(member).proposals().propose(kind, request, Identity.NONE, outcomes::add);
+        run(() -> !outcomes.isEmpty());
+        if (outcomes.getFirst() instanceof Outcome.Done done) return done;
+        throw new AssertionError(kind + ": " + outcomes.getFirst());
+    }
+
+    public Outcome.Done commit(Kind kind, MessageLite.Builder request) throws Failed {
+        return commit(kind, Bytes.of(request.build().toByteArray()));
+    }
+
+    public void alarm(AlarmAction action, long memberId, AlarmType type) throws Failed {
+        var request = AlarmRequest.newBuilder().setAction(action).setMemberID(memberId);
+        commit(Kind.ALARM, request.setAlarm(type));
+    }
+
+    /** An encoded put without options. */
+    static Bytes put(String key, String value) {
+        return new Put(Bytes.utf8(key), Bytes.utf8(value), 0, false, false, false).encoded();
     }
 
     public void add(Agent agent) {
@@ -213,9 +267,5 @@ public final class SimMember {
     /** Closes the agents, the first step of a graceful shutdown. */
     void endAgents() throws Exception {
         for (Agent agent : agents) agent.onClose();
-    }
-
-    long turns() {
-        return turns;
     }
 }

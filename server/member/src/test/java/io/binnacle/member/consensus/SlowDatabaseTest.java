@@ -2,8 +2,6 @@ package io.binnacle.member.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
-import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
@@ -78,12 +76,9 @@ class SlowDatabaseTest {
 
     private void put(LocalMember member) {
         waiting++;
-        PutRequest put = PutRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8("k" + random.nextInt(20)))
-                .setValue(ByteString.copyFrom(new byte[VALUE_BYTES]))
-                .build();
+        Bytes put = SimMember.put("k" + random.nextInt(20), "\0".repeat(VALUE_BYTES));
         // No client deadline, so proposals wait until they are applied.
-        member.proposals().propose(Kind.PUT, Bytes.of(put.toByteArray()), Identity.NONE, outcome -> {
+        member.proposals().propose(Kind.PUT, put, Identity.NONE, outcome -> {
             waiting--;
             switch (outcome) {
                 case Outcome.Done unused -> acknowledged++;

@@ -36,8 +36,8 @@ class MessageTextTest {
         return MessageText.of(new RaftRequest(0, new RequestHeader(7, "", 0), kind, request));
     }
 
-    private static String entry(Kind kind, MessageLite request) {
-        return entry(kind, Bytes.of(request.toByteArray()));
+    private static String entry(Kind kind, MessageLite.Builder request) {
+        return entry(kind, Bytes.of(request.build().toByteArray()));
     }
 
     private static Bytes bytes(int length) {
@@ -69,14 +69,9 @@ class MessageTextTest {
                         + " request_delete_range:{key:\"a\" prev_kv:true}>");
         assertThat(entry(
                         Kind.LEASE_GRANT,
-                        LeaseGrantRequest.newBuilder().setTTL(50).setID(5).build()))
+                        LeaseGrantRequest.newBuilder().setTTL(50).setID(5)))
                 .isEqualTo("header:<ID:7> lease_grant:<ttl:50-second id:0000000000000005>");
-        assertThat(entry(
-                        Kind.ALARM,
-                        AlarmRequest.newBuilder()
-                                .setMemberID(-1)
-                                .setAlarm(AlarmType.NOSPACE)
-                                .build()))
+        assertThat(entry(Kind.ALARM, AlarmRequest.newBuilder().setMemberID(-1).setAlarm(AlarmType.NOSPACE)))
                 .isEqualTo("header:{ID:7} alarm:{memberID:18446744073709551615 alarm:NOSPACE}");
     }
 
@@ -88,24 +83,21 @@ class MessageTextTest {
                         InternalAuthenticateRequest.newBuilder()
                                 .setName("u")
                                 .setPassword(secret)
-                                .setSimpleToken(secret)
-                                .build()))
+                                .setSimpleToken(secret)))
                 .isEqualTo("header:<ID:7> authenticate:<name:u>");
         assertThat(entry(
                         Kind.AUTH_USER_ADD,
                         AuthUserAddRequest.newBuilder()
                                 .setName("u")
                                 .setPassword(secret)
-                                .setHashedPassword(secret)
-                                .build()))
+                                .setHashedPassword(secret)))
                 .isEqualTo("header:<ID:7> auth_user_add:<name:u>");
         assertThat(entry(
                         Kind.AUTH_USER_CHANGE_PASSWORD,
                         AuthUserChangePasswordRequest.newBuilder()
                                 .setName("u")
                                 .setPassword(secret)
-                                .setHashedPassword(secret)
-                                .build()))
+                                .setHashedPassword(secret)))
                 .isEqualTo("header:<ID:7> auth_user_change_password:<name:u>");
     }
 
@@ -122,11 +114,7 @@ class MessageTextTest {
         assertThat(MessageText.of(manyKeys)).endsWith("...").hasSize(LineText.CHARS_MAX + 3);
         assertThat(MessageText.of("k".repeat(1 << 20))).isEqualTo(cut + "...");
         assertThat(MessageText.of(cut)).isEqualTo(cut);
-        assertThat(entry(
-                        Kind.AUTH_ROLE_ADD,
-                        AuthRoleAddRequest.newBuilder()
-                                .setName("k".repeat(1 << 20))
-                                .build()))
+        assertThat(entry(Kind.AUTH_ROLE_ADD, AuthRoleAddRequest.newBuilder().setName("k".repeat(1 << 20))))
                 .endsWith("...")
                 .hasSize(LineText.CHARS_MAX + 3);
     }

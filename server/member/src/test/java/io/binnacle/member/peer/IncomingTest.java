@@ -4,25 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.member.apply.SemVer;
-import io.binnacle.member.transport.DiallingPeer;
-import io.binnacle.member.transport.TransportInbox;
 import io.binnacle.raft.Entry;
 import io.binnacle.raft.EntrySlice;
 import io.binnacle.raft.EntryType;
 import io.binnacle.raft.Message;
 import io.binnacle.raft.MessageType;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A message whose shape would break an invariant of the core never reaches it. */
-class IncomingTest implements TransportInbox {
+class IncomingTest {
 
     private static final Entry COMMAND = Entry.proposed(Bytes.utf8("command"));
 
-    private final Incoming incoming = new Incoming(new LocalPeer(1, 7, List.of(), SemVer.SERVER), this);
+    private final Incoming incoming = new Incoming(new LocalPeer(1, 7, List.of(), SemVer.SERVER), new QueueInbox());
 
     static List<Message> malformed() {
         Entry change = new Entry(EntryType.CONF_CHANGE, true, 0, 0, Bytes.utf8("no change"));
@@ -47,29 +44,4 @@ class IncomingTest implements TransportInbox {
         assertThat(incoming.take(Message.append(1, 2, 3, 3, 4, EntrySlice.of(COMMAND.at(3, 5)), 0)))
                 .isEqualTo(Incoming.Verdict.TAKEN);
     }
-
-    @Override
-    public boolean received(Message message) {
-        return true;
-    }
-
-    @Override
-    public boolean removed(long id) {
-        return false;
-    }
-
-    @Override
-    public void arrived(long index, Path file) {}
-
-    @Override
-    public void called(DiallingPeer caller) {}
-
-    @Override
-    public void unreachable(long id) {}
-
-    @Override
-    public void snapshotSent(long id, boolean delivered) {}
-
-    @Override
-    public void refusedAsRemoved(long by) {}
 }

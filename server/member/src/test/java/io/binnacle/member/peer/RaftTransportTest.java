@@ -249,10 +249,7 @@ class RaftTransportTest {
             a.transport.addPeer(4, List.of("http://127.0.0.1:1"));
             slow.setReceiveBufferSize(16 * 1024);
             slow.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), a.port));
-            slow.getOutputStream()
-                    .write(("GET /raft/stream/message/4 HTTP/1.1\r\nHost: a\r\nX-Server-Version: 3.7.3\r\n"
-                                    + "X-Min-Cluster-Version: 3.0.0\r\nX-Etcd-Cluster-Id: c105\r\nX-Raft-To: 1\r\n\r\n")
-                            .getBytes(StandardCharsets.US_ASCII));
+            dialAsFour(slow, "");
             TestMember.until("streams", () -> a.streamsTo(b) && fourIsAttached(a));
 
             byte[] data = new byte[4096];
@@ -277,6 +274,13 @@ class RaftTransportTest {
         }
     }
 
+    /** Asks for member 4's stream by hand. Each further header ends in a line break. */
+    private static void dialAsFour(Socket socket, String headers) throws IOException {
+        String request = "GET /raft/stream/message/4 HTTP/1.1\r\nHost: a\r\nX-Server-Version: 3.7.3\r\n" + headers
+                + "X-Min-Cluster-Version: 3.0.0\r\nX-Etcd-Cluster-Id: c105\r\nX-Raft-To: 1\r\n\r\n";
+        socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+    }
+
     private static boolean fourIsAttached(TestMember a) {
         PeerLink link = a.transport.peer(4);
         return link != null && link.writer(StreamKind.MESSAGE) != null;
@@ -287,10 +291,7 @@ class RaftTransportTest {
         try (TestMember a = TestMember.start(1, folder);
                 Socket slow = new Socket(InetAddress.getLoopbackAddress(), a.port)) {
             a.transport.addPeer(4, List.of("http://127.0.0.1:1"));
-            slow.getOutputStream()
-                    .write(("GET /raft/stream/message/4 HTTP/1.1\r\nHost: a\r\nX-Server-Version: 3.7.3\r\n"
-                                    + "X-Min-Cluster-Version: 3.0.0\r\nX-Etcd-Cluster-Id: c105\r\nX-Raft-To: 1\r\n\r\n")
-                            .getBytes(StandardCharsets.US_ASCII));
+            dialAsFour(slow, "");
             TestMember.until("the stream", () -> fourIsAttached(a));
             EntrySlice large =
                     EntrySlice.of(Entry.proposed(Bytes.of(new byte[1 << 20])).at(1, 1));
@@ -307,17 +308,9 @@ class RaftTransportTest {
                 Socket first = new Socket(InetAddress.getLoopbackAddress(), a.port);
                 Socket second = new Socket(InetAddress.getLoopbackAddress(), a.port)) {
             a.transport.addPeer(4, List.of("http://127.0.0.1:1"));
-            byte[] request = ("GET /raft/stream/message/4 HTTP/1.1\r\n"
-                            + "Host: a\r\n"
-                            + "X-Server-Version: 3.7.3\r\n"
-                            + "Connection: close\r\n"
-                            + "X-Min-Cluster-Version: 3.0.0\r\n"
-                            + "X-Etcd-Cluster-Id: c105\r\n"
-                            + "X-Raft-To: 1\r\n\r\n")
-                    .getBytes(StandardCharsets.US_ASCII);
-            first.getOutputStream().write(request);
+            dialAsFour(first, "Connection: close\r\n");
             TestMember.until("the first", () -> fourIsAttached(a));
-            second.getOutputStream().write(request);
+            dialAsFour(second, "Connection: close\r\n");
             first.setSoTimeout(10_000);
             assertThat(new String(first.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
                     .endsWith("0\r\n\r\n");

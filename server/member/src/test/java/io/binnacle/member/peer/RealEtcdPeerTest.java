@@ -23,17 +23,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests a two-member cluster in which one member is real etcd and the other is this transport, with just enough Raft
@@ -179,27 +178,9 @@ class RealEtcdPeerTest {
         }
     }
 
-    @Test
-    void aRealLeaderOf37CommitsThroughOurStreams() throws Exception {
-        followReal("37");
-    }
-
-    @Test
-    void aRealLeaderOf36CommitsThroughOurStreams() throws Exception {
-        followReal("36");
-    }
-
-    @Test
-    void aRealFollowerOf37AppliesWhatWeAppend() throws Exception {
-        leadReal("37");
-    }
-
-    @Test
-    void aRealFollowerOf36AppliesWhatWeAppend() throws Exception {
-        leadReal("36");
-    }
-
-    private void followReal(String version) throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"37", "36"})
+    void aRealLeaderCommitsThroughOurStreams(String version) throws Exception {
         try (Pair pair = new Pair(binaries(version))) {
             @Nullable Process put = null;
             while (put == null || put.isAlive()) {
@@ -214,18 +195,10 @@ class RealEtcdPeerTest {
         }
     }
 
-    @Test
-    void aRealLeaderOf37SendsUsItsDatabase() throws Exception {
-        takeDatabase("37");
-    }
-
-    @Test
-    void aRealLeaderOf36SendsUsItsDatabase() throws Exception {
-        takeDatabase("36");
-    }
-
     /** Follows a leader until it has compacted its log, then claims to have lost everything. */
-    private void takeDatabase(String version) throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"37", "36"})
+    void aRealLeaderSendsUsItsDatabase(String version) throws Exception {
         try (Pair pair = new Pair(binaries(version), "--snapshot-count=10", "--snapshot-catchup-entries=5")) {
             CompletableFuture<Integer> puts = new CompletableFuture<>();
             boolean begun = false;
@@ -268,39 +241,32 @@ class RealEtcdPeerTest {
         }
     }
 
-    @Test
-    void aRealMemberThatCannotReachUsTakesPosts() throws Exception {
-        for (String version : List.of("37", "36")) {
-            try (Pair pair = new Pair(binaries(version))) {
-                pair.ours.deaf(); // so that it cannot dial our streams; we read from its own
-                Message request =
-                        Message.voteRequest(MessageType.PRE_VOTE, pair.real, pair.ours.self.id(), 9, 1, 2, null);
-                TestMember.until("an answer", () -> {
-                    if (pair.ours.received.stream().anyMatch(message -> message.type() == MessageType.PRE_VOTE_RESP)) {
-                        return true;
-                    }
-                    pair.send(request);
-                    return false;
-                });
-                assertThat(pair.ours.sentBytes.get()).isPositive(); // counted when the POST gets a 204
-                assertThat(pair.ours.transport.activeSince(pair.real)).isNotEqualTo(Transport.INACTIVE);
-            }
-            deleteTree(folder.resolve("real"));
+    @ParameterizedTest
+    @ValueSource(strings = {"37", "36"})
+    void aRealMemberThatCannotReachUsTakesPosts(String version) throws Exception {
+        try (Pair pair = new Pair(binaries(version))) {
+            pair.ours.deaf(); // so that it cannot dial our streams; we read from its own
+            Message request = Message.voteRequest(MessageType.PRE_VOTE, pair.real, pair.ours.self.id(), 9, 1, 2, null);
+            TestMember.until("an answer", () -> {
+                if (pair.ours.received.stream().anyMatch(message -> message.type() == MessageType.PRE_VOTE_RESP)) {
+                    return true;
+                }
+                pair.send(request);
+                return false;
+            });
+            assertThat(pair.ours.sentBytes.get()).isPositive(); // counted when the POST gets a 204
+            assertThat(pair.ours.transport.activeSince(pair.real)).isNotEqualTo(Transport.INACTIVE);
         }
     }
 
-    private static void deleteTree(Path directory) throws IOException {
-        try (Stream<Path> all = Files.walk(directory)) {
-            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) Files.delete(path);
-        }
-    }
-
-    private void leadReal(String version) throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"37", "36"})
+    void aRealFollowerAppliesWhatWeAppend(String version) throws Exception {
         try (Pair pair = new Pair(binaries(version))) {
             long to = pair.real;
             long self = pair.ours.self.id();
             long term = 5;
-            awaitStreams(pair.ours, to);
+            TestMember.until("streams", () -> pair.ours.streamsTo(to));
             // both began with two entries of term 1
             pair.send(Message.voteRequest(MessageType.VOTE, to, self, term, 1, 2, null));
             List<Entry> log = new ArrayList<>();
@@ -353,13 +319,6 @@ class RealEtcdPeerTest {
                     .containsKeys(
                             MessageType.VOTE_RESP, MessageType.APP_RESP, MessageType.PROP, MessageType.READ_INDEX);
         }
-    }
-
-    private static void awaitStreams(TestMember ours, long to) throws Exception {
-        TestMember.until("streams", () -> {
-            PeerLink link = ours.transport.peer(to);
-            return link != null && link.writer(StreamKind.APPEND) != null && link.writer(StreamKind.MESSAGE) != null;
-        });
     }
 
     private static Message readIndexResponse(Message request, long term, long commit) {

@@ -6,10 +6,7 @@ import io.binnacle.io.SystemClock;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.io.VirtualThreadOffload;
 import io.binnacle.member.apply.SemVer;
-import io.binnacle.member.transport.DiallingPeer;
 import io.binnacle.member.transport.Transport;
-import io.binnacle.member.transport.TransportInbox;
-import io.binnacle.raft.Message;
 import io.binnacle.rpc.HttpRoutes;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.netty.NettyHttpClient;
@@ -20,11 +17,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -32,7 +25,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A transport with a loopback listener, and a few queues in place of consensus. */
-final class TestMember implements AutoCloseable {
+final class TestMember extends QueueInbox implements AutoCloseable {
 
     static final long CLUSTER = 0xc105;
     private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
@@ -42,14 +35,8 @@ final class TestMember implements AutoCloseable {
             1000 * MILLI, 1200 * MILLI, 300 * MILLI, 50 * MILLI, 2000 * MILLI, 5000 * MILLI, 10_000 * MILLI, 1L << 30);
 
     final ConcurrentLinkedQueue<Throwable> failures = new ConcurrentLinkedQueue<>();
-    final BlockingQueue<Message> received = new LinkedBlockingQueue<>();
-    final BlockingQueue<Long> arrived = new LinkedBlockingQueue<>();
-    final BlockingQueue<Long> unreachable = new LinkedBlockingQueue<>();
-    final BlockingQueue<Boolean> snapshots = new LinkedBlockingQueue<>();
-    final BlockingQueue<Boolean> refusals = new LinkedBlockingQueue<>();
     final ConcurrentLinkedQueue<String> changes = new ConcurrentLinkedQueue<>(); // reachability changes
     final AtomicLong sentBytes = new AtomicLong();
-    final Set<Long> removed = ConcurrentHashMap.newKeySet();
     final LocalPeer self;
     final RaftTransport transport;
     final int port;
@@ -78,7 +65,7 @@ final class TestMember implements AutoCloseable {
         loops = RpcLoops.start(1, "member-" + Long.toHexString(self.id()), failures::add);
         VirtualThreadOffload offload = new VirtualThreadOffload("offload", failures::add);
         NettyHttpClient http = new NettyHttpClient(loops, null);
-        transport = new RaftTransport(self, inbox(), loops.loops(), http, new SystemClock(), offload, events(), LIMITS);
+        transport = new RaftTransport(self, this, loops.loops(), http, new SystemClock(), offload, events(), LIMITS);
 
         routes = new PeerRoutes(transport, new SnapshotFolder(new SystemDisk(), folder, disk == null ? offload : disk));
         server = listen(onPort);
@@ -95,45 +82,6 @@ final class TestMember implements AutoCloseable {
             @Override
             public void sent(long to, long bytes) {
                 sentBytes.addAndGet(bytes);
-            }
-        };
-    }
-
-    private TransportInbox inbox() {
-        return new TransportInbox() {
-            @Override
-            public void called(DiallingPeer caller) {
-                // these tests are about messages
-            }
-
-            @Override
-            public boolean received(Message message) {
-                return received.add(message);
-            }
-
-            @Override
-            public void arrived(long index, Path file) {
-                arrived.add(index);
-            }
-
-            @Override
-            public void unreachable(long id) {
-                unreachable.add(id);
-            }
-
-            @Override
-            public void snapshotSent(long id, boolean delivered) {
-                snapshots.add(delivered);
-            }
-
-            @Override
-            public boolean removed(long id) {
-                return removed.contains(id);
-            }
-
-            @Override
-            public void refusedAsRemoved(long by) {
-                refusals.add(true);
             }
         };
     }
@@ -168,7 +116,11 @@ final class TestMember implements AutoCloseable {
 
     /** Whether both streams to the other member are established. */
     boolean streamsTo(TestMember other) {
-        PeerLink link = transport.peer(other.self.id());
+        return streamsTo(other.self.id());
+    }
+
+    boolean streamsTo(long id) {
+        PeerLink link = transport.peer(id);
         return link != null && link.writer(StreamKind.APPEND) != null && link.writer(StreamKind.MESSAGE) != null;
     }
 

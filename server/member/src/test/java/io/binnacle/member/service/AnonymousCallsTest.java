@@ -18,17 +18,14 @@ import io.binnacle.api.kv.Txn;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.io.sim.SimDisk;
-import io.binnacle.io.sim.SimTime;
 import io.binnacle.member.auth.Passwords;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.SimMember;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcMethod;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -43,15 +40,14 @@ class AnonymousCallsTest {
     private static final String NOBODY = "etcdserver: user name is empty";
     private static final String NO_SPACE = "etcdserver: mvcc: database space exceeded";
 
-    private final SimMember sim = new SimMember(new Random(1), new SimTime());
+    private final SimMember sim = new SimMember();
     private final LocalMember member;
     private final List<RpcMethod> methods = new ArrayList<>();
     private final Metadata root;
     private int passwordJobs;
 
     AnonymousCallsTest() throws Exception {
-        SimDisk disk = new SimDisk(new Random(1));
-        disk.createDirectories(Path.of("/d"));
+        SimDisk disk = SimMember.emptyDisk();
         member = sim.start(disk, SimMember.setup(10_000, REQUEST_BYTES_MAX));
         SecureRandom secrets = new SecureRandom();
         Services services = TestCall.services(member, REQUEST_BYTES_MAX, 128, Long.MAX_VALUE);

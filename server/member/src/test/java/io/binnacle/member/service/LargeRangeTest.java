@@ -3,7 +3,6 @@ package io.binnacle.member.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.io.sim.SimTime;
 import io.binnacle.jsonapi.JsonApi;
 import io.binnacle.jsonapi.JsonMethods;
 import io.binnacle.member.consensus.LocalMember;
@@ -17,7 +16,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -29,7 +27,7 @@ class LargeRangeTest {
     private static final String ALL =
             "\"key\":\"" + base64("k") + "\",\"range_end\":\"" + base64("l") + "\",\"keys_only\":true";
 
-    private final SimMember sim = new SimMember(new Random(1), new SimTime());
+    private final SimMember sim = new SimMember();
     private final ArrayDeque<Runnable> aside = new ArrayDeque<>();
     private final JsonApi gateway;
 

@@ -17,7 +17,6 @@ import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
-import io.binnacle.io.sim.SimTime;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.SimMember;
 import io.binnacle.mvcc.MvccView;
@@ -27,7 +26,6 @@ import io.binnacle.rpc.Status;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +37,7 @@ class LongReadsTest {
     private static final RangeRequest EVERYTHING =
             RangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).build();
 
-    private final SimMember sim = new SimMember(new Random(1), new SimTime());
+    private final SimMember sim = new SimMember();
     private final LocalMember member;
     private final ArrayDeque<Runnable> aside = new ArrayDeque<>();
     private final List<RpcMethod> methods = new ArrayList<>();

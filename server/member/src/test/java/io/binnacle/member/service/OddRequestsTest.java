@@ -10,16 +10,13 @@ import io.binnacle.api.wire.DeepMessages;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.io.sim.SimDisk;
-import io.binnacle.io.sim.SimTime;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.consensus.SimMember;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.wal.WalReading;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Requests nested as deeply as etcd allows get the same responses as in etcd, even when they must be logged. */
@@ -28,13 +25,12 @@ class OddRequestsTest {
     private static final Range RANGE =
             Range.decode(new Put(Bytes.utf8("k"), Bytes.EMPTY, 0, false, false, false).encoded());
 
-    private final SimMember sim = new SimMember(new Random(1), new SimTime());
-    private final SimDisk disk = new SimDisk(new Random(1));
+    private final SimMember sim = new SimMember();
+    private final SimDisk disk = SimMember.emptyDisk();
     private final List<RpcMethod> methods;
 
     OddRequestsTest() throws Exception {
 
-        disk.createDirectories(Path.of("/d"));
         MemberSetup usual = SimMember.setup(10_000);
         var everyRequestIsSlow = new MemberSetup.Apply(-1, false, Long.MAX_VALUE);
         LocalMember member = sim.start(

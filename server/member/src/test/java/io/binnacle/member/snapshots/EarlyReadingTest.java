@@ -8,14 +8,10 @@ import io.binnacle.backend.Bucket;
 import io.binnacle.base.Bytes;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
-import io.binnacle.io.ReadAhead;
 import io.binnacle.io.SystemClock;
 import io.binnacle.io.SystemDisk;
-import io.binnacle.member.setup.MemberLimits;
+import io.binnacle.member.consensus.SimMember;
 import io.binnacle.member.setup.MemberWorld;
-import io.binnacle.member.transport.RemoteCluster;
-import io.binnacle.member.transport.TransportFactory;
-import io.binnacle.raft.RaftLogger;
 import io.binnacle.wal.WalConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,19 +33,14 @@ class EarlyReadingTest {
     private final Path folder;
     private final ArrayDeque<Runnable> work = new ArrayDeque<>();
     private final List<EarlyReading.@Nullable Database> taken = new ArrayList<>();
-    private final MemberWorld world = new MemberWorld(
+    private final MemberWorld world = SimMember.alone(
             new SystemDisk(),
             new SystemClock(),
             new Random(1),
-            RaftLogger.SILENT,
-            unused -> () -> {},
+            () -> {},
             BackendConfig.defaults(() -> {}, () -> {}, why -> {}),
             WalConfig.DEFAULT,
-            work::add,
-            ReadAhead.BY_TURNS,
-            TransportFactory.NONE,
-            RemoteCluster.NONE,
-            MemberLimits.DEFAULT);
+            work::add);
     private final EarlyReading early = new EarlyReading(world);
 
     EarlyReadingTest(@TempDir Path folder) {
