@@ -38,12 +38,6 @@ public interface HttpExchange {
         return question < 0 ? null : target().substring(question + 1);
     }
 
-    /**
-     * Whether the request is HTTP/1.0, which means no chunked responses and a closed connection afterwards unless the
-     * client requests otherwise.
-     */
-    boolean http10();
-
     /** The request's header fields, names as sent. */
     Metadata headers();
 

@@ -88,11 +88,6 @@ public final class FakeExchange implements HttpExchange {
     }
 
     @Override
-    public boolean http10() {
-        return false;
-    }
-
-    @Override
     public Metadata headers() {
         return headers;
     }

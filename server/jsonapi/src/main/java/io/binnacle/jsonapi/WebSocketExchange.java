@@ -174,11 +174,6 @@ final class WebSocketExchange implements HttpExchange {
     }
 
     @Override
-    public boolean http10() {
-        return false;
-    }
-
-    @Override
     public Metadata headers() {
         return headers;
     }

@@ -12,7 +12,6 @@ public final class SimTime {
         return nanos;
     }
 
-    /** Advances time. Used by the scheduler and for disk delays. */
     public void advance(long byNanos) {
         if (byNanos < 0) throw new IllegalArgumentException("time cannot move backwards: " + byNanos);
         nanos += byNanos;

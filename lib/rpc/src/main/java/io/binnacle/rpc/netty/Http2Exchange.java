@@ -202,11 +202,6 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     }
 
     @Override
-    public boolean http10() {
-        return false;
-    }
-
-    @Override
     public Metadata headers() {
         return headers;
     }

@@ -139,11 +139,6 @@ final class NettyExchange implements HttpExchange, CallLoop.Owner {
     }
 
     @Override
-    public boolean http10() {
-        return http10;
-    }
-
-    @Override
     public Metadata headers() {
         return headers;
     }

@@ -56,11 +56,6 @@ final class SimExchange implements HttpExchange {
     }
 
     @Override
-    public boolean http10() {
-        return false;
-    }
-
-    @Override
     public Metadata headers() {
         return headers;
     }

@@ -13,7 +13,6 @@ import io.binnacle.io.AgentGroup;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.io.Waker;
 import io.binnacle.io.sim.SimClock;
-import io.binnacle.io.sim.SimScheduler;
 import io.binnacle.io.sim.SimTime;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Member;
@@ -32,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,9 +44,8 @@ class RecordedGroupTest {
 
     private final SimTime time = new SimTime();
     private final List<Exception> failures = new ArrayList<>();
-    private final SimScheduler scheduler = new SimScheduler(new Random(1), time, (agent, why) -> failures.add(why));
+    private final SimClock clock = new SimClock(time, 1_700_000_000_000L);
     private final List<Agent> agents = new ArrayList<>();
-    private final List<SimScheduler.Handle> running = new ArrayList<>();
 
     @Test
     void everyMemberOfARecordedClusterStartsFromItsDirectory() throws Exception {
@@ -64,7 +63,8 @@ class RecordedGroupTest {
                     .isEqualTo(manifest.get("clusterId").asText());
             assertThat(member.membership().members()).as(name).hasSameSizeAs(manifest.get("members"));
             assertHash(member, manifest, name);
-            scheduler.runFor(TimeUnit.SECONDS.toNanos(3), 1_000_000);
+            long end = time.nanos() + TimeUnit.SECONDS.toNanos(3);
+            runUntil(() -> time.nanos() >= end);
             assertThat(failures).as(name).isEmpty();
             assertThat(member.raft().leadership().local()).as(name).isFalse();
             stop(member);
@@ -78,10 +78,10 @@ class RecordedGroupTest {
     void aMemberThatIsForcedToBeAloneDropsTheOthersAsEtcdDoes() throws Exception {
         Path data = restored(SharedFolder.file("golden/etcd/data/cluster-3.7.1-a"));
         LocalMember member = start(data, true);
-        scheduler.runUntil(member.health()::isReady, 1_000_000);
+        runUntil(member.health()::isReady);
         List<Outcome> outcomes = new ArrayList<>();
         member.proposals().propose(Kind.PUT, SimMember.put("alone", "again"), Identity.NONE, outcomes::add);
-        scheduler.runUntil(() -> !outcomes.isEmpty(), 1_000_000);
+        runUntil(() -> !outcomes.isEmpty());
 
         assertThat(failures).isEmpty();
         JsonNode manifest = SharedFolder.json(
@@ -96,7 +96,7 @@ class RecordedGroupTest {
         stop(member);
         assertSameRemovals(data);
         LocalMember again = start(data, false);
-        scheduler.runUntil(again.health()::isReady, 1_000_000);
+        runUntil(again.health()::isReady);
         assertThat(again.membership().members()).hasSize(1);
         stop(again);
     }
@@ -158,34 +158,37 @@ class RecordedGroupTest {
     }
 
     private LocalMember start(Path data, boolean forced) throws Exception {
-        SimClock clock = new SimClock(time, 1_700_000_000_000L + time.nanos() / 1_000_000);
         MemberSetup setup = new MemberSetup(
                 new MemberSetup.Attributes("a", List.of("http://127.0.0.1:12001")),
                 new MemberSetup.Cluster(List.of(), Map.of(), "etcd-cluster", false, 1, forced),
                 new MemberSetup.Timing(TimeUnit.MILLISECONDS.toNanos(100), true, 10, true, TimeUnit.SECONDS.toNanos(7)),
                 new MemberSetup.Log(data.resolve("member/wal"), 10_000, 5, 5_000, 5, 256L << 20),
                 new MemberSetup.Storage(data, -1, 1000, 0));
-        List<SimScheduler.Handle> handles = new ArrayList<>();
-        Waker all = () -> handles.forEach(SimScheduler.Handle::wake);
-        BackendConfig backend = BackendConfig.defaults(all, all, why -> failures.add(new IllegalStateException(why)))
+        Waker none = () -> {};
+        BackendConfig backend = BackendConfig.defaults(none, none, why -> failures.add(new IllegalStateException(why)))
                 .withFile(0, false);
-        MemberWorld world =
-                SimMember.alone(new SystemDisk(), clock, new Random(2), all, backend, WalConfig.DEFAULT, Runnable::run);
+        MemberWorld world = SimMember.alone(
+                new SystemDisk(), clock, new Random(2), none, backend, WalConfig.DEFAULT, Runnable::run);
         LocalMember member = new MemberStart(setup, world).start();
         agents.clear();
         agents.addAll(List.of(
                 new AgentGroup("core", member.agents().core()),
                 member.database().backend().committer(),
                 member.agents().compactor()));
-        for (Agent agent : agents) handles.add(scheduler.add(agent, clock));
-        running.addAll(handles);
         member.publish();
         return member;
     }
 
+    /** Runs the agents in turn, and moves time to their next deadline whenever they are idle. */
+    private void runUntil(BooleanSupplier done) throws Exception {
+        Agent all = new AgentGroup("member", agents);
+        for (int turn = 0; !done.getAsBoolean(); turn++) {
+            assertThat(turn).isLessThan(1_000_000);
+            if (all.doWork() == 0) time.advance(clock.trueNanosOf(all.nextDeadlineNanos()) - time.nanos());
+        }
+    }
+
     private void stop(LocalMember member) throws Exception {
-        running.forEach(SimScheduler.Handle::remove);
-        running.clear();
         for (Agent agent : agents) agent.onClose();
         member.close();
     }
