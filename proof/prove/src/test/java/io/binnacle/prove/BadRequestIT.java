@@ -3,7 +3,7 @@ package io.binnacle.prove;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.MessageLite;
+import com.google.protobuf.Message;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
@@ -20,6 +20,7 @@ import io.binnacle.base.LongTest;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Facts;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.client.Methods;
 import io.binnacle.prove.fuzz.FuzzProof;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
@@ -42,12 +43,17 @@ final class BadRequestIT {
     private static final Duration CALL_MAX = Duration.ofSeconds(30);
     private static final int BRIEF = 200;
     private static final String KV = "/etcdserverpb.KV/";
-    private static final String LEASE = "/etcdserverpb.Lease/";
-    private static final String MAINTENANCE = "/etcdserverpb.Maintenance/";
+
+    /** The request bytes, keyed by the path, a space, and a description of the defect. */
+    private final Map<String, byte[]> requests = new LinkedHashMap<>();
 
     @LongTest
     @Test
     void oversizedMalformedAndOutOfRangeRequestsAreRefusedAsByEtcd(@TempDir Path temp) throws Exception {
+        keyRequests();
+        transactions();
+        others();
+        notMessages();
         Map<String, String> expected = answers(Needs.etcd37().server(), temp.resolve("etcd"));
         Map<String, String> actual = answers(Needs.ourServer(), temp.resolve("ours"));
 
@@ -55,7 +61,7 @@ final class BadRequestIT {
         assertThat(actual).isEqualTo(expected);
     }
 
-    private static Map<String, String> answers(ServerCommand command, Path directory) throws StartFailure {
+    private Map<String, String> answers(ServerCommand command, Path directory) throws StartFailure {
         ServerSetup setup = ServerSetup.recorded(directory, List.of());
         Map<String, String> answers = new LinkedHashMap<>();
         try (ServerProcess _ = ServerProcess.start(command, setup);
@@ -63,12 +69,12 @@ final class BadRequestIT {
                 RawCalls calls = new RawCalls(setup.clientAddress())) {
             client.awaitReads();
             client.put(Kv.put("a", "1").build()).orThrow();
-            requests().forEach((name, request) -> {
+            requests.forEach((name, request) -> {
                 String path = name.substring(0, name.indexOf(' '));
                 answers.put(name, brief(FuzzProof.shown(calls.unary(path, request, Map.of(), CALL_MAX))));
             });
             client.put(Kv.put("z", "last").build()).orThrow();
-            Facts facts = Facts.of(client); // users are not compared: the auth service may be absent
+            Facts facts = Facts.of(client);
             answers.put("state", facts.revision() + " " + facts.hashes() + " " + facts.live() + " " + facts.leases());
         }
         return answers;
@@ -80,124 +86,80 @@ final class BadRequestIT {
                 : answer.substring(0, BRIEF) + "… " + answer.length() + " " + answer.hashCode();
     }
 
-    /** The request bytes, keyed by the path, a space, and a description of the defect. */
-    private static Map<String, byte[]> requests() {
-        Map<String, byte[]> all = new LinkedHashMap<>();
-        keyRequests(all);
-        transactions(all);
-        others(all);
-        notMessages(all);
-        return all;
+    private void add(String name, Message.Builder request) {
+        requests.put(Methods.path(request) + " " + name, request.build().toByteArray());
     }
 
-    private static void add(Map<String, byte[]> all, String name, MessageLite.Builder request) {
-        all.put(name, request.build().toByteArray());
-    }
-
-    private static void keyRequests(Map<String, byte[]> all) {
-        add(all, KV + "Put without a key", Kv.put("", "v"));
-        add(all, KV + "Put over the request limit", Kv.put("a", "x".repeat(1_600_000)));
-        add(all, KV + "Put just under it", Kv.put("a", "x".repeat(1_500_000)));
-        add(all, KV + "Put over the message limit", Kv.put("a", "x".repeat(3_000_000)));
-        add(all, KV + "Put that ignores the value it has", Kv.put("a", "v").setIgnoreValue(true));
+    private void keyRequests() {
+        add("Put without a key", Kv.put("", "v"));
+        add("Put over the request limit", Kv.put("a", "x".repeat(1_600_000)));
+        add("Put just under it", Kv.put("a", "x".repeat(1_500_000)));
+        add("Put over the message limit", Kv.put("a", "x".repeat(3_000_000)));
+        add("Put that ignores the value it has", Kv.put("a", "v").setIgnoreValue(true));
         add(
-                all,
-                KV + "Put that ignores the lease it has",
+                "Put that ignores the lease it has",
                 Kv.put("a", "v").setIgnoreLease(true).setLease(7));
-        add(all, KV + "Put that ignores the value of no key", Kv.put("none", "").setIgnoreValue(true));
-        add(all, KV + "Put with a lease that is not there", Kv.put("a", "v").setLease(4711));
-        add(all, KV + "Put with a negative lease", Kv.put("a", "v").setLease(-1));
-        add(all, KV + "Range without a key", Kv.get(""));
-        add(all, KV + "Range with an unknown sort order", Kv.get("a").setSortOrderValue(9));
-        add(all, KV + "Range with an unknown sort target", Kv.get("a").setSortTargetValue(9));
-        add(all, KV + "Range in the future", Kv.get("a").setRevision(1_000_000));
-        add(all, KV + "Range before the past", Kv.get("a").setRevision(-3));
-        add(all, KV + "Range with a negative limit", Kv.get("a").setLimit(-5));
-        add(
-                all,
-                KV + "Range with negative bounds",
-                Kv.get("a").setMinModRevision(-1).setMaxCreateRevision(-9));
-        add(all, KV + "DeleteRange without a key", DeleteRangeRequest.newBuilder());
-        add(all, KV + "DeleteRange with the end first", Kv.delete("b").setRangeEnd(ByteString.copyFromUtf8("a")));
-        add(all, KV + "Compact in the future", CompactionRequest.newBuilder().setRevision(1_000_000));
-        add(all, KV + "Compact below zero", CompactionRequest.newBuilder().setRevision(-1));
+        add("Put that ignores the value of no key", Kv.put("none", "").setIgnoreValue(true));
+        add("Put with a lease that is not there", Kv.put("a", "v").setLease(4711));
+        add("Put with a negative lease", Kv.put("a", "v").setLease(-1));
+        add("Range without a key", Kv.get(""));
+        add("Range with an unknown sort order", Kv.get("a").setSortOrderValue(9));
+        add("Range with an unknown sort target", Kv.get("a").setSortTargetValue(9));
+        add("Range in the future", Kv.get("a").setRevision(1_000_000));
+        add("Range before the past", Kv.get("a").setRevision(-3));
+        add("Range with a negative limit", Kv.get("a").setLimit(-5));
+        add("Range with negative bounds", Kv.get("a").setMinModRevision(-1).setMaxCreateRevision(-9));
+        add("DeleteRange without a key", DeleteRangeRequest.newBuilder());
+        add("DeleteRange with the end first", Kv.delete("b").setRangeEnd(ByteString.copyFromUtf8("a")));
+        add("Compact in the future", CompactionRequest.newBuilder().setRevision(1_000_000));
+        add("Compact below zero", CompactionRequest.newBuilder().setRevision(-1));
     }
 
-    private static void transactions(Map<String, byte[]> all) {
-        TxnRequest.Builder many = TxnRequest.newBuilder();
-        for (int i = 0; i < 129; i++) many.addSuccess(RequestOp.newBuilder().setRequestPut(Kv.put("k" + i, "v")));
-        add(all, KV + "Txn with too many operations", many);
-        RequestOp twice = RequestOp.newBuilder().setRequestPut(Kv.put("k", "v")).build();
-        add(
-                all,
-                KV + "Txn that puts a key twice",
-                TxnRequest.newBuilder().addSuccess(twice).addSuccess(twice));
-        add(
-                all,
-                KV + "Txn with an empty operation",
-                TxnRequest.newBuilder().addSuccess(RequestOp.getDefaultInstance()));
-        add(
-                all,
-                KV + "Txn with a comparison without key",
-                TxnRequest.newBuilder().addCompare(Compare.getDefaultInstance()));
-        add(
-                all,
-                KV + "Txn with a put without key",
-                TxnRequest.newBuilder().addFailure(RequestOp.newBuilder().setRequestPut(Kv.put("", "v"))));
-        add(
-                all,
-                KV + "Txn that reads the future",
-                TxnRequest.newBuilder()
-                        .addSuccess(RequestOp.newBuilder()
-                                .setRequestRange(Kv.get("a").setRevision(1_000_000))));
+    private void transactions() {
+        TxnRequest.Builder many = Kv.txn();
+        for (int i = 0; i < 129; i++) many.addSuccess(Kv.op(Kv.put("k" + i, "v")));
+        add("Txn with too many operations", many);
+        RequestOp twice = Kv.op(Kv.put("k", "v"));
+        add("Txn that puts a key twice", Kv.txn(twice, twice));
+        add("Txn with an empty operation", Kv.txn(RequestOp.getDefaultInstance()));
+        add("Txn with a comparison without key", Kv.txn().addCompare(Compare.getDefaultInstance()));
+        add("Txn with a put without key", Kv.txn().addFailure(Kv.op(Kv.put("", "v"))));
+        add("Txn that reads the future", Kv.txn(Kv.op(Kv.get("a").setRevision(1_000_000))));
     }
 
-    private static void others(Map<String, byte[]> all) {
+    private void others() {
+        add("LeaseGrant for too long", LeaseGrantRequest.newBuilder().setTTL(10_000_000_000L));
         add(
-                all,
-                LEASE + "LeaseGrant for too long",
-                LeaseGrantRequest.newBuilder().setTTL(10_000_000_000L));
-        add(
-                all,
-                LEASE + "LeaseGrant for the given id",
+                "LeaseGrant for the given id",
                 LeaseGrantRequest.newBuilder().setID(5).setTTL(1000));
         add(
-                all,
-                LEASE + "LeaseGrant for an id that is there",
+                "LeaseGrant for an id that is there",
                 LeaseGrantRequest.newBuilder().setID(5).setTTL(1000));
-        add(all, LEASE + "LeaseRevoke of none", LeaseRevokeRequest.newBuilder().setID(99));
+        add("LeaseRevoke of none", LeaseRevokeRequest.newBuilder().setID(99));
+        add("LeaseTimeToLive of none", LeaseTimeToLiveRequest.newBuilder().setID(99));
+        add("HashKV in the future", HashKVRequest.newBuilder().setRevision(1_000_000));
+        add("HashKV below zero", HashKVRequest.newBuilder().setRevision(-1));
         add(
-                all,
-                LEASE + "LeaseTimeToLive of none",
-                LeaseTimeToLiveRequest.newBuilder().setID(99));
-        add(
-                all,
-                MAINTENANCE + "HashKV in the future",
-                HashKVRequest.newBuilder().setRevision(1_000_000));
-        add(all, MAINTENANCE + "HashKV below zero", HashKVRequest.newBuilder().setRevision(-1));
-        add(
-                all,
-                MAINTENANCE + "Downgrade to no version",
+                "Downgrade to no version",
                 DowngradeRequest.newBuilder()
                         .setAction(DowngradeRequest.DowngradeAction.VALIDATE)
                         .setVersion("x"));
         add(
-                all,
-                MAINTENANCE + "Alarm of an unknown kind",
+                "Alarm of an unknown kind",
                 AlarmRequest.newBuilder()
                         .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
                         .setAlarm(AlarmType.NONE)
                         .setMemberID(1));
     }
 
-    private static void notMessages(Map<String, byte[]> all) {
-        all.put(KV + "Nope that is no method", new byte[0]);
-        all.put("/etcdserverpb.Nope/Range that is no service", new byte[0]);
-        all.put(KV + "Put of an open length", new byte[] {0x0a, 0x7f, 'k'});
-        all.put(KV + "Put of an endless number", new byte[] {0x18, -1, -1, -1, -1, -1, -1, -1, -1, -1, -1, 1});
-        all.put(KV + "Range of a wrong wire type", new byte[] {0x0f, 1, 1});
-        all.put(KV + "Txn of an open group", new byte[] {0x0b});
-        all.put(KV + "DeleteRange of field zero", new byte[] {0, 1});
-        all.put(KV + "Range of unknown fields", new byte[] {0x0a, 1, 'a', -96, 6, 1});
+    private void notMessages() {
+        requests.put(KV + "Nope that is no method", new byte[0]);
+        requests.put("/etcdserverpb.Nope/Range that is no service", new byte[0]);
+        requests.put(KV + "Put of an open length", new byte[] {0x0a, 0x7f, 'k'});
+        requests.put(KV + "Put of an endless number", new byte[] {0x18, -1, -1, -1, -1, -1, -1, -1, -1, -1, -1, 1});
+        requests.put(KV + "Range of a wrong wire type", new byte[] {0x0f, 1, 1});
+        requests.put(KV + "Txn of an open group", new byte[] {0x0b});
+        requests.put(KV + "DeleteRange of field zero", new byte[] {0, 1});
+        requests.put(KV + "Range of unknown fields", new byte[] {0x0a, 1, 'a', -96, 6, 1});
     }
 }

@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.binnacle.api.etcdserverpb.MemberAddRequest;
-import io.binnacle.api.etcdserverpb.MemberAddResponse;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Release;
 import io.binnacle.prove.client.CallResult;
+import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
@@ -82,15 +81,7 @@ final class HealthStatesIT {
     void aLearnerSaysThatItIsOne(@TempDir Path temp) throws Exception {
         ServerCommand ours = Needs.ourServer();
         try (Cluster cluster = Cluster.foundOne(temp, ours, 2, List.of())) {
-            MemberAddRequest learner = MemberAddRequest.newBuilder()
-                    .addPeerURLs(cluster.peerUrl(1))
-                    .setIsLearner(true)
-                    .build();
-            Waiting.until(
-                    "a learner is taken",
-                    STATE_MAX,
-                    () -> cluster.client(0).call("/etcdserverpb.Cluster/MemberAdd", learner, MemberAddResponse.parser())
-                            instanceof CallResult.Done<MemberAddResponse>);
+            EtcdClient.await("a learner", () -> cluster.client(0).addLearner(cluster.peerUrl(1)));
             cluster.join(1, ours, "m0=" + cluster.peerUrl(0) + ",m1=" + cluster.peerUrl(1));
             ask(rows().subList(10, 16), cluster.process(1).setup().clientPort());
         }

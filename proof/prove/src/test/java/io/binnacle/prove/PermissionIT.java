@@ -19,8 +19,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT) // not timing-sensitive
 @LongTest
 final class PermissionIT {
-    /** The error for membership changes, which a server might not implement. */
-    private static final String NOT_SERVED = "12 unknown method Member";
 
     private static final String SECRET = "0123456789abcdef0123456789abcdef";
 
@@ -44,19 +42,14 @@ final class PermissionIT {
         Map<String, String> actual = PermissionMatrix.of(ours, Files.createDirectory(temp.resolve("ours")), flags);
 
         Map<String, String> differing = new TreeMap<>();
-        List<String> notServed = actual.entrySet().stream()
-                .filter(e -> e.getValue().startsWith(NOT_SERVED))
-                .map(Map.Entry::getKey)
-                .toList();
-        expected.keySet().removeAll(notServed);
+
         expected.forEach((question, answer) -> {
             if (!answer.equals(actual.get(question))) {
                 differing.put(question, "etcd " + answer + ", ours " + actual.get(question));
             }
         });
         System.out.println("permissions with " + tokens + ": " + (expected.size() - differing.size()) + " of "
-                + expected.size() + " answers equal, " + notServed.size() + " not served");
-        assertThat(notServed).allMatch(question -> question.contains("member"));
+                + expected.size() + " answers equal");
         assertThat(differing).isEmpty();
     }
 }

@@ -3,8 +3,6 @@ package io.binnacle.prove;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
-import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Release;
@@ -122,12 +120,7 @@ final class ProgramsIT {
         try (EmbeddedMember _ = member();
                 EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
             Process lock = lock();
-            LeaseRevokeRequest revoke = LeaseRevokeRequest.newBuilder()
-                    .setID(client.everything().getKvs(0).getLease())
-                    .build();
-
-            client.call("/etcdserverpb.Lease/LeaseRevoke", revoke, LeaseRevokeResponse.parser())
-                    .orThrow();
+            client.revoke(client.everything().getKvs(0).getLease()).orThrow();
 
             assertThat(finishChild(lock)).isEqualTo(1);
             assertThat(lock.errorReader().readAllAsString()).contains("Error: session expired while the command ran");

@@ -1,22 +1,20 @@
 package io.binnacle.prove;
 
 import io.binnacle.prove.process.ServerSetup;
-import io.grpc.Metadata;
+import io.binnacle.prove.wire.RawCalls;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
-import io.grpc.ServerCall;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.ServerCalls;
+import io.grpc.stub.StreamObserver;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
-import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceResponse;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.trace.v1.ResourceSpans;
 import io.opentelemetry.proto.trace.v1.ScopeSpans;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,33 +31,26 @@ final class TestCollector implements AutoCloseable {
     private final Server server;
 
     TestCollector() throws IOException {
-        MethodDescriptor<ExportTraceServiceRequest, ExportTraceServiceResponse> export =
-                MethodDescriptor.<ExportTraceServiceRequest, ExportTraceServiceResponse>newBuilder()
-                        .setType(MethodDescriptor.MethodType.UNARY)
-                        .setFullMethodName("opentelemetry.proto.collector.trace.v1.TraceService/Export")
-                        .setRequestMarshaller(new Requests())
-                        .setResponseMarshaller(new Responses())
-                        .build();
+        MethodDescriptor<byte[], byte[]> export = MethodDescriptor.newBuilder(RawCalls.BYTES, RawCalls.BYTES)
+                .setType(MethodDescriptor.MethodType.UNARY)
+                .setFullMethodName("opentelemetry.proto.collector.trace.v1.TraceService/Export")
+                .build();
         server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .addService(ServerServiceDefinition.builder("opentelemetry.proto.collector.trace.v1.TraceService")
-                        .addMethod(export, this::take)
+                        .addMethod(export, ServerCalls.asyncUnaryCall(this::take))
                         .build())
                 .build()
                 .start();
     }
 
-    private ServerCall.Listener<ExportTraceServiceRequest> take(
-            ServerCall<ExportTraceServiceRequest, ExportTraceServiceResponse> call, Metadata headers) {
-        call.request(2);
-        return new ServerCall.Listener<>() {
-            @Override
-            public void onMessage(ExportTraceServiceRequest message) {
-                received.addAll(message.getResourceSpansList());
-                call.sendHeaders(new Metadata());
-                call.sendMessage(ExportTraceServiceResponse.getDefaultInstance());
-                call.close(Status.OK, new Metadata());
-            }
-        };
+    private void take(byte[] request, StreamObserver<byte[]> response) {
+        try {
+            received.addAll(ExportTraceServiceRequest.parseFrom(request).getResourceSpansList());
+        } catch (IOException e) {
+            throw new UncheckedIOException("a malformed export request", e);
+        }
+        response.onNext(new byte[0]);
+        response.onCompleted();
     }
 
     String address() {
@@ -134,33 +125,5 @@ final class TestCollector implements AutoCloseable {
     @Override
     public void close() {
         server.shutdownNow();
-    }
-
-    private static final class Requests implements MethodDescriptor.Marshaller<ExportTraceServiceRequest> {
-        @Override
-        public InputStream stream(ExportTraceServiceRequest value) {
-            return value.toByteString().newInput();
-        }
-
-        @Override
-        public ExportTraceServiceRequest parse(InputStream stream) {
-            try {
-                return ExportTraceServiceRequest.parseFrom(stream);
-            } catch (IOException e) {
-                throw new UncheckedIOException("a request that is none", e);
-            }
-        }
-    }
-
-    private static final class Responses implements MethodDescriptor.Marshaller<ExportTraceServiceResponse> {
-        @Override
-        public InputStream stream(ExportTraceServiceResponse value) {
-            return value.toByteString().newInput();
-        }
-
-        @Override
-        public ExportTraceServiceResponse parse(InputStream stream) {
-            throw new UnsupportedOperationException("nobody answers a server");
-        }
     }
 }

@@ -7,15 +7,13 @@ import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.Compare;
-import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.RangeRequest;
-import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.base.LongTest;
+import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -24,7 +22,6 @@ import io.binnacle.prove.wire.RawCalls;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -40,99 +37,83 @@ final class TracingIT {
     private static final String TRACE = "0af7651916cd43dd8448eb211c80%04x";
     private static final String PARENT = "b7ad6b7169203331";
     private static final String LOGGED = "[Send raft proposal, Receive raft result]";
-    private static final ByteString KEY = ByteString.copyFromUtf8("a");
+    private static final String PUT = "/etcdserverpb.KV/Put";
+    private static final byte[] PUT_REQUEST = Kv.put("a", "").build().toByteArray();
 
     /**
      * A call and its expected spans: the status and whether it is a server fault, the call's own events, and any nested
      * work.
      */
     private record Step(String method, ByteString request, String status, String events, String work) {
-        Step(String method, MessageLite request, String status, String work) {
-            this(method, request.toByteString(), status, "[]", work);
+        Step(String method, MessageLite.Builder request, String status, String work) {
+            this(method, request.build().toByteString(), status, "[]", work);
         }
     }
 
     private static final List<Step> STEPS = List.of(
-            new Step("KV/Put", PutRequest.newBuilder().setKey(KEY).build(), "OK", "put {key=\"a\"} " + LOGGED),
-            new Step(
-                    "KV/Put",
-                    PutRequest.newBuilder().setKey(KEY).setLease(77).build(),
-                    "NOT_FOUND",
-                    "put {key=\"a\"} " + LOGGED),
-            new Step("KV/Put", PutRequest.getDefaultInstance(), "INVALID_ARGUMENT", ""),
+            new Step("KV/Put", Kv.put("a", ""), "OK", "put {key=\"a\"} " + LOGGED),
+            new Step("KV/Put", Kv.put("a", "").setLease(77), "NOT_FOUND", "put {key=\"a\"} " + LOGGED),
+            new Step("KV/Put", PutRequest.newBuilder(), "INVALID_ARGUMENT", ""),
             new Step("KV/Put", ByteString.copyFrom(new byte[] {-1, -1}), "INTERNAL", "[]", ""),
             new Step(
                     "KV/Range",
-                    RangeRequest.newBuilder()
-                            .setKey(KEY)
-                            .setRangeEnd(ByteString.copyFromUtf8("b"))
-                            .setLimit(3)
-                            .setKeysOnly(true)
-                            .build(),
+                    Kv.get("a").setRangeEnd(Kv.bytes("b")).setLimit(3).setKeysOnly(true),
                     "OK",
                     "range {count_only=false keys_only=true limit=3 range_begin=\"a\" range_end=\"b\" rev=0} []"),
             new Step(
                     "KV/Range",
-                    RangeRequest.newBuilder().setKey(KEY).setRevision(100).build(),
+                    Kv.get("a").setRevision(100),
                     "OUT_OF_RANGE",
                     "range {count_only=false keys_only=false limit=0 range_begin=\"a\" range_end=\"\" rev=100} []"),
             new Step(
                     "KV/RangeStream",
-                    RangeRequest.newBuilder().setKey(KEY).build(),
+                    Kv.get("a"),
                     "OK",
                     "range_streaming {count_only=false limit=0 range_begin=\"a\" range_end=\"\" rev=0} []"),
             new Step(
                     "KV/Txn",
                     TxnRequest.newBuilder()
-                            .addCompare(Compare.newBuilder().setKey(KEY).setTarget(Compare.CompareTarget.VERSION))
-                            .addSuccess(RequestOp.newBuilder()
-                                    .setRequestPut(PutRequest.newBuilder().setKey(KEY)))
-                            .addFailure(RequestOp.newBuilder()
-                                    .setRequestRange(RangeRequest.newBuilder().setKey(KEY)))
-                            .build(),
+                            .addCompare(
+                                    Compare.newBuilder().setKey(Kv.bytes("a")).setTarget(Compare.CompareTarget.VERSION))
+                            .addSuccess(Kv.op(Kv.put("a", "")))
+                            .addFailure(Kv.op(Kv.get("a"))),
                     "OK",
                     "txn {compare_first_key=\"a\" compare_len=1 failure_len=1 read_only=false success_first_key=\"a\""
                             + " success_first_lease=0 success_first_type=\"put\" success_len=1} " + LOGGED),
             new Step(
                     "KV/Txn",
-                    TxnRequest.newBuilder()
-                            .addSuccess(RequestOp.newBuilder()
-                                    .setRequestRange(RangeRequest.newBuilder().setKey(KEY)))
-                            .build(),
+                    Kv.txn(Kv.op(Kv.get("a"))),
                     "OK",
                     "txn {compare_first_key=\"\" compare_len=0 failure_len=0 read_only=true success_first_key=\"a\""
                             + " success_first_lease=-1 success_first_type=\"range\" success_len=1} []"),
             new Step(
                     "KV/Txn",
-                    TxnRequest.getDefaultInstance(),
+                    TxnRequest.newBuilder(),
                     "OK",
                     "txn {compare_first_key=\"\" compare_len=0 failure_len=0 read_only=true success_first_key=\"\""
                             + " success_first_lease=-1 success_first_type=\"\" success_len=0} []"),
             new Step(
                     "KV/DeleteRange",
-                    DeleteRangeRequest.newBuilder().setKey(KEY).build(),
+                    Kv.delete("a"),
                     "OK",
                     "delete_range {range_begin=\"a\" range_end=\"\"} " + LOGGED),
             new Step(
                     "KV/Compact",
-                    CompactionRequest.newBuilder()
-                            .setRevision(2)
-                            .setPhysical(true)
-                            .build(),
+                    CompactionRequest.newBuilder().setRevision(2).setPhysical(true),
                     "OK",
                     "compact {is_physical=true rev=2} " + LOGGED),
             new Step(
                     "Lease/LeaseGrant",
-                    LeaseGrantRequest.newBuilder().setID(7).setTTL(60).build(),
+                    LeaseGrantRequest.newBuilder().setID(7).setTTL(60),
                     "OK",
                     "lease_grant {id=7 ttl=60} " + LOGGED),
             new Step(
                     "Lease/LeaseRevoke",
-                    LeaseRevokeRequest.newBuilder().setID(7).build(),
+                    LeaseRevokeRequest.newBuilder().setID(7),
                     "OK",
                     "lease_revoke {id=7} " + LOGGED),
             new Step("Maintenance/Alarm", AlarmRequest.getDefaultInstance().toByteString(), "OK", LOGGED, ""),
-            new Step("Maintenance/Status", StatusRequest.getDefaultInstance(), "OK", ""));
+            new Step("Maintenance/Status", StatusRequest.newBuilder(), "OK", ""));
 
     @Test
     void ourMemberSendsWhatEtcdSends(@TempDir Path temp) throws Exception {
@@ -159,10 +140,10 @@ final class TracingIT {
                             metadata,
                             CALL_MAX);
                 }
-                calls.unary("/etcdserverpb.KV/Put", STEPS.getFirst().request().toByteArray(), Map.of(), CALL_MAX);
+                calls.unary(PUT, PUT_REQUEST, Map.of(), CALL_MAX);
                 calls.unary(
-                        "/etcdserverpb.KV/Put",
-                        STEPS.getFirst().request().toByteArray(),
+                        PUT,
+                        PUT_REQUEST,
                         Map.of("traceparent", "00-" + TRACE.formatted(999) + "-" + PARENT + "-00"),
                         CALL_MAX);
                 server.stop(); // flushes the remaining spans
@@ -210,12 +191,7 @@ final class TracingIT {
         try (ServerProcess server = ServerProcess.start(Needs.ourServer(), setup);
                 RawCalls calls = new RawCalls(setup.clientAddress())) {
             for (int at = 0; at < 3_000; at++) { // more than the export queue holds
-                assertThat(calls.unary(
-                                "/etcdserverpb.KV/Put",
-                                STEPS.getFirst().request().toByteArray(),
-                                Map.of(),
-                                CALL_MAX))
-                        .isInstanceOf(Outcome.Message.class);
+                assertThat(calls.unary(PUT, PUT_REQUEST, Map.of(), CALL_MAX)).isInstanceOf(Outcome.Message.class);
             }
             assertThat(server.stop()).isIn(0, 143);
         }
@@ -224,14 +200,12 @@ final class TracingIT {
     @Test
     void withoutTracingNothingOfItsLibraryIsLoaded(@TempDir Path temp) throws Exception {
         Path loaded = temp.resolve("classes");
-        ServerCommand ours = Needs.ourServer();
-        List<String> line = new ArrayList<>(
-                List.of("env", "BINNACLE_AOT=off", "BINNACLE_JAVA_OPTS=-Xlog:class+load:file=" + loaded));
-        line.addAll(ours.command());
+        ServerCommand ours = Needs.ourServer()
+                .under("env", "BINNACLE_AOT=off", "BINNACLE_JAVA_OPTS=-Xlog:class+load:file=" + loaded);
         ServerSetup setup = ServerSetup.recorded(temp.resolve("data"), List.of());
-        try (ServerProcess server = ServerProcess.start(new ServerCommand(ours.name(), ours.version(), line), setup);
+        try (ServerProcess server = ServerProcess.start(ours, setup);
                 RawCalls calls = new RawCalls(setup.clientAddress())) {
-            calls.unary("/etcdserverpb.KV/Put", STEPS.getFirst().request().toByteArray(), Map.of(), CALL_MAX);
+            calls.unary(PUT, PUT_REQUEST, Map.of(), CALL_MAX);
             server.stop();
         }
         try (Stream<String> classes = Files.lines(loaded)) {

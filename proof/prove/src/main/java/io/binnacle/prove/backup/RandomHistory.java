@@ -1,8 +1,7 @@
 package io.binnacle.prove.backup;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Empty;
-import com.google.protobuf.MessageLite;
+import com.google.protobuf.Message;
 import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
 import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
 import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
@@ -16,6 +15,7 @@ import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.client.Methods;
 import io.binnacle.prove.process.Waiting;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,21 +95,15 @@ final class RandomHistory implements AutoCloseable {
 
     void addUser() {
         String name = "u" + Long.toHexString(random.nextLong());
-        call("Auth/RoleAdd", AuthRoleAddRequest.newBuilder().setName(name), "already exists");
-        call("Auth/UserAdd", AuthUserAddRequest.newBuilder().setName(name).setPassword(name), "already exists");
-        call(
-                "Auth/UserGrantRole",
-                AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(name),
-                "already exists");
+        call(AuthRoleAddRequest.newBuilder().setName(name), "already exists");
+        call(AuthUserAddRequest.newBuilder().setName(name).setPassword(name), "already exists");
+        call(AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(name), "already exists");
     }
 
     /** Compacts below the newest revision, whose hash thereby changes. */
     void compact(long revision) {
         moments.remove(steps(1).revision());
-        call(
-                "KV/Compact",
-                CompactionRequest.newBuilder().setRevision(revision).setPhysical(true),
-                "has been compacted");
+        call(CompactionRequest.newBuilder().setRevision(revision).setPhysical(true), "has been compacted");
         note();
     }
 
@@ -159,28 +153,24 @@ final class RandomHistory implements AutoCloseable {
     private void shortLease() {
         long lease = grant(1);
         shortLeases.add(lease);
-        call("KV/Put", Kv.put("short/" + lease, "x").setLease(lease), "lease not found");
+        call(Kv.put("short/" + lease, "x").setLease(lease), "lease not found");
     }
 
     private long grant(long seconds) {
         long id = random.nextLong(1, Long.MAX_VALUE);
-        call("Lease/LeaseGrant", LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds), "already exists");
+        call(LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds), "already exists");
         return id;
     }
 
     private void revoke(List<Long> from) {
         if (from.isEmpty()) return;
-        call(
-                "Lease/LeaseRevoke",
-                LeaseRevokeRequest.newBuilder().setID(from.remove(random.nextInt(from.size()))),
-                "lease not found");
+        call(LeaseRevokeRequest.newBuilder().setID(from.remove(random.nextInt(from.size()))), "lease not found");
     }
 
     /** Repeats a call until it succeeds, or is refused with words that mean there is nothing left to do. */
-    private void call(String method, MessageLite.Builder request, String done) {
-        Waiting.until(method, Duration.ofMinutes(2), () -> {
-            CallResult<Empty> answer = client.call("/etcdserverpb." + method, request.build(), Empty.parser());
-            return !(answer instanceof CallResult.Failed<Empty>(int _, String why)) || why.contains(done);
+    private void call(Message.Builder request, String done) {
+        Waiting.until(Methods.path(request), Duration.ofMinutes(2), () -> {
+            return !(client.call(request) instanceof CallResult.Failed<?>(int _, String why)) || why.contains(done);
         });
     }
 

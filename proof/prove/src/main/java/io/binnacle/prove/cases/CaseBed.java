@@ -1,8 +1,6 @@
 package io.binnacle.prove.cases;
 
 import io.binnacle.api.etcdserverpb.Member;
-import io.binnacle.api.etcdserverpb.MemberAddRequest;
-import io.binnacle.api.etcdserverpb.MemberAddResponse;
 import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.api.etcdserverpb.StatusResponse;
@@ -186,14 +184,7 @@ final class CaseBed implements AutoCloseable {
     /** Adds a learner without starting it. */
     long add(String url) {
         try (EtcdClient client = client(0)) {
-            MemberAddRequest request = MemberAddRequest.newBuilder()
-                    .addPeerURLs(url)
-                    .setIsLearner(true)
-                    .build();
-            return client.call("/etcdserverpb.Cluster/MemberAdd", request, MemberAddResponse.parser())
-                    .orThrow()
-                    .getMember()
-                    .getID();
+            return client.addLearner(url).orThrow().getMember().getID();
         }
     }
 

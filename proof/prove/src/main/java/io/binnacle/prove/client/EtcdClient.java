@@ -1,15 +1,18 @@
 package io.binnacle.prove.client;
 
-import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmResponse;
 import io.binnacle.api.etcdserverpb.AuthEnableRequest;
 import io.binnacle.api.etcdserverpb.AuthEnableResponse;
 import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleAddResponse;
+import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleListRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleListResponse;
 import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
@@ -36,6 +39,8 @@ import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeResponse;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
+import io.binnacle.api.etcdserverpb.MemberAddRequest;
+import io.binnacle.api.etcdserverpb.MemberAddResponse;
 import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
@@ -128,6 +133,11 @@ public final class EtcdClient implements AutoCloseable {
             answer = send(path, request, response, metadata);
         }
         return answer;
+    }
+
+    /** Calls the method that takes this request, for a caller that does not read the response. */
+    public CallResult<Empty> call(Message.Builder request) {
+        return call(Methods.path(request), request.build(), Empty.parser());
     }
 
     private static boolean needsLogin(CallResult<?> answer) {
@@ -230,6 +240,11 @@ public final class EtcdClient implements AutoCloseable {
                 MemberListResponse.parser());
     }
 
+    public CallResult<MemberAddResponse> addLearner(String peerUrl) {
+        var request = MemberAddRequest.newBuilder().addPeerURLs(peerUrl).setIsLearner(true);
+        return call("/etcdserverpb.Cluster/MemberAdd", request.build(), MemberAddResponse.parser());
+    }
+
     public CallResult<MemberRemoveResponse> removeMember(long id) {
         var request = MemberRemoveRequest.newBuilder().setID(id);
         return call("/etcdserverpb.Cluster/MemberRemove", request.build(), MemberRemoveResponse.parser());
@@ -262,6 +277,11 @@ public final class EtcdClient implements AutoCloseable {
         return call("/etcdserverpb.Auth/UserGrantRole", request.build(), AuthUserGrantRoleResponse.parser());
     }
 
+    public CallResult<Empty> permit(String role, Permission.Type type, String key, String end) {
+        var range = Permission.newBuilder().setKey(Kv.bytes(key)).setRangeEnd(Kv.bytes(end));
+        return call(AuthRoleGrantPermissionRequest.newBuilder().setName(role).setPerm(range.setPermType(type)));
+    }
+
     public CallResult<AuthUserListResponse> users() {
         return call(
                 "/etcdserverpb.Auth/UserList", AuthUserListRequest.getDefaultInstance(), AuthUserListResponse.parser());
@@ -288,9 +308,7 @@ public final class EtcdClient implements AutoCloseable {
 
     /** Reads all keys and their metadata linearizably at the latest revision. */
     public RangeResponse everything() {
-        ByteString zero = ByteString.copyFrom(new byte[1]);
-        return range(RangeRequest.newBuilder().setKey(zero).setRangeEnd(zero).build())
-                .orThrow();
+        return range(Kv.all().build()).orThrow();
     }
 
     /** Waits until a linearizable read works, and returns the revision it saw. */

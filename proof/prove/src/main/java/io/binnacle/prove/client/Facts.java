@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.AuthRoleListResponse;
 import io.binnacle.api.etcdserverpb.AuthUserGetRequest;
 import io.binnacle.api.etcdserverpb.AuthUserGetResponse;
-import io.binnacle.api.etcdserverpb.AuthUserListResponse;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.api.etcdserverpb.LeaseLeasesResponse;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
@@ -14,7 +13,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A member's reported state. Two servers with the same data report the same facts.
@@ -24,8 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param hashes HashKV by revision, above the compact revision
  * @param live every key with its metadata, as text
  * @param leases granted TTL in seconds and attached keys, by decimal lease id
- * @param users every user with its roles, and the roles themselves; null if the server does not implement the auth
- *     service
+ * @param users every user with its roles, and the roles themselves
  */
 public record Facts(
         long revision,
@@ -33,15 +30,14 @@ public record Facts(
         SortedMap<Long, Integer> hashes,
         List<String> live,
         SortedMap<String, String> leases,
-        @Nullable List<String> users) {
+        List<String> users) {
     private static final int HASHES_MAX = 6;
-    private static final int UNIMPLEMENTED = 12;
 
     public Facts {
         hashes = new TreeMap<>(hashes);
         live = List.copyOf(live);
         leases = new TreeMap<>(leases);
-        users = users == null ? null : List.copyOf(users);
+        users = List.copyOf(users);
     }
 
     /** Queries a member, which must not be receiving writes. */
@@ -80,13 +76,10 @@ public record Facts(
         return leases;
     }
 
-    private static @Nullable List<String> users(EtcdClient client) {
-        CallResult<AuthUserListResponse> list = client.users();
-        if (list instanceof CallResult.Failed<AuthUserListResponse>(int code, String _) && code == UNIMPLEMENTED) {
-            return null;
-        }
+    private static List<String> users(EtcdClient client) {
+
         TreeMap<String, String> users = new TreeMap<>();
-        for (String user : list.orThrow().getUsersList()) {
+        for (String user : client.users().orThrow().getUsersList()) {
             AuthUserGetResponse one = client.call(
                             "/etcdserverpb.Auth/UserGet",
                             AuthUserGetRequest.newBuilder().setName(user).build(),
@@ -106,7 +99,7 @@ public record Facts(
         return hash;
     }
 
-    /** Lists the differences, if any. Users are compared only if both sides report them. */
+    /** Lists the differences, if any. */
     public List<String> differences(Facts later) {
         List<String> found = new ArrayList<>();
         if (revision != later.revision || compactRevision != later.compactRevision) {
@@ -116,9 +109,7 @@ public record Facts(
         if (!hashes.equals(later.hashes)) found.add("HashKV " + hashes + " became " + later.hashes);
         if (!live.equals(later.live)) found.add("keys " + change(live, later.live));
         if (!leases.equals(later.leases)) found.add("leases " + change(leases.entrySet(), later.leases.entrySet()));
-        if (users != null && later.users != null && !users.equals(later.users)) {
-            found.add("users " + change(users, later.users));
-        }
+        if (!users.equals(later.users)) found.add("users " + change(users, later.users));
         return found;
     }
 

@@ -30,6 +30,11 @@ public final class Kv {
         return RangeRequest.newBuilder().setKey(bytes(key));
     }
 
+    /** A read of all keys. */
+    public static RangeRequest.Builder all() {
+        return get("\0").setRangeEnd(bytes("\0"));
+    }
+
     public static DeleteRangeRequest.Builder delete(String key) {
         return DeleteRangeRequest.newBuilder().setKey(bytes(key));
     }

@@ -2,8 +2,6 @@ package io.binnacle.prove.client;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.api.authpb.Permission;
-import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
-import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionResponse;
 import io.binnacle.api.etcdserverpb.Compare;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
@@ -102,8 +100,7 @@ public final class RandomWrites {
             txn.addSuccess(RequestOp.newBuilder().setRequestPut(put));
         }
         txn.addFailure(RequestOp.newBuilder().setRequestDeleteRange(delete()));
-        txn.addFailure(
-                RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("f"))));
+        txn.addFailure(Kv.op(Kv.put("f", "")));
         return txn.build();
     }
 
@@ -123,18 +120,7 @@ public final class RandomWrites {
         String role = "r" + users;
         client.addUser(user, "pw" + users).orThrow();
         client.addRole(role).orThrow();
-        Permission permission = Permission.newBuilder()
-                .setPermType(Permission.Type.READWRITE)
-                .setKey(key())
-                .build();
-        client.call(
-                        "/etcdserverpb.Auth/RoleGrantPermission",
-                        AuthRoleGrantPermissionRequest.newBuilder()
-                                .setName(role)
-                                .setPerm(permission)
-                                .build(),
-                        AuthRoleGrantPermissionResponse.parser())
-                .orThrow();
+        client.permit(role, Permission.Type.READWRITE, key().toStringUtf8(), "").orThrow();
         client.grantRole(user, role).orThrow();
     }
 }

@@ -1,7 +1,6 @@
 package io.binnacle.prove.cluster;
 
 import io.binnacle.api.etcdserverpb.DowngradeRequest;
-import io.binnacle.api.etcdserverpb.DowngradeResponse;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.ServerLog;
 import io.binnacle.prove.process.Waiting;
@@ -16,12 +15,8 @@ public final class Downgrade {
 
     /** Enables the downgrade through any member. */
     public static void enable(EtcdClient client) {
-        DowngradeRequest enable = DowngradeRequest.newBuilder()
-                .setAction(DowngradeRequest.DowngradeAction.ENABLE)
-                .setVersion("3.6")
-                .build();
-        client.call("/etcdserverpb.Maintenance/Downgrade", enable, DowngradeResponse.parser())
-                .orThrow();
+        var enable = DowngradeRequest.newBuilder().setAction(DowngradeRequest.DowngradeAction.ENABLE);
+        client.call(enable.setVersion("3.6")).orThrow();
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.binnacle.prove.cluster;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
@@ -16,7 +15,6 @@ import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.api.etcdserverpb.MemberAddRequest;
-import io.binnacle.api.etcdserverpb.MemberAddResponse;
 import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.etcdserverpb.MemberPromoteRequest;
 import io.binnacle.api.etcdserverpb.MemberRemoveRequest;
@@ -27,7 +25,9 @@ import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.health.HealthCheckRequest;
+import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.client.Methods;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.StartFailure;
@@ -45,10 +45,6 @@ import java.util.Map;
  * to the same members in the same states; the caller compares the responses. Not thread-safe; single use.
  */
 public final class RefusalProof {
-    private static final String CLUSTER = "/etcdserverpb.Cluster/";
-    private static final String KV = "/etcdserverpb.KV/";
-    private static final String LEASE = "/etcdserverpb.Lease/";
-    private static final String MAINTENANCE = "/etcdserverpb.Maintenance/";
     private static final Duration CALL_MAX = Duration.ofSeconds(12);
     private static final Duration HEALTHY_AFTER = Duration.ofSeconds(6);
     private static final Message READ = Kv.get("k").build();
@@ -93,8 +89,12 @@ public final class RefusalProof {
         return answers;
     }
 
-    private void ask(String who, int member, String path, Message request) {
-        ask(who, member, path, request, Map.of());
+    private void ask(String who, int member, Message request) {
+        ask(who, member, request, Map.of());
+    }
+
+    private void ask(String who, int member, Message request, Map<String, String> metadata) {
+        ask(who, member, Methods.path(request), request, metadata);
     }
 
     private void ask(String who, int member, String path, Message request, Map<String, String> metadata) {
@@ -175,127 +175,115 @@ public final class RefusalProof {
 
     private void alone() {
         long id = id(0, 0);
-        ask("alone", 0, CLUSTER + "MemberRemove", remove(id));
-        ask("alone", 0, CLUSTER + "MemberPromote", promote(id));
-        ask("alone", 0, CLUSTER + "MemberPromote", promote(7));
-        ask("alone", 0, MAINTENANCE + "MoveLeader", moveTo(7));
+        ask("alone", 0, remove(id));
+        ask("alone", 0, promote(id));
+        ask("alone", 0, promote(7));
+        ask("alone", 0, moveTo(7));
     }
 
     private void membership(String who, int member) {
         long other = id(member, (member + 1) % 3);
-        ask(who, member, CLUSTER + "MemberAdd", add(false));
-        ask(who, member, CLUSTER + "MemberAdd", add(false, "http://127.0.0.1:1", "nonsense"));
-        ask(who, member, CLUSTER + "MemberAdd", add(true, "http://127.0.0.1:1/path"));
-        ask(who, member, CLUSTER + "MemberAdd", add(false, cluster.peerUrl(0)));
-        ask(who, member, CLUSTER + "MemberAdd", add(true, cluster.peerUrl(1)));
-        ask(who, member, CLUSTER + "MemberRemove", remove(777));
-        ask(who, member, CLUSTER + "MemberUpdate", update(777, "http://127.0.0.1:1"));
-        ask(who, member, CLUSTER + "MemberUpdate", update(other, cluster.peerUrl(member)));
-        ask(who, member, CLUSTER + "MemberPromote", promote(777));
-        ask(who, member, CLUSTER + "MemberPromote", promote(other));
+        ask(who, member, add(false));
+        ask(who, member, add(false, "http://127.0.0.1:1", "nonsense"));
+        ask(who, member, add(true, "http://127.0.0.1:1/path"));
+        ask(who, member, add(false, cluster.peerUrl(0)));
+        ask(who, member, add(true, cluster.peerUrl(1)));
+        ask(who, member, remove(777));
+        ask(who, member, update(777, "http://127.0.0.1:1"));
+        ask(who, member, update(other, cluster.peerUrl(member)));
+        ask(who, member, promote(777));
+        ask(who, member, promote(other));
     }
 
     /** A learner serves only three calls. */
     private void learner() {
-        ask("learner", 3, KV + "Range", READ);
-        ask("learner", 3, KV + "Range", STALE_READ);
-        ask("learner", 3, KV + "RangeStream", STALE_READ);
-        ask("learner", 3, KV + "Put", PUT);
-        ask("learner", 3, KV + "Put", PutRequest.getDefaultInstance());
-        ask("learner", 3, KV + "DeleteRange", Kv.delete("k").build());
-        ask("learner", 3, KV + "Txn", TxnRequest.getDefaultInstance());
-        ask(
-                "learner",
-                3,
-                KV + "Compact",
-                CompactionRequest.newBuilder().setRevision(1).build());
-        ask("learner", 3, "/etcdserverpb.Watch/Watch", WatchRequest.getDefaultInstance());
-        ask("learner", 3, LEASE + "LeaseGrant", grant(0));
-        ask("learner", 3, LEASE + "LeaseRevoke", revoke(5));
-        ask("learner", 3, LEASE + "LeaseKeepAlive", keepAlive(5));
-        ask("learner", 3, LEASE + "LeaseTimeToLive", timeToLive(5));
-        ask("learner", 3, LEASE + "LeaseLeases", LeaseLeasesRequest.getDefaultInstance());
-        ask("learner", 3, CLUSTER + "MemberList", MemberListRequest.getDefaultInstance());
-        ask("learner", 3, CLUSTER + "MemberAdd", add(false, "http://127.0.0.1:1"));
-        ask("learner", 3, CLUSTER + "MemberRemove", remove(777));
-        ask("learner", 3, CLUSTER + "MemberPromote", promote(777));
-        ask("learner", 3, MAINTENANCE + "Status", StatusRequest.getDefaultInstance());
-        ask("learner", 3, MAINTENANCE + "Alarm", AlarmRequest.getDefaultInstance());
-        ask("learner", 3, MAINTENANCE + "Hash", HashRequest.getDefaultInstance());
-        ask("learner", 3, MAINTENANCE + "HashKV", HashKVRequest.getDefaultInstance());
-        ask("learner", 3, MAINTENANCE + "Defragment", DefragmentRequest.getDefaultInstance());
-        ask("learner", 3, MAINTENANCE + "MoveLeader", MoveLeaderRequest.getDefaultInstance());
-        ask("learner", 3, MAINTENANCE + "Downgrade", DowngradeRequest.getDefaultInstance());
-        ask("learner", 3, "/grpc.health.v1.Health/Check", HealthCheckRequest.getDefaultInstance());
+        ask("learner", 3, READ);
+        ask("learner", 3, STALE_READ);
+        ask("learner", 3, "/etcdserverpb.KV/RangeStream", STALE_READ, Map.of());
+        ask("learner", 3, PUT);
+        ask("learner", 3, PutRequest.getDefaultInstance());
+        ask("learner", 3, Kv.delete("k").build());
+        ask("learner", 3, TxnRequest.getDefaultInstance());
+        ask("learner", 3, CompactionRequest.newBuilder().setRevision(1).build());
+        ask("learner", 3, WatchRequest.getDefaultInstance());
+        ask("learner", 3, grant(0));
+        ask("learner", 3, revoke(5));
+        ask("learner", 3, keepAlive(5));
+        ask("learner", 3, timeToLive(5));
+        ask("learner", 3, LeaseLeasesRequest.getDefaultInstance());
+        ask("learner", 3, MemberListRequest.getDefaultInstance());
+        ask("learner", 3, add(false, "http://127.0.0.1:1"));
+        ask("learner", 3, remove(777));
+        ask("learner", 3, promote(777));
+        ask("learner", 3, StatusRequest.getDefaultInstance());
+        ask("learner", 3, AlarmRequest.getDefaultInstance());
+        ask("learner", 3, HashRequest.getDefaultInstance());
+        ask("learner", 3, HashKVRequest.getDefaultInstance());
+        ask("learner", 3, DefragmentRequest.getDefaultInstance());
+        ask("learner", 3, MoveLeaderRequest.getDefaultInstance());
+        ask("learner", 3, DowngradeRequest.getDefaultInstance());
+        ask("learner", 3, HealthCheckRequest.getDefaultInstance());
     }
 
     /** Adding a second learner is rejected, as is promoting one that has never connected. */
     private void promotion(int leader, int follower) {
-        ask("leader", leader, CLUSTER + "MemberAdd", add(true, "http://127.0.0.1:1"));
-        ask("follower", follower, CLUSTER + "MemberAdd", add(true, "http://127.0.0.1:1"));
+        ask("leader", leader, add(true, "http://127.0.0.1:1"));
+        ask("follower", follower, add(true, "http://127.0.0.1:1"));
         long learner = id(leader, 3);
-        ask("leader", leader, MAINTENANCE + "MoveLeader", moveTo(learner));
-        ask("leader", leader, CLUSTER + "MemberRemove", remove(learner));
+        ask("leader", leader, moveTo(learner));
+        ask("leader", leader, remove(learner));
         cluster.awaitEnd(3);
-        ask("leader", leader, CLUSTER + "MemberRemove", remove(learner));
-        ask("leader", leader, CLUSTER + "MemberPromote", promote(learner));
-        long unseen = added(leader, add(true, "http://127.0.0.1:1"));
-        ask("leader", leader, CLUSTER + "MemberPromote", promote(unseen));
-        ask("follower", follower, CLUSTER + "MemberPromote", promote(unseen));
-        ask("follower", follower, CLUSTER + "MemberUpdate", update(unseen, cluster.peerUrl(leader)));
-        ask("follower", follower, CLUSTER + "MemberRemove", remove(unseen));
+        ask("leader", leader, remove(learner));
+        ask("leader", leader, promote(learner));
+        long unseen = addLearner(leader);
+        ask("leader", leader, promote(unseen));
+        ask("follower", follower, promote(unseen));
+        ask("follower", follower, update(unseen, cluster.peerUrl(leader)));
+        ask("follower", follower, remove(unseen));
     }
 
-    private long added(int through, MemberAddRequest request) {
-        try (RawCalls calls = new RawCalls(cluster.address(through))) {
-            Outcome outcome = calls.unary(CLUSTER + "MemberAdd", request.toByteArray(), Map.of(), CALL_MAX);
-            if (!(outcome instanceof Outcome.Message(byte[] bytes))) {
-                throw new IllegalStateException("a learner was not added: " + outcome);
-            }
-            return MemberAddResponse.parseFrom(bytes).getMember().getID();
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("response is not valid protobuf", e);
+    private long addLearner(int through) {
+        try (EtcdClient client = new EtcdClient(cluster.address(through), "")) {
+            return client.addLearner("http://127.0.0.1:1").orThrow().getMember().getID();
         }
     }
 
     private void leadership(int leader, int follower) {
         Message unknown = moveTo(7);
-        ask("leader", leader, MAINTENANCE + "MoveLeader", unknown);
-        ask("follower", follower, MAINTENANCE + "MoveLeader", unknown);
+        ask("leader", leader, unknown);
+        ask("follower", follower, unknown);
         long self = id(leader, leader);
-        ask("leader", leader, MAINTENANCE + "MoveLeader", moveTo(self));
-        ask("follower", follower, MAINTENANCE + "MoveLeader", moveTo(self));
+        ask("leader", leader, moveTo(self));
+        ask("follower", follower, moveTo(self));
     }
 
     private void versions(int follower) {
         for (DowngradeAction action : new DowngradeAction[] {DowngradeAction.VALIDATE, DowngradeAction.ENABLE}) {
             for (String version : new String[] {"", "x", "3", "3.8.0", "3.7.0", "3.5.0", "3.6.0.1", "4.0"}) {
-                ask("follower", follower, MAINTENANCE + "Downgrade", downgrade(action, version));
+                ask("follower", follower, downgrade(action, version));
             }
         }
-        ask("follower", follower, MAINTENANCE + "Downgrade", downgrade(DowngradeAction.VALIDATE, "3.6.0"));
+        ask("follower", follower, downgrade(DowngradeAction.VALIDATE, "3.6.0"));
         Message cancel =
                 DowngradeRequest.newBuilder().setAction(DowngradeAction.CANCEL).build();
-        ask("follower", follower, MAINTENANCE + "Downgrade", cancel);
+        ask("follower", follower, cancel);
         ask(
                 "follower",
                 follower,
-                MAINTENANCE + "Downgrade",
                 DowngradeRequest.newBuilder().setActionValue(9).build());
     }
 
     private void leases(int follower) {
-        ask("follower", follower, LEASE + "LeaseGrant", grant(5));
-        ask("follower", follower, LEASE + "LeaseGrant", grant(5));
+        ask("follower", follower, grant(5));
+        ask("follower", follower, grant(5));
         ask(
                 "follower",
                 follower,
-                LEASE + "LeaseTimeToLive",
                 LeaseTimeToLiveRequest.newBuilder().setID(5).setKeys(true).build());
-        ask("follower", follower, LEASE + "LeaseTimeToLive", timeToLive(6));
-        ask("follower", follower, LEASE + "LeaseKeepAlive", keepAlive(5));
-        ask("follower", follower, LEASE + "LeaseKeepAlive", keepAlive(6));
-        ask("follower", follower, LEASE + "LeaseRevoke", revoke(6));
+        ask("follower", follower, timeToLive(6));
+        ask("follower", follower, keepAlive(5));
+        ask("follower", follower, keepAlive(6));
+        ask("follower", follower, revoke(6));
     }
 
     /** With one of three members down, changes that need all three must be rejected. */
@@ -306,9 +294,9 @@ public final class RefusalProof {
         Waiting.until(
                 "m" + missing + " is detected as down", Duration.ofSeconds(20), () -> cluster.awaitLeader() == leader);
         Waiting.pause(HEALTHY_AFTER);
-        ask("leader of two of three", leader, CLUSTER + "MemberAdd", add(false, "http://127.0.0.1:1"));
-        ask("leader of two of three", leader, CLUSTER + "MemberAdd", add(true, "http://127.0.0.1:1"));
-        ask("leader of two of three", leader, CLUSTER + "MemberRemove", remove(self));
+        ask("leader of two of three", leader, add(false, "http://127.0.0.1:1"));
+        ask("leader of two of three", leader, add(true, "http://127.0.0.1:1"));
+        ask("leader of two of three", leader, remove(self));
         if (away == self) throw new IllegalStateException("the leader changed unexpectedly");
     }
 
@@ -320,27 +308,26 @@ public final class RefusalProof {
                 "the leader steps down",
                 Duration.ofSeconds(20),
                 () -> cluster.client(leader).status().orThrow().getLeader() == 0);
-        ask("leaderless", leader, KV + "Range", READ, led);
-        ask("leaderless", leader, KV + "Put", PUT, led);
-        ask("leaderless", leader, LEASE + "LeaseKeepAlive", keepAlive(5), led);
-        ask("leaderless", leader, "/etcdserverpb.Watch/Watch", WatchRequest.getDefaultInstance(), led);
-        ask("leaderless", leader, KV + "Range", STALE_READ, led);
-        ask("leaderless", leader, KV + "Range", STALE_READ);
-        ask("leaderless", leader, KV + "Range", READ);
-        ask("leaderless", leader, KV + "Put", PUT);
-        ask("leaderless", leader, LEASE + "LeaseTimeToLive", timeToLive(5));
-        ask("leaderless", leader, LEASE + "LeaseKeepAlive", keepAlive(5));
-        ask("leaderless", leader, CLUSTER + "MemberPromote", promote(self));
+        ask("leaderless", leader, READ, led);
+        ask("leaderless", leader, PUT, led);
+        ask("leaderless", leader, keepAlive(5), led);
+        ask("leaderless", leader, WatchRequest.getDefaultInstance(), led);
+        ask("leaderless", leader, STALE_READ, led);
+        ask("leaderless", leader, STALE_READ);
+        ask("leaderless", leader, READ);
+        ask("leaderless", leader, PUT);
+        ask("leaderless", leader, timeToLive(5));
+        ask("leaderless", leader, keepAlive(5));
+        ask("leaderless", leader, promote(self));
         ask(
                 "leaderless",
                 leader,
-                CLUSTER + "MemberList",
                 MemberListRequest.newBuilder().setLinearizable(true).build());
-        ask("leaderless", leader, CLUSTER + "MemberAdd", add(false, "http://127.0.0.1:1"));
-        ask("leaderless", leader, CLUSTER + "MemberRemove", remove(self));
-        ask("leaderless", leader, MAINTENANCE + "MoveLeader", moveTo(self));
-        ask("leaderless", leader, MAINTENANCE + "Alarm", AlarmRequest.getDefaultInstance());
-        ask("leaderless", leader, MAINTENANCE + "Downgrade", downgrade(DowngradeAction.VALIDATE, "3.6.0"));
-        ask("leaderless", leader, MAINTENANCE + "HashKV", HashKVRequest.getDefaultInstance());
+        ask("leaderless", leader, add(false, "http://127.0.0.1:1"));
+        ask("leaderless", leader, remove(self));
+        ask("leaderless", leader, moveTo(self));
+        ask("leaderless", leader, AlarmRequest.getDefaultInstance());
+        ask("leaderless", leader, downgrade(DowngradeAction.VALIDATE, "3.6.0"));
+        ask("leaderless", leader, HashKVRequest.getDefaultInstance());
     }
 }

@@ -5,7 +5,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.DynamicMessage;
-import io.binnacle.prove.transcript.Methods;
+import io.binnacle.prove.client.Methods;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

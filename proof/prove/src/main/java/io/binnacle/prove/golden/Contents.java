@@ -1,9 +1,9 @@
 package io.binnacle.prove.golden;
 
-import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,15 +14,9 @@ import java.util.List;
  * @param hash the HashKV result, which also covers older revisions
  */
 record Contents(List<KeyValue> keys, long hash) {
-    // as both key and range end, selects all keys
-    private static final ByteString ANY = ByteString.copyFrom(new byte[1]);
 
     static Contents at(long revision, EtcdClient client) {
-        RangeRequest all = RangeRequest.newBuilder()
-                .setKey(ANY)
-                .setRangeEnd(ANY)
-                .setRevision(revision)
-                .build();
+        RangeRequest all = Kv.all().setRevision(revision).build();
         return new Contents(
                 client.range(all).orThrow().getKvsList(),
                 Integer.toUnsignedLong(client.hashKv(revision).orThrow().getHash()));

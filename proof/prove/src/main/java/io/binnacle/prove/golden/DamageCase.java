@@ -114,9 +114,8 @@ public record DamageCase(String name, String base, JsonNode edits, Outcome expec
     /** Restores the directory, corrupts it and starts the server. {@code target} must not exist. */
     public Outcome play(Path goldenData, ServerCommand command, Path target, Undamaged undamaged) throws IOException {
         GoldenDirectory golden = GoldenDirectory.read(goldenData, base);
-        golden.restore(target);
+        ServerSetup setup = golden.restore(target);
         for (JsonNode edit : edits) apply(edit, target);
-        ServerSetup setup = ServerSetup.continuing(target, golden.memberName(), golden.peerUrl(), List.of());
         try (ServerProcess server = ServerProcess.launch(command, setup)) {
             if (server.awaitReady(expected instanceof Stuck ? STUCK : READY_MAX)) {
                 return healthy(setup, server, undamaged);
@@ -136,8 +135,7 @@ public record DamageCase(String name, String base, JsonNode edits, Outcome expec
     }
 
     private Outcome healthy(ServerSetup setup, ServerProcess server, Undamaged undamaged) throws IOException {
-        try (EtcdClient client = new EtcdClient(
-                setup.clientAddress(), GoldenCheck.authenticate(setup).token())) {
+        try (EtcdClient client = GoldenCheck.asRoot(setup)) {
             CallResult<StatusResponse> status = client.status();
             Integer exit = server.exit();
             if (exit != null) return new Exited(exit, said(server));

@@ -2,15 +2,10 @@ package io.binnacle.prove.golden;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
-import io.binnacle.api.etcdserverpb.AuthenticateRequest;
-import io.binnacle.api.etcdserverpb.AuthenticateResponse;
-import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
-import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -27,16 +22,13 @@ import java.util.Map;
 public final class GoldenCheck {
     private GoldenCheck() {}
 
-    private static final int UNIMPLEMENTED = 12;
-
     /**
      * Returns any differences, first in the data the server serves, then in the data {@code successor} serves from the
      * directory the server leaves behind. {@code target} must not exist.
      */
     public static List<String> differences(
             GoldenDirectory golden, ServerCommand command, ServerCommand successor, Path target) throws IOException {
-        golden.restore(target);
-        ServerSetup setup = ServerSetup.continuing(target, golden.memberName(), golden.peerUrl(), List.of());
+        ServerSetup setup = golden.restore(target);
         List<String> differences = new ArrayList<>(served(golden, command, setup));
         if (differences.isEmpty()) {
             served(golden, successor, setup)
@@ -47,8 +39,7 @@ public final class GoldenCheck {
 
     private static List<String> served(GoldenDirectory golden, ServerCommand command, ServerSetup setup) {
         try (ServerProcess server = ServerProcess.start(command, setup)) {
-            Identity identity = authenticate(setup);
-            List<String> found = identity.possible() ? asked(golden, setup, identity.token()) : refused(setup);
+            List<String> found = asked(golden, setup);
             server.stop();
             return found;
         } catch (StartFailure e) {
@@ -56,8 +47,8 @@ public final class GoldenCheck {
         }
     }
 
-    private static List<String> asked(GoldenDirectory golden, ServerSetup setup, String token) {
-        try (EtcdClient client = new EtcdClient(setup.clientAddress(), token)) {
+    private static List<String> asked(GoldenDirectory golden, ServerSetup setup) {
+        try (EtcdClient client = asRoot(setup)) {
             client.awaitReads();
             List<String> differences = new ArrayList<>();
             RangeResponse all = client.everything();
@@ -72,42 +63,13 @@ public final class GoldenCheck {
         }
     }
 
-    /**
-     * A server that cannot authenticate users must not expose an auth-enabled directory to everyone. It must return
-     * etcd's error instead.
-     */
-    private static List<String> refused(ServerSetup setup) {
-        RangeRequest one = Kv.get("a").build();
-        PutRequest put = Kv.put("a", "").build();
-        try (EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            List<String> differences = new ArrayList<>();
-            for (CallResult<?> answer : List.<CallResult<?>>of(client.range(one), client.put(put))) {
-                if (!(answer instanceof CallResult.Failed<?>(int _, String message))
-                        || !message.equals("etcdserver: user name is empty")) {
-                    differences.add("auth is on, a request without identity got " + answer);
-                }
-            }
-            return differences;
-        }
-    }
-
-    /** Whether a usable identity exists, and its token, which is empty if auth is disabled. */
-    record Identity(boolean possible, String token) {}
-
-    static Identity authenticate(ServerSetup setup) {
-        // recorded test data
-        AuthenticateRequest root = AuthenticateRequest.newBuilder()
-                .setName("root")
-                .setPassword("rootpw")
-                .build();
-        try (EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
-            boolean open = client.get("-") instanceof CallResult.Done<RangeResponse>;
-            return switch (client.call("/etcdserverpb.Auth/Authenticate", root, AuthenticateResponse.parser())) {
-                case CallResult.Done<AuthenticateResponse>(AuthenticateResponse response) ->
-                    new Identity(true, response.getToken());
-                case CallResult.Failed<AuthenticateResponse>(int code, String _) ->
-                    new Identity(open || code != UNIMPLEMENTED, "");
-            };
+    /** A client that is logged in with the recordings' password, if the directory has authentication enabled. */
+    static EtcdClient asRoot(ServerSetup setup) {
+        try (EtcdClient anybody = new EtcdClient(setup.clientAddress(), "")) {
+            anybody.get("-"); // waits for a leader, whether or not the read is allowed
+            var login = anybody.authenticate("root", "rootpw");
+            String token = login instanceof CallResult.Done<?> ? login.orThrow().getToken() : "";
+            return new EtcdClient(setup.clientAddress(), token);
         }
     }
 

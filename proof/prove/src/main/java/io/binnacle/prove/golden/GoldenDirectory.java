@@ -2,6 +2,7 @@ package io.binnacle.prove.golden;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.binnacle.prove.process.ServerSetup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -48,17 +49,8 @@ public record GoldenDirectory(String name, Path source, JsonNode manifest) {
         return found;
     }
 
-    public String memberName() {
-        return manifest.path("members").path(0).path("name").asText();
-    }
-
-    /** The member's first peer URL. */
-    public String peerUrl() {
-        return manifest.path("members").path(0).path("peerURLs").path(0).asText();
-    }
-
-    /** Restores the directory as recorded. Large files are written sparse. */
-    public void restore(Path target) throws IOException {
+    /** Restores the directory as recorded, and returns its member. Large files are written sparse. */
+    public ServerSetup restore(Path target) throws IOException {
         Files.createDirectories(target);
         for (JsonNode file : manifest.path("files")) {
             String path = file.path("path").asText();
@@ -78,6 +70,9 @@ public record GoldenDirectory(String name, Path source, JsonNode manifest) {
             }
         }
         owned(target);
+        JsonNode member = manifest.at("/members/0");
+        String peerUrl = member.at("/peerURLs/0").asText();
+        return ServerSetup.continuing(target, member.path("name").asText(), peerUrl, List.of());
     }
 
     private static InputStream open(Path file) throws IOException {

@@ -9,7 +9,6 @@ import io.binnacle.prove.process.StartFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -40,11 +39,9 @@ public final class Undamaged {
     }
 
     private Contents read(GoldenDirectory golden, long revision, Path target) throws IOException {
-        golden.restore(target);
-        ServerSetup setup = ServerSetup.continuing(target, golden.memberName(), golden.peerUrl(), List.of());
+        ServerSetup setup = golden.restore(target);
         try (ServerProcess _ = ServerProcess.start(etcd, setup);
-                EtcdClient client = new EtcdClient(
-                        setup.clientAddress(), GoldenCheck.authenticate(setup).token())) {
+                EtcdClient client = GoldenCheck.asRoot(setup)) {
             return Contents.at(revision, client);
         } catch (StartFailure e) {
             throw new IllegalStateException("etcd does not serve " + golden.name(), e);

@@ -94,14 +94,10 @@ final class ControlPlane {
     void populate() {
         for (String name : List.of(Mirror.ROOT, KUBELET)) {
             ask(
-                    "Auth/UserAdd",
                     AuthUserAddRequest.newBuilder().setName(name).setPassword(Mirror.PASSWORD),
                     AuthUserAddResponse.parser());
-            ask("Auth/RoleAdd", AuthRoleAddRequest.newBuilder().setName(name), AuthRoleAddResponse.parser());
-            ask(
-                    "Auth/UserGrantRole",
-                    AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(name),
-                    AuthUserGrantRoleResponse.parser());
+            ask(AuthRoleAddRequest.newBuilder().setName(name), AuthRoleAddResponse.parser());
+            ask(AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(name), AuthUserGrantRoleResponse.parser());
         }
         permit();
         for (int id = 1; id <= LEASES; id++) mirror.ask(anyMember(), Mirror.ROOT, grant(id, LONG_LEASE_SECONDS));
@@ -132,13 +128,13 @@ final class ControlPlane {
 
     /** Enables or disables authentication, and changes the restricted user's permission. */
     void users(boolean on) {
-        if (on && !users) ask("Auth/AuthEnable", AuthEnableRequest.newBuilder(), AuthEnableResponse.parser());
-        if (!on && users) ask("Auth/AuthDisable", AuthDisableRequest.newBuilder(), AuthDisableResponse.parser());
+        if (on && !users) ask(AuthEnableRequest.newBuilder(), AuthEnableResponse.parser());
+        if (!on && users) ask(AuthDisableRequest.newBuilder(), AuthDisableResponse.parser());
         users = on;
         awaitApplied();
         permit();
         awaitApplied();
-        ask("Auth/RoleGet", AuthRoleGetRequest.newBuilder().setRole(KUBELET), AuthRoleGetResponse.parser());
+        ask(AuthRoleGetRequest.newBuilder().setRole(KUBELET), AuthRoleGetResponse.parser());
     }
 
     /** Raises or disarms NOSPACE. */
@@ -147,8 +143,8 @@ final class ControlPlane {
                 .setAction(on ? AlarmRequest.AlarmAction.ACTIVATE : AlarmRequest.AlarmAction.DEACTIVATE)
                 .setMemberID(1)
                 .setAlarm(AlarmType.NOSPACE);
-        ask("Maintenance/Alarm", request, AlarmResponse.parser());
-        ask("Maintenance/Alarm", AlarmRequest.newBuilder(), AlarmResponse.parser());
+        ask(request, AlarmResponse.parser());
+        ask(AlarmRequest.newBuilder(), AlarmResponse.parser());
         alarm = on;
     }
 
@@ -186,7 +182,7 @@ final class ControlPlane {
     void writeWithFutureRead(int member) {
         TxnRequest request = txn(op(get(PODS).setRevision(Long.MAX_VALUE)), op(put(PODS, "")))
                 .build();
-        mirror.ask(member, Mirror.ROOT, new Mirror.Call<>("KV/Txn", request, TxnResponse.parser()));
+        mirror.ask(member, Mirror.ROOT, new Mirror.Call<>(request, TxnResponse.parser()));
     }
 
     /** Adds a role with a Latin-1 name, which only members of etcd 3.5 and 3.6 accept. */
@@ -195,7 +191,8 @@ final class ControlPlane {
         Role role = Role.newBuilder()
                 .setName(ByteString.copyFrom("café", StandardCharsets.ISO_8859_1))
                 .build();
-        mirror.ask(member, Mirror.ROOT, new Mirror.Call<>("Auth/RoleAdd", role, AuthRoleAddResponse.parser()));
+        var call = new Mirror.Call<>("/etcdserverpb.Auth/RoleAdd", role, AuthRoleAddResponse.parser());
+        mirror.ask(member, Mirror.ROOT, call);
         awaitApplied();
     }
 
@@ -215,7 +212,6 @@ final class ControlPlane {
                 .setKey(bytes(PODS))
                 .setRangeEnd(end(PODS));
         ask(
-                "Auth/RoleGrantPermission",
                 AuthRoleGrantPermissionRequest.newBuilder().setName(KUBELET).setPerm(pods),
                 AuthRoleGrantPermissionResponse.parser());
     }
@@ -237,7 +233,7 @@ final class ControlPlane {
                 .build();
         // etcd 3.5 skips permission checks from an alarm until its next start, so even its own members would diverge.
         String user = random.nextInt(4) == 0 && !alarm ? KUBELET : Mirror.ROOT;
-        var answer = mirror.ask(anyMember(), user, new Mirror.Call<>("KV/Txn", request, TxnResponse.parser()));
+        var answer = mirror.ask(anyMember(), user, new Mirror.Call<>(request, TxnResponse.parser()));
         if (!(answer instanceof CallResult.Done<TxnResponse>(TxnResponse response))) return;
         ResponseOp result = response.getResponses(0);
         modRevisions.put(key, result.hasResponsePut() ? response.getHeader().getRevision() : 0);
@@ -260,33 +256,30 @@ final class ControlPlane {
     private void compact() {
         long watched = mirror.compareEvents();
         long revision = watched - 1 - below(watched / 2);
-        ask("KV/Compact", CompactionRequest.newBuilder().setRevision(revision), CompactionResponse.parser());
+        ask(CompactionRequest.newBuilder().setRevision(revision), CompactionResponse.parser());
     }
 
     private void lease() {
         long id = anyLease();
-        ask("Lease/LeaseKeepAlive", LeaseKeepAliveRequest.newBuilder().setID(id), LeaseKeepAliveResponse.parser());
-        ask(
-                "Lease/LeaseTimeToLive",
-                LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(true),
-                LeaseTimeToLiveResponse.parser());
+        ask(LeaseKeepAliveRequest.newBuilder().setID(id), LeaseKeepAliveResponse.parser());
+        ask(LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(true), LeaseTimeToLiveResponse.parser());
         if (random.nextInt(3) > 0) return;
-        ask("Lease/LeaseRevoke", LeaseRevokeRequest.newBuilder().setID(id), LeaseRevokeResponse.parser());
+        ask(LeaseRevokeRequest.newBuilder().setID(id), LeaseRevokeResponse.parser());
         mirror.ask(anyMember(), Mirror.ROOT, grant(id, LONG_LEASE_SECONDS));
     }
 
     private static Mirror.Call<LeaseGrantResponse> grant(long id, long seconds) {
         LeaseGrantRequest request =
                 LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds).build();
-        return new Mirror.Call<>("Lease/LeaseGrant", request, LeaseGrantResponse.parser());
+        return new Mirror.Call<>(request, LeaseGrantResponse.parser());
     }
 
     private CallResult<RangeResponse> range(RangeRequest.Builder request) {
-        return ask("KV/Range", request, RangeResponse.parser());
+        return ask(request, RangeResponse.parser());
     }
 
-    private <T extends Message> CallResult<T> ask(String method, Message.Builder request, Parser<T> parser) {
-        return mirror.ask(anyMember(), Mirror.ROOT, new Mirror.Call<>(method, request.build(), parser));
+    private <T extends Message> CallResult<T> ask(Message.Builder request, Parser<T> parser) {
+        return mirror.ask(anyMember(), Mirror.ROOT, new Mirror.Call<>(request.build(), parser));
     }
 
     /** Draws exactly once, so that a bound that depends on timing does not shift later choices. */

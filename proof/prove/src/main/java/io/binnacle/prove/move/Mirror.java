@@ -14,6 +14,7 @@ import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.client.Methods;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.history.EventLog;
 import java.time.Duration;
@@ -48,17 +49,21 @@ final class Mirror {
 
     private record Login(EtcdClient connection, String user) {}
 
-    /** A request to a method such as {@code KV/Put}. */
+    /** A request to the method with this path. */
     record Call<T extends Message>(String method, Message request, Parser<T> parser) {
+        Call(Message request, Parser<T> parser) {
+            this(Methods.path(request), request, parser);
+        }
+
         CallResult<T> at(EtcdClient client) {
-            return client.call("/etcdserverpb." + method, request, parser);
+            return client.call(method, request, parser);
         }
 
         /** Whether the writes up to the answer's revision must reach the reference before this request does. */
         boolean followsWrites() {
             return request instanceof AlarmRequest alarm
                     ? alarm.getAction() == AlarmRequest.AlarmAction.ACTIVATE
-                    : !method.startsWith("Auth/");
+                    : !method.startsWith("/etcdserverpb.Auth/");
         }
     }
 

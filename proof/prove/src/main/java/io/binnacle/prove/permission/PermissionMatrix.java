@@ -1,18 +1,16 @@
 package io.binnacle.prove.permission;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.etcdserverpb.AuthDisableRequest;
-import io.binnacle.api.etcdserverpb.AuthDisableResponse;
-import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
-import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.client.Methods;
+import io.binnacle.prove.permission.Requests.Request;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -77,17 +75,9 @@ public final class PermissionMatrix {
             String root = login(anybody, "root");
             askAll("root", token(root));
             try (EtcdClient administrator = new EtcdClient(address, root)) {
-                administrator
-                        .call(
-                                "/etcdserverpb.Auth/AuthDisable",
-                                AuthDisableRequest.getDefaultInstance(),
-                                AuthDisableResponse.parser())
-                        .orThrow();
+                administrator.call(AuthDisableRequest.newBuilder()).orThrow();
             }
-            anybody.call(
-                    "/etcdserverpb.KV/Put",
-                    PutRequest.newBuilder().setKey(Kv.bytes("after")).build(),
-                    AuthDisableResponse.parser());
+            anybody.put("after", "");
             askAll("anybody, authentication being off", Map.of("token", "abc"));
         }
     }
@@ -120,18 +110,7 @@ public final class PermissionMatrix {
 
     private static void role(EtcdClient client, String name, Permission.Type type) {
         client.addRole(name).orThrow();
-        ByteString from = Kv.bytes("a");
-        client.call(
-                        "/etcdserverpb.Auth/RoleGrantPermission",
-                        AuthRoleGrantPermissionRequest.newBuilder()
-                                .setName(name)
-                                .setPerm(Permission.newBuilder()
-                                        .setPermType(type)
-                                        .setKey(from)
-                                        .setRangeEnd(Kv.bytes("b")))
-                                .build(),
-                        AuthRoleGrantPermissionResponse.parser())
-                .orThrow();
+        client.permit(name, type, "a", "b").orThrow();
     }
 
     /** Adds a user whose password is the first letter of its name. */
@@ -162,13 +141,13 @@ public final class PermissionMatrix {
 
     private static String ask(RawCalls calls, Request request, Map<String, String> metadata) {
         byte[] message = request.message().toByteArray();
-        if (!request.stays()) return shown(request, calls.unary(request.path(), message, metadata, ANSWER_MAX));
-        OpenCall call = calls.open(request.path(), metadata, ANSWER_MAX);
+        String path = Methods.path(request.method());
+        if (!request.method().isServerStreaming())
+            return shown(request, calls.unary(path, message, metadata, ANSWER_MAX));
+        OpenCall call = calls.open(path, metadata, ANSWER_MAX);
         call.send(message);
-        boolean repeated =
-                request.path().endsWith(".Watch/Watch") || request.path().endsWith("KeepAlive");
-        if (!repeated) call.halfClose(); // these methods take only one message
-        Outcome first = call.receive(request.path().endsWith("Observe") ? SILENT_AFTER : ANSWER_MAX);
+        if (!request.method().isClientStreaming()) call.halfClose();
+        Outcome first = call.receive(path.endsWith("Observe") ? SILENT_AFTER : ANSWER_MAX);
         call.cancel();
         return shown(request, first);
     }
@@ -179,7 +158,8 @@ public final class PermissionMatrix {
             case Outcome.Silence _ -> "silence";
             case Outcome.Message(byte[] bytes) -> {
                 try {
-                    yield "ok" + detail(request.response().parseFrom(bytes));
+                    yield "ok"
+                            + detail(DynamicMessage.parseFrom(request.method().getOutputType(), bytes));
                 } catch (InvalidProtocolBufferException e) {
                     throw new IllegalStateException("response is not valid protobuf", e);
                 }
@@ -189,12 +169,15 @@ public final class PermissionMatrix {
 
     /** The parts of a response that must match on every server: the revision, and the reason a watch was rejected. */
     private static String detail(Message response) {
-        String refused = response instanceof WatchResponse watched && watched.getCanceled()
-                ? " refused: " + watched.getCancelReason()
-                : "";
+        FieldDescriptor canceled = response.getDescriptorForType().findFieldByName("canceled");
+        String refused =
+                canceled != null && response.hasField(canceled) ? " refused: " + field(response, "cancel_reason") : "";
         FieldDescriptor header = response.getDescriptorForType().findFieldByName("header");
         if (header == null || !response.hasField(header)) return refused;
-        Message fields = (Message) response.getField(header);
-        return refused + " at " + fields.getField(fields.getDescriptorForType().findFieldByName("revision"));
+        return refused + " at " + field((Message) response.getField(header), "revision");
+    }
+
+    private static Object field(Message message, String name) {
+        return message.getField(message.getDescriptorForType().findFieldByName(name));
     }
 }

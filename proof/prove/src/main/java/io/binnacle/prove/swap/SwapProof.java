@@ -98,8 +98,7 @@ public final class SwapProof {
             int requests = 5 + random.nextInt(REQUESTS_MAX);
             story.add(requests + " requests");
             workload.run(client, requests, auth);
-            Facts now = Facts.of(client);
-            last = last == null || now.users() != null ? now : keepUsers(now, last);
+            last = Facts.of(client);
             killed = random.nextInt(3) == 0;
             if (killed) {
                 server.kill();
@@ -109,10 +108,6 @@ public final class SwapProof {
         }
         story.add(killed ? "killed" : "stopped");
         soundFile(killed);
-    }
-
-    private static Facts keepUsers(Facts now, Facts before) {
-        return new Facts(now.revision(), now.compactRevision(), now.hashes(), now.live(), now.leases(), before.users());
     }
 
     private void check(String when, Facts now) {

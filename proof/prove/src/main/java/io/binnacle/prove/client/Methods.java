@@ -1,6 +1,7 @@
-package io.binnacle.prove.transcript;
+package io.binnacle.prove.client;
 
 import com.google.protobuf.Descriptors.MethodDescriptor;
+import com.google.protobuf.MessageOrBuilder;
 import io.binnacle.api.health.HealthProto;
 import io.binnacle.api.wire.ApiDescriptors;
 import java.util.List;
@@ -26,7 +27,19 @@ public final class Methods {
         return "/" + method.getService().getFullName() + "/" + method.getName();
     }
 
-    static MethodDescriptor at(String path) {
+    /** The path of the method that takes this request. */
+    public static String path(MessageOrBuilder request) {
+        return path(taking(request).getFirst());
+    }
+
+    /** The methods that take this request. Where there are two, the unary one comes before the stream. */
+    public static List<MethodDescriptor> taking(MessageOrBuilder request) {
+        return ALL.stream()
+                .filter(method -> method.getInputType().equals(request.getDescriptorForType()))
+                .toList();
+    }
+
+    public static MethodDescriptor at(String path) {
         MethodDescriptor method = BY_PATH.get(path);
         if (method == null) throw new IllegalArgumentException("no method " + path);
         return method;
