@@ -22,24 +22,21 @@ import io.etcd.jetcd.options.GetOption.SortOrder;
 import io.etcd.jetcd.options.GetOption.SortTarget;
 import io.etcd.jetcd.options.PutOption;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Tests puts, gets, deletes, transactions and compaction. Each test uses its own keys. */
 final class KeysIT {
+    @AutoClose
     private static Jetcd jetcd;
+
     private static KV kv;
 
     @BeforeAll
     static void start() throws Exception {
         jetcd = Jetcd.start();
         kv = jetcd.client().getKVClient();
-    }
-
-    @AfterAll
-    static void stop() throws Exception {
-        jetcd.close();
     }
 
     @Test

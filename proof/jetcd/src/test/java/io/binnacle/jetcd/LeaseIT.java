@@ -6,6 +6,7 @@ import static io.binnacle.jetcd.Jetcd.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.etcd.jetcd.KV;
 import io.etcd.jetcd.Lease;
 import io.etcd.jetcd.lease.LeaseKeepAliveResponse;
 import io.etcd.jetcd.lease.LeaseTimeToLiveResponse;
@@ -16,24 +17,23 @@ import io.etcd.jetcd.support.Observers;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Tests lease grant, lookup, keep-alive, revocation and expiry. */
 final class LeaseIT {
+    @AutoClose
     private static Jetcd jetcd;
+
+    private static KV kv;
     private static Lease leases;
 
     @BeforeAll
     static void start() throws Exception {
         jetcd = Jetcd.start();
+        kv = jetcd.client().getKVClient();
         leases = jetcd.client().getLeaseClient();
-    }
-
-    @AfterAll
-    static void stop() throws Exception {
-        jetcd.close();
     }
 
     @Test
@@ -48,11 +48,7 @@ final class LeaseIT {
         assertThat(answer.getGrantedTTL()).isEqualTo(60);
         assertThat(answer.getTTL()).isBetween(50L, 60L);
         assertThat(answer.getKeys().stream().map(Jetcd::text)).containsExactlyInAnyOrder("lease/a", "lease/b");
-        assertThat(get(jetcd.client().getKVClient().get(bytes("lease/a")))
-                        .getKvs()
-                        .getFirst()
-                        .getLease())
-                .isEqualTo(id);
+        assertThat(get(kv.get(bytes("lease/a"))).getKvs().getFirst().getLease()).isEqualTo(id);
     }
 
     @Test
@@ -62,8 +58,7 @@ final class LeaseIT {
 
         get(leases.revoke(id));
 
-        assertThat(get(jetcd.client().getKVClient().get(bytes("revoked"))).getCount())
-                .isZero();
+        assertThat(get(kv.get(bytes("revoked"))).getCount()).isZero();
         assertThat(get(leases.timeToLive(id, LeaseOption.DEFAULT)).getTTL()).isEqualTo(-1);
         assertThatThrownBy(() -> get(leases.revoke(id))).hasMessageContaining("requested lease not found");
         assertThatThrownBy(() -> put("revoked", id)).hasMessageContaining("requested lease not found");
@@ -92,24 +87,19 @@ final class LeaseIT {
                 assertThat(answers.poll(10, TimeUnit.SECONDS)).isNotNull();
             }
         }
-        assertThat(text(get(jetcd.client().getKVClient().get(bytes("ephemeral")))
-                        .getKvs()
-                        .getFirst()
-                        .getValue()))
+        assertThat(text(get(kv.get(bytes("ephemeral"))).getKvs().getFirst().getValue()))
                 .isEqualTo("value");
 
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (get(jetcd.client().getKVClient().get(bytes("ephemeral"))).getCount() > 0) {
+        while (get(kv.get(bytes("ephemeral"))).getCount() > 0) {
             assertThat(System.nanoTime()).as("the lease ran out").isLessThan(deadline);
         }
     }
 
     private static void put(String key, long lease) throws Exception {
-        get(jetcd.client()
-                .getKVClient()
-                .put(
-                        bytes(key),
-                        bytes("value"),
-                        PutOption.builder().withLeaseId(lease).build()));
+        get(kv.put(
+                bytes(key),
+                bytes("value"),
+                PutOption.builder().withLeaseId(lease).build()));
     }
 }

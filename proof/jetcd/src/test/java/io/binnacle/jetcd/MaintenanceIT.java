@@ -25,7 +25,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +35,9 @@ final class MaintenanceIT {
     private static final int SHA_BYTES = 32;
     private static final int BOLT_MAGIC = 0xED0CDAED; // in page 0, after the 16-byte header
 
+    @AutoClose
     private static Jetcd jetcd;
+
     private static KV kv;
     private static Maintenance maintenance;
 
@@ -44,11 +46,6 @@ final class MaintenanceIT {
         jetcd = Jetcd.start();
         kv = jetcd.client().getKVClient();
         maintenance = jetcd.client().getMaintenanceClient();
-    }
-
-    @AfterAll
-    static void stop() throws Exception {
-        jetcd.close();
     }
 
     @Test

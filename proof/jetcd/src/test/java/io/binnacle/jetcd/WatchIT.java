@@ -20,7 +20,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -31,9 +31,13 @@ import org.junit.jupiter.api.Test;
 final class WatchIT {
     private static final long EVENT_SECONDS_MAX = 20;
 
+    @AutoClose
     private static Jetcd jetcd;
+
     private static KV kv;
     private static Watch watches;
+
+    private final BlockingQueue<WatchResponse> heard = new LinkedBlockingQueue<>(10_000);
 
     @BeforeAll
     static void start() throws Exception {
@@ -42,16 +46,10 @@ final class WatchIT {
         watches = jetcd.client().getWatchClient();
     }
 
-    @AfterAll
-    static void stop() throws Exception {
-        jetcd.close();
-    }
-
     @Test
     void aWatchFromARevisionHearsThePastThenThePresentInOrder() throws Exception {
         long from = put("past", "0");
         put("past", "1");
-        BlockingQueue<WatchResponse> heard = new LinkedBlockingQueue<>(1000);
 
         try (Watcher _ = watches.watch(
                 bytes("past"), WatchOption.builder().withRevision(from).build(), heard::add)) {
@@ -71,7 +69,6 @@ final class WatchIT {
     @Test
     void aPrefixWatchHearsItsKeysOnlyWithThePairsBefore() throws Exception {
         long from = put("prefix/a", "old") + 1;
-        BlockingQueue<WatchResponse> heard = new LinkedBlockingQueue<>(1000);
         WatchOption option = WatchOption.builder()
                 .isPrefix(true)
                 .withPrevKV(true)
@@ -123,7 +120,6 @@ final class WatchIT {
     @Test
     void anIdleWatchHearsOfProgress() throws Exception {
         long now = put("progress", "1");
-        BlockingQueue<WatchResponse> heard = new LinkedBlockingQueue<>(1000);
         WatchOption option = WatchOption.builder()
                 .withProgressNotify(true)
                 .withCreateNotify(true)
@@ -143,7 +139,6 @@ final class WatchIT {
     @Test
     void progressThatIsAskedForIsAnswered() throws Exception {
         long now = put("asked", "1");
-        BlockingQueue<WatchResponse> heard = new LinkedBlockingQueue<>(1000);
 
         try (Watcher _ = watches.watch(
                 bytes("asked"),
@@ -175,7 +170,6 @@ final class WatchIT {
     @Test
     void aThousandPutsReachAWatcherOnceEachAndInOrder() throws Exception {
         long from = put("many", "-1") + 1;
-        BlockingQueue<WatchResponse> heard = new LinkedBlockingQueue<>(10_000);
 
         try (Watcher _ = watches.watch(
                 bytes("many"), WatchOption.builder().withRevision(from).build(), heard::add)) {

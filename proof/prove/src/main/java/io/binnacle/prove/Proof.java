@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 
 /** The proofs, each with its full count and the size of the chunk that runs between progress updates. */
 enum Proof {
@@ -108,7 +109,7 @@ enum Proof {
         Path directory = Files.createDirectory(temp.resolve(word() + seed));
         try {
             return switch (this) {
-                case TRANSCRIPTS -> transcripts(server, directory);
+                case TRANSCRIPTS -> transcripts(server, directory, _ -> true);
                 case CTL -> ctl(newer, server, directory);
                 case TOOLS -> tools(newer, server);
                 case TWINS -> new TwinsProof(server, newer, directory, seed).run();
@@ -209,25 +210,26 @@ enum Proof {
         }
     }
 
-    private static Optional<String> transcripts(ServerCommand server, Path directory) throws IOException, StartFailure {
-        boolean real = server.isEtcd();
+    /** Replays the chosen scenarios: all recorded steps on real etcd, and the promised ones on another server. */
+    static Optional<String> transcripts(ServerCommand server, Path directory, Predicate<String> chosen)
+            throws IOException, StartFailure {
         Selection promised =
                 Selection.read(Repository.root().resolve("proof/prove/src/test/resources/transcripts.txt"));
+        Path recorded = recordings().resolve("api");
         StringBuilder wrong = new StringBuilder();
-        for (Scenario scenario : Scenario.readAll(recordings().resolve("api"))) {
-            IntPredicate wanted = real ? _ -> true : promised.steps(scenario.name());
-            if (real || promised.scenarios().contains(scenario.name())) {
-                Report report = Replayer.replay(
-                        scenario, server, Files.createDirectory(directory.resolve(scenario.name())), wanted);
-                System.out.println(report.summary());
-                wrong.append(report.detail(DIFFERENCES_SHOWN_MAX));
-            }
+        for (String name : server.isEtcd() ? Scenario.names(recorded) : promised.scenarios()) {
+            if (!chosen.test(name)) continue;
+            IntPredicate wanted = server.isEtcd() ? _ -> true : promised.steps(name);
+            Path own = Files.createDirectory(directory.resolve(name));
+            Report report = Replayer.replay(Scenario.read(recorded.resolve(name + ".jsonl")), server, own, wanted);
+            Directories.delete(own);
+            System.out.println(report.summary());
+            wrong.append(report.detail(DIFFERENCES_SHOWN_MAX));
         }
         return text(wrong);
     }
 
-    private static Optional<String> ctl(RealEtcd tools, ServerCommand server, Path directory)
-            throws IOException, StartFailure {
+    static Optional<String> ctl(RealEtcd tools, ServerCommand server, Path directory) throws IOException, StartFailure {
         List<String> script = CtlScenario.script();
         Map<String, String> expected = new CtlScenario(
                         tools, tools.server(), Files.createDirectory(directory.resolve("expected")))
@@ -237,13 +239,7 @@ enum Proof {
         StringBuilder wrong = new StringBuilder();
         expected.forEach((command, output) -> {
             if (!output.equals(actual.get(command))) {
-                wrong.append(command)
-                        .append("\n--- etcd\n")
-                        .append(output)
-                        .append("--- ")
-                        .append(server.name())
-                        .append('\n')
-                        .append(actual.get(command));
+                wrong.append(command + "\n--- etcd\n" + output + "--- " + server.name() + "\n" + actual.get(command));
             }
         });
         return text(wrong);
@@ -273,12 +269,7 @@ enum Proof {
             Path target = directory.resolve(golden.name());
             List<String> differences = GoldenCheck.differences(golden, server, newer.server(), target);
             System.out.println(golden.name() + (differences.isEmpty() ? ": equal" : ": differs"));
-            if (!differences.isEmpty()) {
-                wrong.append(golden.name())
-                        .append(": ")
-                        .append(String.join("; ", differences))
-                        .append('\n');
-            }
+            if (!differences.isEmpty()) wrong.append(golden.name() + ": " + String.join("; ", differences) + "\n");
             Directories.delete(target);
         }
         return text(wrong);
@@ -291,12 +282,7 @@ enum Proof {
             Path target = directory.resolve(one.name());
             DamageCase.Outcome outcome = one.play(recordings().resolve("etcd/data"), server, target, undamaged);
             if (!one.accepts(outcome, server.isEtcd())) {
-                wrong.append(one.name())
-                        .append(": etcd ")
-                        .append(one.expected())
-                        .append(", got ")
-                        .append(outcome)
-                        .append("\n\n");
+                wrong.append(one.name() + ": etcd " + one.expected() + ", got " + outcome + "\n\n");
             }
             Directories.delete(target);
         }

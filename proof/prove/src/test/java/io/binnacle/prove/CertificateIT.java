@@ -36,6 +36,7 @@ final class CertificateIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration LINE_MAX = Duration.ofSeconds(15);
     private static final InetAddress HOST = InetAddress.getLoopbackAddress();
+    private static final TlsProbe ANONYMOUS = TlsProbe.with(null);
     private static final byte[] PLAIN = "GET /version HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
     /**
@@ -59,16 +60,19 @@ final class CertificateIT {
     }
 
     private final Map<String, String> outcomes = new LinkedHashMap<>();
+    private final CertificateFolder certificates;
+
+    CertificateIT(@TempDir Path temp) throws Exception {
+        certificates = TestCertificates.in(temp);
+    }
 
     @LongTest
     @Test
     void everyBadCertificateIsRefusedAsByRealEtcd(@TempDir Path temp) throws Exception {
         ServerCommand etcd = Needs.etcd37().server();
         ServerCommand ours = Needs.ourServer();
-        CertificateFolder certificates = TestCertificates.in(temp);
-
-        Map<String, String> expected = run(etcd, certificates, Files.createDirectory(temp.resolve("etcd")));
-        Map<String, String> actual = run(ours, certificates, Files.createDirectory(temp.resolve("ours")));
+        Map<String, String> expected = run(etcd, Files.createDirectory(temp.resolve("etcd")));
+        Map<String, String> actual = run(ours, Files.createDirectory(temp.resolve("ours")));
 
         assertThat(actual).containsExactlyInAnyOrderEntriesOf(expected);
         assertThat(expected.values())
@@ -76,11 +80,10 @@ final class CertificateIT {
                 .anyMatch(line -> line.contains("unknown authority"));
     }
 
-    private Map<String, String> run(ServerCommand command, CertificateFolder certificates, Path directory)
-            throws Exception {
+    private Map<String, String> run(ServerCommand command, Path directory) throws Exception {
         outcomes.clear();
         int number = 0;
-        for (Bed bed : beds(certificates)) {
+        for (Bed bed : beds()) {
             int port = ServerSetup.freePort();
             int peerPort = ServerSetup.freePort();
             String peer = "https://127.0.0.1:" + peerPort;
@@ -154,18 +157,17 @@ final class CertificateIT {
         return new Case(name, port -> TlsProbe.raw(HOST, port, bytes));
     }
 
-    private static List<Case> shown(CertificateFolder certificates, String... names) {
+    private List<Case> shown(String... names) {
         List<Case> cases = new ArrayList<>();
         for (String name : names) cases.add(probe(name, TlsProbe.with(certificates.get(name))));
         return cases;
     }
 
-    private static List<Bed> beds(CertificateFolder certificates) {
+    private List<Bed> beds() {
         List<Bed> beds = new ArrayList<>();
-        beds.add(new Bed("no client certificates", flags(certificates), anonymous(), anonymous()));
+        beds.add(new Bed("no client certificates", flags(), anonymous(), anonymous()));
 
         List<Case> mutual = shown(
-                certificates,
                 "good",
                 "nameless",
                 "any-use",
@@ -185,129 +187,107 @@ final class CertificateIT {
         mutual.add(
                 probe("good, TLS 1.2", TlsProbe.with(certificates.get("good")).versions("TLSv1.2")));
         List<Case> members = new ArrayList<>(mutual);
-        members.addAll(
-                shown(certificates, "server", "elsewhere6", "nowhere", "elsewhere-nowhere", "by-name", "by-both"));
+        members.addAll(shown("server", "elsewhere6", "nowhere", "elsewhere-nowhere", "by-name", "by-both"));
         // Last, since the host's next connection is served by the JDK, whose alerts differ.
-        mutual.add(probe("none", TlsProbe.with(null)));
+        mutual.add(probe("none", ANONYMOUS));
         members.add(mutual.getLast());
-        beds.add(new Bed(
-                "authorities",
-                flags(
-                        certificates,
-                        "--trusted-ca-file=" + certificates.file("ca.crt"),
-                        "--peer-trusted-ca-file=" + certificates.file("ca.crt")),
-                mutual,
-                members));
+        beds.add(new Bed("authorities", mutualFlags(), mutual, members));
 
-        beds.addAll(revocationBeds(certificates));
-        beds.addAll(nameBeds(certificates));
-        beds.addAll(protocolBeds(certificates));
+        beds.addAll(revocationBeds());
+        beds.addAll(nameBeds());
+        beds.addAll(protocolBeds());
         return beds;
     }
 
-    private static List<Bed> revocationBeds(CertificateFolder certificates) {
+    private List<Bed> revocationBeds() {
         List<Bed> beds = new ArrayList<>();
         String list = certificates.file("revoked.crl").toString();
         beds.add(new Bed(
                 "revocations",
-                flags(
-                        certificates,
-                        "--trusted-ca-file=" + certificates.file("ca.crt"),
-                        "--client-crl-file=" + list,
-                        "--peer-trusted-ca-file=" + certificates.file("ca.crt"),
-                        "--peer-crl-file=" + list),
-                shown(certificates, "good", "revoked", "strange"),
-                shown(certificates, "server", "revoked", "elsewhere"),
-                shown(certificates, "nameless", "revoked")));
+                mutualFlags("--client-crl-file=" + list, "--peer-crl-file=" + list),
+                shown("good", "revoked", "strange"),
+                shown("server", "revoked", "elsewhere"),
+                shown("nameless", "revoked")));
         beds.add(new Bed(
                 "bad lists",
-                flags(
-                        certificates,
-                        "--trusted-ca-file=" + certificates.file("ca.crt"),
+                mutualFlags(
                         "--client-crl-file=" + certificates.file("pem.crl"),
-                        "--peer-trusted-ca-file=" + certificates.file("ca.crt"),
                         "--peer-crl-file=" + certificates.file("none.crl")),
-                shown(certificates, "good"),
-                shown(certificates, "server")));
+                shown("good"),
+                shown("server")));
         return beds;
     }
 
-    private static List<Bed> nameBeds(CertificateFolder certificates) {
+    private List<Bed> nameBeds() {
         List<Bed> beds = new ArrayList<>();
         beds.add(new Bed(
                 "names",
-                flags(
-                        certificates,
-                        "--trusted-ca-file=" + certificates.file("ca.crt"),
+                mutualFlags(
                         "--client-cert-allowed-hostname=bob.example,x.wild.example",
-                        "--peer-trusted-ca-file=" + certificates.file("ca.crt"),
                         "--peer-cert-allowed-cn=server,bob",
                         "--peer-skip-client-san-verification"),
-                shown(certificates, "good", "bob", "wild", "nameless", "strange"),
-                shown(certificates, "good", "bob", "elsewhere", "server")));
+                shown("good", "bob", "wild", "nameless", "strange"),
+                shown("good", "bob", "elsewhere", "server")));
         beds.add(new Bed(
                 "peer names",
                 flags(
-                        certificates,
                         "--client-cert-auth",
                         "--peer-client-cert-auth",
                         "--tls-min-version=TLS1.3",
                         "--peer-trusted-ca-file=" + certificates.file("ca.crt"),
                         "--peer-cert-allowed-hostname=localhost,127.0.0.1"),
-                shown(certificates, "good"),
-                shown(certificates, "server", "good", "elsewhere", "by-name")));
+                shown("good"),
+                shown("server", "good", "elsewhere", "by-name")));
         return beds;
     }
 
-    private static List<Bed> protocolBeds(CertificateFolder certificates) {
+    private List<Bed> protocolBeds() {
         List<Bed> beds = new ArrayList<>();
         List<Case> limited = List.of(
-                probe("TLS 1.3", TlsProbe.with(null).versions("TLSv1.3")),
-                probe(
-                        "the suite",
-                        TlsProbe.with(null).versions("TLSv1.2").suites("TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256")),
+                probe("TLS 1.3", ANONYMOUS.versions("TLSv1.3")),
+                probe("the suite", ANONYMOUS.versions("TLSv1.2").suites("TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256")),
                 probe(
                         "another suite",
-                        TlsProbe.with(null).versions("TLSv1.2").suites("TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384")));
+                        ANONYMOUS.versions("TLSv1.2").suites("TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384")));
         beds.add(new Bed(
                 "suites",
-                flags(
-                        certificates,
-                        "--tls-max-version=TLS1.2",
-                        "--cipher-suites=TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"),
+                flags("--tls-max-version=TLS1.2", "--cipher-suites=TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"),
                 limited,
                 limited));
         beds.add(new Bed(
                 "TLS 1.3",
-                flags(certificates, "--tls-min-version=TLS1.3"),
+                flags("--tls-min-version=TLS1.3"),
                 List.of(
-                        probe("TLS 1.2", TlsProbe.with(null).versions("TLSv1.2")),
-                        probe("TLS 1.3", TlsProbe.with(null).versions("TLSv1.3"))),
-                List.of(probe("TLS 1.2", TlsProbe.with(null).versions("TLSv1.2")))));
+                        probe("TLS 1.2", ANONYMOUS.versions("TLSv1.2")),
+                        probe("TLS 1.3", ANONYMOUS.versions("TLSv1.3"))),
+                List.of(probe("TLS 1.2", ANONYMOUS.versions("TLSv1.2")))));
         return beds;
     }
 
-    private static List<String> flags(CertificateFolder certificates, String... more) {
+    private List<String> flags(String... more) {
         List<String> flags = new ArrayList<>(certificates.flags("", "server"));
         flags.addAll(certificates.flags("peer-", "server"));
         flags.addAll(List.of(more));
         return flags;
     }
 
+    private List<String> mutualFlags(String... more) {
+        List<String> flags = flags(more);
+        flags.add("--trusted-ca-file=" + certificates.file("ca.crt"));
+        flags.add("--peer-trusted-ca-file=" + certificates.file("ca.crt"));
+        return flags;
+    }
+
     private static List<Case> anonymous() {
         return List.of(
-                probe("any version", TlsProbe.with(null)),
-                probe("named", TlsProbe.with(null).asking("localhost")),
-                probe("TLS 1.2", TlsProbe.with(null).versions("TLSv1.2")),
-                probe("http/1.1", TlsProbe.with(null).protocols("http/1.1")),
-                probe("foo", TlsProbe.with(null).protocols("foo")),
-                probe(
-                        "foo and bar, named",
-                        TlsProbe.with(null).protocols("foo", "bar").asking("localhost")),
-                probe("distrustful", TlsProbe.with(null).distrustful()),
-                probe(
-                        "distrustful, TLS 1.2",
-                        TlsProbe.with(null).versions("TLSv1.2").distrustful()),
+                probe("any version", ANONYMOUS),
+                probe("named", ANONYMOUS.asking("localhost")),
+                probe("TLS 1.2", ANONYMOUS.versions("TLSv1.2")),
+                probe("http/1.1", ANONYMOUS.protocols("http/1.1")),
+                probe("foo", ANONYMOUS.protocols("foo")),
+                probe("foo and bar, named", ANONYMOUS.protocols("foo", "bar").asking("localhost")),
+                probe("distrustful", ANONYMOUS.distrustful()),
+                probe("distrustful, TLS 1.2", ANONYMOUS.versions("TLSv1.2").distrustful()),
                 raw("plain text", PLAIN),
                 raw("TLS 1.1", hello(0x302)),
                 raw("TLS 1.0", hello(0x301)));

@@ -54,20 +54,8 @@ final class DiscoveryIT {
     }
 
     private static ServerSetup member(Path temp, String name, String endpoint) {
-        int client = ServerSetup.freePort();
-        int peer = ServerSetup.freePort();
-        return new ServerSetup(
-                temp.resolve(name),
-                ServerSetup.LOOPBACK,
-                client,
-                peer,
-                List.of(
-                        "--name=" + name,
-                        "--advertise-client-urls=http://127.0.0.1:" + client,
-                        "--initial-advertise-peer-urls=http://127.0.0.1:" + peer,
-                        "--discovery-token=" + TOKEN,
-                        "--discovery-endpoints=" + endpoint),
-                List.of());
+        List<String> flags = List.of("--discovery-token=" + TOKEN, "--discovery-endpoints=" + endpoint);
+        return ServerSetup.member(temp.resolve(name), name, ServerSetup.freePort(), flags);
     }
 
     /** The warning and error messages from a failed start. */

@@ -52,9 +52,6 @@ final class HealthStatesIT {
      * than after the request timeout. That hits whichever of the concurrent probes came first.
      */
     private static final String STEPPED_DOWN = "etcdserver: leader changed";
-    /** The recordings were made with a different version. */
-    private static final Map<String, String> VERSIONS =
-            Map.of("\"etcdserver\":\"3.7.1\"", "\"etcdserver\":\"" + Release.ETCD + "\"");
 
     @Test
     void aMemberThatLostTheOthersSaysWhatItCannotDo(@TempDir Path temp) throws Exception {
@@ -89,29 +86,18 @@ final class HealthStatesIT {
 
     @Test
     void aMemberThatWaitsForTheOthersAnswersProbesAndPeersAlone(@TempDir Path temp) throws Exception {
-        int client = ServerSetup.freePort();
-        int peer = ServerSetup.freePort();
         int metrics = ServerSetup.freePort();
-        String members = "m0=http://127.0.0.1:" + peer + ",m1=http://127.0.0.1:" + ServerSetup.freePort()
-                + ",m2=http://127.0.0.1:" + ServerSetup.freePort();
-        ServerSetup setup = new ServerSetup(
-                temp.resolve("data"),
-                ServerSetup.LOOPBACK,
-                client,
-                peer,
-                List.of(
-                        "--name=m0",
-                        "--initial-cluster=" + members,
-                        "--initial-advertise-peer-urls=http://127.0.0.1:" + peer,
-                        "--advertise-client-urls=http://127.0.0.1:" + client),
-                List.of("--listen-metrics-urls=http://127.0.0.1:" + metrics));
+        List<String> hosts = Collections.nCopies(3, ServerSetup.LOOPBACK);
+        List<String> flags = List.of("--listen-metrics-urls=http://127.0.0.1:" + metrics);
+        ServerSetup setup =
+                ServerSetup.cluster(_ -> temp.resolve("data"), hosts, flags).getFirst();
         List<JsonNode> rows = rows();
         try (ServerProcess server = ServerProcess.launch(Needs.ourServer(), setup)) {
             Waiting.until(
                     "the metrics port answers", STATE_MAX, () -> server.log().contains("serving metrics"));
             ask(rows.subList(16, 19), metrics);
-            assertThat(isSilent(client)).as("%s", rows.get(19)).isTrue();
-            ask(rows.subList(20, 21), peer);
+            assertThat(isSilent(setup.clientPort())).as("%s", rows.get(19)).isTrue();
+            ask(rows.subList(20, 21), setup.peerPort());
         }
     }
 
@@ -148,7 +134,7 @@ final class HealthStatesIT {
         Exchange answer = Http1.exchange(
                 port, request.group(1), request.group(2), headers, json.getBytes(StandardCharsets.UTF_8));
         double seconds = (System.nanoTime() - began) / 1e9;
-        String body = new String(answer.body(), StandardCharsets.UTF_8);
+        String body = answer.text();
         if (row.path("seconds").asDouble() > SLOW_SECONDS
                 && answer.status() == row.get("status").asInt()
                 && body.contains(STEPPED_DOWN)) {
@@ -165,10 +151,8 @@ final class HealthStatesIT {
 
     /** The checks may be listed in any order. */
     private static List<String> lines(String body) {
-        String ours = body;
-        for (Map.Entry<String, String> version : VERSIONS.entrySet()) {
-            ours = ours.replace(version.getKey(), version.getValue());
-        }
+        // The recordings were made with a different version.
+        String ours = body.replace("\"etcdserver\":\"3.7.1\"", "\"etcdserver\":\"" + Release.ETCD + "\"");
         return ours.lines().sorted().toList();
     }
 

@@ -4,10 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import io.binnacle.prove.wire.Http1;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,13 +20,9 @@ final class HiddenWordsIT {
     void aPasswordOnTheCommandLineIsNotShown(@TempDir Path temp) throws Exception {
         ServerSetup setup =
                 ServerSetup.recorded(temp.resolve("data"), List.of("--enable-pprof", "--discovery-password=letmein"));
-        try (ServerProcess server = ServerProcess.start(Needs.ourServer(), setup);
-                HttpClient client = HttpClient.newHttpClient()) {
+        try (ServerProcess server = ServerProcess.start(Needs.ourServer(), setup)) {
             for (String path : new String[] {"/debug/vars", "/debug/pprof/cmdline"}) {
-                HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + setup.clientAddress() + path))
-                        .build();
-                assertThat(client.send(request, HttpResponse.BodyHandlers.ofString())
-                                .body())
+                assertThat(Http1.text(setup.clientPort(), path))
                         .as(path)
                         .contains("--enable-pprof", "--discovery-password=***")
                         .doesNotContain("letmein");

@@ -8,11 +8,10 @@ import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.Waiting;
+import io.binnacle.prove.wire.Exchange;
+import io.binnacle.prove.wire.Http1;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -125,17 +124,12 @@ final class LogLinesIT {
     }
 
     /** Sends a request and accepts any response. Uses POST if there is a body. */
-    private static void ask(ServerProcess server, String path, @Nullable String body)
-            throws IOException, InterruptedException {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create("http://" + server.setup().clientAddress() + path));
-        if (body != null) request.POST(HttpRequest.BodyPublishers.ofString(body));
-        try (HttpClient client = HttpClient.newHttpClient()) {
-            assertThat(client.send(request.build(), HttpResponse.BodyHandlers.discarding())
-                            .statusCode())
-                    .as(path)
-                    .isIn(200, 503);
-        }
+    private static void ask(ServerProcess server, String path, @Nullable String body) throws IOException {
+        int port = server.setup().clientPort();
+        Exchange answer = body == null
+                ? Http1.get(port, path)
+                : Http1.exchange(port, "POST", path, Map.of(), body.getBytes(StandardCharsets.UTF_8));
+        assertThat(answer.status()).as(path).isIn(200, 503);
     }
 
     private static void compare(List<String> recordings, ServerProcess... servers) throws IOException {

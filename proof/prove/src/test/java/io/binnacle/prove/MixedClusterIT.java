@@ -134,7 +134,8 @@ final class MixedClusterIT {
             }
             cluster.stop(0);
 
-            assertThat(TakeoverCheckTest.check(first.dataDir()).text()).startsWith("blocker: the v2 store holds keys");
+            assertThat(TakeoverCheckTest.check(first.dataDir()).stdout())
+                    .startsWith("blocker: the v2 store holds keys");
             assertThatThrownBy(() -> cluster.start(0, ours))
                     .isInstanceOf(StartFailure.class)
                     .hasMessageContainingAll("refusing to start next to member", etcd.name(), "remove --enable-v2");

@@ -12,8 +12,6 @@ import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.etcdbrctl.Etcdbrctl;
 import io.binnacle.etcdutl.Etcdutl;
 import io.binnacle.prove.cases.InProcessTool;
-import io.binnacle.prove.cases.RunningTool;
-import io.binnacle.prove.cases.Tool;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerProcess;
@@ -21,7 +19,6 @@ import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -121,12 +118,11 @@ final class ReleasedDataIT {
         }
         JsonNode status =
                 new ObjectMapper().readTree(recorded.resolve("status.json").toFile());
-        Tool etcdutl = new InProcessTool(Etcdutl::run);
 
         assertThat(new ObjectMapper()
-                        .readTree(run(etcdutl, List.of("snapshot", "status", "saved.db", "-w", "json"), temp)))
+                        .readTree(run(Etcdutl::run, List.of("snapshot", "status", "saved.db", "-w", "json"), temp)))
                 .isEqualTo(status);
-        run(etcdutl, List.of("snapshot", "restore", "saved.db", "--data-dir=data"), temp);
+        run(Etcdutl::run, List.of("snapshot", "restore", "saved.db", "--data-dir=data"), temp);
 
         ServerSetup setup = ServerSetup.continuing(temp.resolve("data"), "default", "http://localhost:2380", List.of());
         try (var _ = ServerProcess.start(Needs.ourServer(), setup);
@@ -155,7 +151,7 @@ final class ReleasedDataIT {
                     "--timeline=" + moment.path("timeline").asInt(),
                     "--to-revision=" + revision));
             if (store.equals("sealed")) line.add("--encryption-key-file=test-key");
-            run(new InProcessTool(Etcdbrctl::run), line, temp);
+            run(Etcdbrctl::run, line, temp);
 
             ServerSetup setup = ServerSetup.recorded(data, List.of());
             try (var _ = ServerProcess.start(Needs.ourServer(), setup);
@@ -166,24 +162,14 @@ final class ReleasedDataIT {
     }
 
     /** The output of a tool, which must succeed. */
-    private static byte[] run(Tool tool, List<String> line, Path directory) throws Exception {
-        RunningTool running = tool.start(line, Map.of(), directory, new byte[0], false);
-        assertThat(running.await(READY_MAX))
-                .as(new String(running.stderr(), StandardCharsets.UTF_8))
-                .isZero();
-        return running.stdout();
+    private static String run(InProcessTool.Entry tool, List<String> line, Path directory) {
+        return new InProcessTool(tool).run(line, directory, READY_MAX).output();
     }
 
     private static ServerSetup ofThree(Path data, int number) {
         String name = String.valueOf((char) ('a' + number));
-        int clientPort = ServerSetup.freePort();
-        int peerPort = 14_010 + number;
-        List<String> identity = List.of(
-                "--name=" + name,
-                "--initial-advertise-peer-urls=http://127.0.0.1:" + peerPort,
-                "--initial-cluster=a=http://127.0.0.1:14010,b=http://127.0.0.1:14011,c=http://127.0.0.1:14012",
-                "--advertise-client-urls=http://127.0.0.1:" + clientPort);
-        return new ServerSetup(data.resolve(name), ServerSetup.LOOPBACK, clientPort, peerPort, identity, List.of());
+        String all = "--initial-cluster=a=http://127.0.0.1:14010,b=http://127.0.0.1:14011,c=http://127.0.0.1:14012";
+        return ServerSetup.member(data.resolve(name), name, 14_010 + number, List.of(all));
     }
 
     private static void unpack(Path archive, Path to) {

@@ -24,43 +24,22 @@ final class RestoredFilesTest {
 
     @Test
     void databaseAndLogOfARestoredMemberAreEtcdsByteForByte() throws IOException {
-        check(
-                "plain",
-                "--name",
-                "m1",
-                "--initial-cluster",
-                "m1=http://127.0.0.1:12002",
-                "--initial-advertise-peer-urls",
-                "http://127.0.0.1:12002");
-        check(
-                "bump",
-                "--name",
-                "m1",
-                "--initial-cluster",
-                "m1=http://127.0.0.1:12002",
-                "--initial-advertise-peer-urls",
-                "http://127.0.0.1:12002",
-                "--bump-revision",
-                "1000000",
-                "--mark-compacted");
+        String alone = "--name m1 --initial-cluster m1=http://127.0.0.1:12002"
+                + " --initial-advertise-peer-urls http://127.0.0.1:12002";
+        check("plain", alone);
+        check("bump", alone + " --bump-revision 1000000 --mark-compacted");
         check(
                 "three",
-                "--name",
-                "b",
-                "--initial-cluster",
-                "a=http://127.0.0.1:12703,b=http://127.0.0.1:12713,c=http://127.0.0.1:12723",
-                "--initial-cluster-token",
-                "tok-1",
-                "--initial-advertise-peer-urls",
-                "http://127.0.0.1:12713");
+                "--name b --initial-cluster a=http://127.0.0.1:12703,b=http://127.0.0.1:12713,c=http://127.0.0.1:12723"
+                        + " --initial-cluster-token tok-1 --initial-advertise-peer-urls http://127.0.0.1:12713");
     }
 
-    private void check(String name, String... flags) throws IOException {
+    private void check(String name, String flags) throws IOException {
         Path golden = Needs.shared().resolve("golden/etcd");
         Path recorded = golden.resolve("data/restored-3.7.1-" + name + "/files");
         Path made = temp.resolve(name);
 
-        assertThat(restore(golden.resolve("snapshots/history-3.7.1.snapshot"), made, flags))
+        assertThat(restore(golden.resolve("snapshots/history-3.7.1.snapshot"), made, flags.split(" ")))
                 .isZero();
 
         assertThat(made.resolve("member/snap/db")).hasSameBinaryContentAs(recorded.resolve("member/snap/db"));

@@ -179,7 +179,7 @@ final class StatusIT {
         CertificateFolder certificates = TestCertificates.in(temp);
         ServerSetup setup = behindTls(certificates);
         try (EmbeddedServer member = EmbeddedServer.launch(setup)) {
-            member.awaitReady(SETTLE_MAX);
+            member.requireReady(SETTLE_MAX);
             JsonNode shown = await(2, "healthy", setup.clientAddress(), asAlice(certificates))
                     .get("certificates");
 
@@ -231,7 +231,7 @@ final class StatusIT {
         ServerSetup recorded = ServerSetup.recorded(temp.resolve("data"), List.of());
         ServerSetup setup = recorded.withFlags(List.of("--advertise-client-urls=http://" + recorded.clientAddress()));
         try (EmbeddedServer member = EmbeddedServer.launch(setup)) {
-            member.awaitReady(SETTLE_MAX);
+            member.requireReady(SETTLE_MAX);
             assertThat(binnacle(Map.of(), "", "check", "takeover", "--endpoints=" + setup.clientAddress(), PATIENT)
                             .output())
                     .startsWith("this cluster can be taken over")
@@ -240,6 +240,6 @@ final class StatusIT {
         assertThat(binnacle(Map.of(), "", "check", "takeover", "--data-dir=" + setup.dataDir())
                         .output())
                 .startsWith("this directory can be taken over")
-                .isEqualTo(TakeoverCheckTest.check(setup.dataDir()).text());
+                .isEqualTo(TakeoverCheckTest.check(setup.dataDir()).stdout());
     }
 }

@@ -16,12 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the output of {@code etcdutl check takeover} on directories left by real members. */
 final class TakeoverCheckTest {
 
-    record Said(int exit, String text) {}
-
-    static Said check(Path directory) {
-        ToolRun run = InProcessTool.run(
+    static ToolRun check(Path directory) {
+        return InProcessTool.run(
                 Etcdutl::run, directory, List.of("check", "takeover", "--data-dir", directory.toString()));
-        return new Said(run.exit(), run.stdout());
     }
 
     @Test
@@ -31,18 +28,18 @@ final class TakeoverCheckTest {
             for (Path each : recorded.filter(path -> Files.exists(path.resolve("files/member/snap/db")))
                     .sorted()
                     .toList()) {
-                Said said = check(each.resolve("files"));
+                ToolRun said = check(each.resolve("files"));
                 boolean alarmed = each.getFileName().toString().startsWith("alarm-");
                 assertThat(said.exit())
-                        .as("%s: %s", each.getFileName(), said.text())
+                        .as("%s: %s", each.getFileName(), said.stdout())
                         .isEqualTo(alarmed ? 1 : 0);
-                assertThat(said.text())
+                assertThat(said.stdout())
                         .startsWith(
                                 alarmed
                                         ? "blocker: an alarm is active"
                                         : "this directory can be taken over: storage version 3.");
-                if (said.text().contains("storage version 3.6")) {
-                    assertThat(said.text()).contains("3.6.14 or later");
+                if (said.stdout().contains("storage version 3.6")) {
+                    assertThat(said.stdout()).contains("3.6.14 or later");
                 }
                 checked++;
             }
@@ -61,7 +58,7 @@ final class TakeoverCheckTest {
         assertThat(check(temp))
                 .satisfies(
                         said -> assertThat(said.exit()).isEqualTo(1),
-                        said -> assertThat(said.text()).startsWith("blocker: the log "));
+                        said -> assertThat(said.stdout()).startsWith("blocker: the log "));
 
         try (RandomAccessFile file = new RandomAccessFile(database.toFile(), "rw")) {
             file.write(new byte[8192]);
@@ -70,6 +67,6 @@ final class TakeoverCheckTest {
         assertThat(check(temp.resolve("nowhere")))
                 .satisfies(
                         said -> assertThat(said.exit()).isEqualTo(1),
-                        said -> assertThat(said.text()).contains("no such file or directory"));
+                        said -> assertThat(said.stdout()).contains("no such file or directory"));
     }
 }

@@ -83,12 +83,8 @@ final class TlsIT {
                     "--command-timeout=2s",
                     "--dial-timeout=2s");
             ToolRun run = ToolRun.of(command, arguments);
-            String error = run.stderr()
-                    .lines()
-                    .filter(line -> line.startsWith("Error:"))
-                    .findFirst()
-                    .orElse("");
-            outputs.add(as + " " + String.join(" ", arguments) + ": " + run.exit() + " " + run.stdout() + error);
+
+            outputs.add(as + " " + String.join(" ", arguments) + ": " + run.exit() + " " + run.stdout() + run.error());
         }
     }
 }

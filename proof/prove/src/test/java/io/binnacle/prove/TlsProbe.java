@@ -19,13 +19,12 @@ import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509ExtendedKeyManager;
-import javax.net.ssl.X509ExtendedTrustManager;
+import javax.net.ssl.X509KeyManager;
+import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,20 +140,10 @@ record TlsProbe(
     }
 
     /** Presents one certificate, or none. */
-    private static final class Shows extends X509ExtendedKeyManager {
-        private final @Nullable Made certificate;
-
-        Shows(@Nullable Made certificate) {
-            this.certificate = certificate;
-        }
+    private record Shows(@Nullable Made certificate) implements X509KeyManager {
 
         @Override
         public @Nullable String chooseClientAlias(String[] kinds, Principal[] issuers, Socket socket) {
-            return certificate == null ? null : "own";
-        }
-
-        @Override
-        public @Nullable String chooseEngineClientAlias(String[] kinds, Principal[] issuers, SSLEngine engine) {
             return certificate == null ? null : "own";
         }
 
@@ -185,49 +174,15 @@ record TlsProbe(
     }
 
     /** Trusts all servers, or none. */
-    private static final class Trusts extends X509ExtendedTrustManager {
-        private final boolean all;
-
-        Trusts(boolean all) {
-            this.all = all;
-        }
-
-        private void check() throws CertificateException {
+    private record Trusts(boolean all) implements X509TrustManager {
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String kind) throws CertificateException {
             if (!all) throw new CertificateException("nobody is trusted");
         }
 
         @Override
-        public void checkServerTrusted(X509Certificate[] chain, String kind, Socket socket)
-                throws CertificateException {
-            check();
-        }
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String kind, SSLEngine engine)
-                throws CertificateException {
-            check();
-        }
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String kind) throws CertificateException {
-            check();
-        }
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String kind, Socket socket)
-                throws CertificateException {
-            check();
-        }
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String kind, SSLEngine engine)
-                throws CertificateException {
-            check();
-        }
-
-        @Override
         public void checkClientTrusted(X509Certificate[] chain, String kind) throws CertificateException {
-            check();
+            throw new CertificateException("a probe has no clients");
         }
 
         @Override

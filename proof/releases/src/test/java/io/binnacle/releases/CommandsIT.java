@@ -1,8 +1,5 @@
 package io.binnacle.releases;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.binnacle.console.Main;
 import io.binnacle.etcd.flags.EtcdFlags;
 import io.binnacle.etcd.flags.OwnFlags;
@@ -10,7 +7,6 @@ import io.binnacle.etcdbrctl.Etcdbrctl;
 import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.etcdutl.Etcdutl;
 import io.binnacle.prove.cases.InProcessTool;
-import io.binnacle.prove.cases.RunningTool;
 import io.binnacle.prove.process.OurServer;
 import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;
@@ -18,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -74,9 +69,8 @@ class CommandsIT {
         List<String> line = new ArrayList<>(List.of("__complete"));
         line.addAll(path);
         line.add(typed);
-        RunningTool run = tool.start(line, Map.of(), Path.of("target"), new byte[0], false);
-        assertThat(run.await(Duration.ofMinutes(1))).as("%s", line).isZero();
-        return new String(run.stdout(), UTF_8)
+        return tool.run(line, Path.of("target"), Duration.ofMinutes(1))
+                .output()
                 .lines()
                 .filter(offer -> !offer.startsWith(":"))
                 .map(offer -> offer.split("\t", -1)[0])

@@ -9,16 +9,12 @@ import io.binnacle.base.Check;
 import io.binnacle.etcdbrctl.Etcdbrctl;
 import io.binnacle.objects.FolderStore;
 import io.binnacle.prove.cases.InProcessTool;
-import io.binnacle.prove.cases.RunningTool;
 import io.binnacle.prove.process.Directories;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -74,13 +70,7 @@ record BackupFolder(Path directory, Set<String> acknowledged) {
     /** Runs a command in this JVM. */
     ToolRun run(String command, List<String> flags) {
         List<String> line = Stream.concat(Stream.of(command), flags.stream()).toList();
-        RunningTool run = new InProcessTool(Etcdbrctl::run).start(line, Map.of(), directory, new byte[0], false);
-        int exit = Objects.requireNonNullElse(run.await(EmbeddedWriter.PATIENCE), -1);
-        return new ToolRun(
-                line,
-                exit,
-                new String(run.stdout(), StandardCharsets.UTF_8),
-                new String(run.stderr(), StandardCharsets.UTF_8));
+        return new InProcessTool(Etcdbrctl::run).run(line, directory, EmbeddedWriter.PATIENCE);
     }
 
     /** Starts a command as a process whose output becomes the {@link #log}. */

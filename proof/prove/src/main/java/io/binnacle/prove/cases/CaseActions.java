@@ -19,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -28,6 +27,7 @@ import java.util.Map;
 /** Executes a case's setup actions and steps. Not thread-safe. */
 final class CaseActions {
     private static final Duration STEP_MAX = Duration.ofSeconds(60);
+    private static final String WATCHERS = "\netcd_debugging_mvcc_watcher_total ";
 
     private final CaseBed bed;
     private final Path directory;
@@ -51,14 +51,15 @@ final class CaseActions {
             case "etcdctl", "etcdutl" -> tool(word, ToolCase.words(rest));
             case "lease" -> lease(Long.parseUnsignedLong(words[0], 16), Long.parseLong(words[1]));
             case "alarm" -> alarm(AlarmType.valueOf(rest));
-            case "puthex" -> put(words[0], words.length > 1 ? words[1] : "");
-            case "putfile" -> putFile(words[0], words[1]);
+            case "puthex" -> put(hex(words[0]), hex(words.length > 1 ? words[1] : ""));
+            case "putfile" ->
+                put(Kv.bytes(words[0]), ByteString.copyFrom(Files.readAllBytes(directory.resolve(words[1]))));
             case "file" ->
                 Files.writeString(
                         directory.resolve(words[0]),
                         ToolCase.words("[" + rest.substring(words[0].length() + 1) + "]")
                                 .getFirst());
-            case "fill" -> fill(words[0], Integer.parseInt(words[1]));
+            case "fill" -> Files.writeString(directory.resolve(words[0]), "x".repeat(Integer.parseInt(words[1])));
             case "mkdir" -> Files.createDirectories(directory.resolve(rest));
             case "copy" -> Files.copy(files.resolve(words[0]), directory.resolve(words[1]));
             case "truncate" -> damage(words[0], file -> file.setLength(Long.parseLong(words[1])));
@@ -87,7 +88,7 @@ final class CaseActions {
         switch (word) {
             case "run" -> before(rest);
             case "watchers" ->
-                Waiting.until(action, STEP_MAX, () -> bed.metrics().watchers() == Long.parseLong(rest));
+                Waiting.until(action, STEP_MAX, () -> bed.page("/metrics").contains(WATCHERS + rest + "\n"));
             case "lines" -> Waiting.until(action, STEP_MAX, () -> lines(run.stdout()) >= Integer.parseInt(rest));
             case "errlines" -> Waiting.until(action, STEP_MAX, () -> lines(run.stderr()) >= Integer.parseInt(rest));
             case "keys" ->
@@ -164,23 +165,9 @@ final class CaseActions {
         }
     }
 
-    private void put(String key, String value) {
+    private void put(ByteString key, ByteString value) {
         try (EtcdClient client = bed.client(0)) {
-            client.put(PutRequest.newBuilder()
-                            .setKey(hex(key))
-                            .setValue(hex(value))
-                            .build())
-                    .orThrow();
-        }
-    }
-
-    private void putFile(String key, String file) throws IOException {
-        try (EtcdClient client = bed.client(0)) {
-            ByteString value = ByteString.copyFrom(Files.readAllBytes(directory.resolve(file)));
-            client.put(PutRequest.newBuilder()
-                            .setKey(ByteString.copyFromUtf8(key))
-                            .setValue(value)
-                            .build())
+            client.put(PutRequest.newBuilder().setKey(key).setValue(value).build())
                     .orThrow();
         }
     }
@@ -201,12 +188,6 @@ final class CaseActions {
                     ? response.getCount()
                     : -1;
         }
-    }
-
-    private void fill(String name, int bytes) throws IOException {
-        byte[] content = new byte[bytes];
-        Arrays.fill(content, (byte) 'x');
-        Files.write(directory.resolve(name), content);
     }
 
     private interface Change {

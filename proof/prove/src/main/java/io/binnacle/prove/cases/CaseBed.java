@@ -6,9 +6,13 @@ import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.process.RunningServer;
+import io.binnacle.prove.process.RunningServer.Launcher;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.Waiting;
+import io.binnacle.prove.wire.Http1;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -27,13 +31,13 @@ final class CaseBed implements AutoCloseable {
     private static final Duration START_MAX = Duration.ofMinutes(2); // generous, to allow for a busy machine
     private static final int PORT_TRIES_MAX = 100;
 
-    private final CaseServers servers;
+    private final Launcher servers;
     private final Path directory;
     private final List<ServerSetup> setups = new ArrayList<>();
-    private final List<CaseServer> running = new ArrayList<>();
+    private final List<RunningServer> running = new ArrayList<>();
     private final Map<String, String> variables = new HashMap<>();
 
-    CaseBed(CaseServers servers, Path directory) {
+    CaseBed(Launcher servers, Path directory) {
         this.servers = servers;
         this.directory = directory;
         variables.put("dir", directory.toString());
@@ -54,20 +58,15 @@ final class CaseBed implements AutoCloseable {
     }
 
     private void single(List<String> flags, String scheme) throws StartFailure {
-        int port = ServerSetup.freePort();
+        ServerSetup recorded = ServerSetup.recorded(directory.resolve("data"), List.of());
+        String url = scheme + "://" + recorded.clientAddress();
         List<String> all = new ArrayList<>(flags);
         if (flags.stream().noneMatch(f -> f.contains("heartbeat"))) {
             all.addAll(List.of("--heartbeat-interval=20", "--election-timeout=200"));
         }
-        all.addAll(List.of("--bcrypt-cost=4", "--listen-client-urls=" + scheme + "://127.0.0.1:" + port));
-        List<String> identity = List.of(
-                "--name=default",
-                "--initial-cluster=default=http://localhost:2380",
-                "--initial-advertise-peer-urls=http://localhost:2380",
-                "--advertise-client-urls=" + scheme + "://127.0.0.1:" + port);
-        launch(new ServerSetup(
-                directory.resolve("data"), ServerSetup.LOOPBACK, port, ServerSetup.freePort(), identity, all));
-        variables.put("ep", "127.0.0.1:" + port);
+        all.addAll(List.of("--listen-client-urls=" + url, "--advertise-client-urls=" + url));
+        launch(recorded.withFlags(all));
+        variables.put("ep", recorded.clientAddress());
         id("id1", 0x8e9e05c52164694dL);
         id("cluster", 0xcdf818194e3a8c32L);
         if (scheme.equals("http")) awaitVersion();
@@ -75,9 +74,9 @@ final class CaseBed implements AutoCloseable {
 
     private void launch(ServerSetup setup) throws StartFailure {
         setups.add(setup);
-        CaseServer server = servers.launch(setup);
+        RunningServer server = servers.launch(setup);
         running.add(server);
-        server.awaitReady(START_MAX);
+        server.requireReady(START_MAX);
     }
 
     private void cluster() throws StartFailure {
@@ -96,17 +95,13 @@ final class CaseBed implements AutoCloseable {
         }
         String all = "m1=" + urls.get(0) + ",m2=" + urls.get(1) + ",m3=" + urls.get(2);
         for (int i = 0; i < 3; i++) {
-            int port = ServerSetup.freePort();
-            variables.put("ep" + (i + 1), "127.0.0.1:" + port);
-            variables.put("peer" + (i + 1), urls.get(i).substring("http://".length()));
             id("id" + (i + 1), idOf(urls.get(i)));
-            ServerSetup setup = setup("m" + (i + 1), urls.get(i), port, all, "new");
+            ServerSetup setup = nextMember(urls.get(i), all, "new");
             setups.add(setup);
             running.add(servers.launch(setup));
         }
-        variables.put("ep", variable("ep1"));
         id("cluster", clusterId(urls.stream().map(CaseBed::idOf).toList()));
-        for (CaseServer server : running) server.awaitReady(START_MAX);
+        for (RunningServer server : running) server.requireReady(START_MAX);
         awaitVersion();
         Waiting.until("m1 leads", WAIT_MAX, this::firstLeads);
     }
@@ -128,22 +123,15 @@ final class CaseBed implements AutoCloseable {
 
     private void learner() throws StartFailure {
         String peer = freePeer();
-        int port = ServerSetup.freePort();
-        variables.put("ep", "127.0.0.1:" + port);
-        variables.put("ep1", variable("ep"));
-        variables.put("peer1", peer.substring("http://".length()));
         id("id1", idOf(peer));
         id("cluster", clusterId(List.of(idOf(peer))));
-        launch(setup("m1", peer, port, "m1=" + peer, "new"));
+        launch(nextMember(peer, "m1=" + peer, "new"));
         awaitVersion();
         String second = "http://127.0.0.1:" + ServerSetup.freePort();
         long id = addLearner(second, idOf(peer));
         id("learner", id);
         id("id2", id);
-        int secondPort = ServerSetup.freePort();
-        variables.put("ep2", "127.0.0.1:" + secondPort);
-        variables.put("peer2", second.substring("http://".length()));
-        launch(setup("m2", second, secondPort, "m1=" + peer + ",m2=" + second, "existing"));
+        launch(nextMember(second, "m1=" + peer + ",m2=" + second, "existing"));
         Waiting.until(
                 "the learner is published and caught up",
                 WAIT_MAX,
@@ -199,20 +187,23 @@ final class CaseBed implements AutoCloseable {
         }
     }
 
-    private ServerSetup setup(String name, String peer, int clientPort, String cluster, String state) {
-        int peerPort = Integer.parseInt(peer.substring(peer.lastIndexOf(':') + 1));
-        return new ServerSetup(
-                directory.resolve(setups.isEmpty() ? "data" : "data" + (setups.size() + 1)),
-                ServerSetup.LOOPBACK,
-                clientPort,
-                peerPort,
+    /** Sets up the next member of a cluster, and defines its addresses as variables. */
+    private ServerSetup nextMember(String peer, String cluster, String state) {
+        int number = setups.size() + 1;
+        ServerSetup setup = ServerSetup.member(
+                directory.resolve(number == 1 ? "data" : "data" + number),
+                "m" + number,
+                Integer.parseInt(peer.substring(peer.lastIndexOf(':') + 1)),
                 List.of(
-                        "--name=" + name,
                         "--initial-cluster=" + cluster,
-                        "--initial-advertise-peer-urls=" + peer,
-                        "--advertise-client-urls=http://127.0.0.1:" + clientPort,
-                        "--initial-cluster-state=" + state),
-                List.of("--heartbeat-interval=50", "--election-timeout=500", "--bcrypt-cost=4"));
+                        "--initial-cluster-state=" + state,
+                        "--heartbeat-interval=50",
+                        "--election-timeout=500",
+                        "--bcrypt-cost=4"));
+        variables.putIfAbsent("ep", setup.clientAddress());
+        variables.put("ep" + number, setup.clientAddress());
+        variables.put("peer" + number, peer.substring("http://".length()));
+        return setup;
     }
 
     private void awaitVersion() {
@@ -220,9 +211,7 @@ final class CaseBed implements AutoCloseable {
             client.awaitReads();
         }
         Waiting.until(
-                "the cluster version is set",
-                WAIT_MAX,
-                () -> new MetricsPage(setups.getFirst().clientAddress()).clusterVersionKnown());
+                "the cluster version is set", WAIT_MAX, () -> page("/version").contains("\"etcdcluster\":\"3.7"));
     }
 
     /** Waits until every member has stored its storage version. */
@@ -247,25 +236,29 @@ final class CaseBed implements AutoCloseable {
         return new EtcdClient(setups.get(member).clientAddress(), "");
     }
 
-    /** The metrics of the first member. */
-    MetricsPage metrics() {
-        return new MetricsPage(setups.getFirst().clientAddress());
+    /** A page of the first member. */
+    String page(String path) {
+        try {
+            return Http1.get(setups.getFirst().clientPort(), path).text();
+        } catch (IOException down) {
+            return ""; // callers poll
+        }
     }
 
     void stop() {
-        running.forEach(CaseServer::stop);
+        running.forEach(RunningServer::stop);
     }
 
     void kill() {
-        running.forEach(CaseServer::kill);
+        running.forEach(RunningServer::kill);
     }
 
     void restart() throws StartFailure {
         running.clear();
         for (ServerSetup setup : setups) {
-            CaseServer server = servers.launch(setup);
+            RunningServer server = servers.launch(setup);
             running.add(server);
-            server.awaitReady(START_MAX);
+            server.requireReady(START_MAX);
         }
     }
 
@@ -312,6 +305,6 @@ final class CaseBed implements AutoCloseable {
 
     @Override
     public void close() {
-        running.forEach(CaseServer::close);
+        running.forEach(RunningServer::close);
     }
 }

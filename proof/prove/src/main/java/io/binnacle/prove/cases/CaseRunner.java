@@ -3,6 +3,7 @@ package io.binnacle.prove.cases;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Release;
 import io.binnacle.prove.process.Directories;
+import io.binnacle.prove.process.RunningServer.Launcher;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
@@ -36,7 +37,7 @@ public final class CaseRunner {
     /** Generated member ids change every second. */
     private static final Duration DRAW_EVERY = Duration.ofMillis(1_010);
 
-    private final CaseServers servers;
+    private final Launcher servers;
     private final Path outputs;
     private final Map<String, Tool> tools;
     private final Map<String, Tool> helpers;
@@ -48,7 +49,7 @@ public final class CaseRunner {
      * @param tools the tools under test, by program name
      * @param helpers the tools that set up cases
      */
-    public CaseRunner(CaseServers servers, Path outputs, Map<String, Tool> tools, Map<String, Tool> helpers) {
+    public CaseRunner(Launcher servers, Path outputs, Map<String, Tool> tools, Map<String, Tool> helpers) {
         this.servers = servers;
         this.outputs = outputs;
         this.tools = Map.copyOf(tools);
@@ -134,13 +135,7 @@ public final class CaseRunner {
             stdout = verdict.stdout().toByteArray();
             exit = verdict.exit();
         }
-        if (exit == null || exit != it.exit()) {
-            text.append("exit ")
-                    .append(exit)
-                    .append(" instead of ")
-                    .append(it.exit())
-                    .append('\n');
-        }
+        if (exit == null || exit != it.exit()) text.append("exit " + exit + " instead of " + it.exit() + "\n");
         append(text, "stdout", it.stdout(), stdout, bed);
         append(text, "stderr", it.stderr(), run.stderr(), bed);
         return text.isEmpty() ? null : new Difference(text.toString(), late(it, run.stderr()));
@@ -149,15 +144,8 @@ public final class CaseRunner {
     private static void append(StringBuilder text, String name, ExpectedText expected, byte[] actual, CaseBed bed) {
         // Recorded with 3.7.1.
         if (!expected.matches(actual, line -> bed.filled(line).replace("3.7.1", Release.ETCD))) {
-            text.append("--- ")
-                    .append(name)
-                    .append(" expected\n")
-                    .append(expected)
-                    .append("\n--- ")
-                    .append(name)
-                    .append(" actual\n")
-                    .append(new String(actual, StandardCharsets.UTF_8))
-                    .append('\n');
+            text.append("--- " + name + " expected\n" + expected + "\n");
+            text.append("--- " + name + " actual\n" + new String(actual, StandardCharsets.UTF_8) + "\n");
         }
     }
 }

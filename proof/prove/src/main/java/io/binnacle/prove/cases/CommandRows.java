@@ -1,5 +1,6 @@
 package io.binnacle.prove.cases;
 
+import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -67,11 +67,9 @@ public final class CommandRows {
             arguments.add("version"); // one sample; the recorded help texts cover the rest
         }
         arguments.add(row.program().equals("etcdctl") && row.command().equals("(global)") ? "options" : "--help");
-        RunningTool run = tool.start(arguments, Map.of(), directory, new byte[0], false);
-        Integer exit = run.await(RUN_MAX);
-        String help = new String(run.stdout(), StandardCharsets.UTF_8);
-        if (exit == null) return row + ": no help text was printed";
-        boolean known = row.flag().equals("-") ? exit == 0 && isAbout(row, help) : line(row, help) != null;
+        ToolRun run = tool.run(arguments, directory, RUN_MAX);
+        String help = run.stdout();
+        boolean known = row.flag().equals("-") ? run.exit() == 0 && isAbout(row, help) : line(row, help) != null;
         if (!row.present()) return known ? row + ": should not exist" : "";
         if (!known) return row + ": is missing";
         return row.flag().equals("-") ? "" : flagDifference(row, String.valueOf(line(row, help)));
@@ -79,11 +77,8 @@ public final class CommandRows {
 
     /** The commands that completion scripts call have no help text. */
     private static String hiddenDifference(Row row, Tool tool, Path directory) {
-        RunningTool run = tool.start(List.of(row.command(), "versio"), Map.of(), directory, new byte[0], false);
-        Integer exit = run.await(RUN_MAX);
-        boolean answered =
-                exit != null && exit == 0 && new String(run.stdout(), StandardCharsets.UTF_8).startsWith("version");
-        return answered ? "" : row + ": is missing";
+        ToolRun run = tool.run(List.of(row.command(), "versio"), directory, RUN_MAX);
+        return run.exit() == 0 && run.stdout().startsWith("version") ? "" : row + ": is missing";
     }
 
     private static boolean isAbout(Row row, String help) {

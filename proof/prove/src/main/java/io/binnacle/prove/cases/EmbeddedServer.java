@@ -1,5 +1,6 @@
 package io.binnacle.prove.cases;
 
+import io.binnacle.prove.process.RunningServer;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.Waiting;
@@ -10,8 +11,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A member inside this JVM. */
-public record EmbeddedServer(EmbeddedMember member) implements CaseServer {
+/** A member inside this JVM, where it starts in a fraction of the time. It cannot be killed. */
+public record EmbeddedServer(EmbeddedMember member) implements RunningServer {
     /** Starts the member without waiting for it to serve. */
     public static EmbeddedServer launch(ServerSetup setup) throws StartFailure {
         try {
@@ -28,7 +29,7 @@ public record EmbeddedServer(EmbeddedMember member) implements CaseServer {
     }
 
     @Override
-    public void awaitReady(Duration most) throws StartFailure {
+    public void requireReady(Duration most) throws StartFailure {
         try {
             member.ready().get(most.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
@@ -39,8 +40,9 @@ public record EmbeddedServer(EmbeddedMember member) implements CaseServer {
     }
 
     @Override
-    public void stop() {
+    public int stop() {
         member.close();
+        return 0;
     }
 
     @Override

@@ -1,6 +1,9 @@
 package io.binnacle.prove.cases;
 
+import io.binnacle.prove.process.ToolRun;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -13,4 +16,13 @@ public interface Tool {
             Path directory,
             byte[] stdin,
             boolean stdinStaysOpen);
+
+    /** Runs the tool to its end, without variables or input. Throws if that takes longer than {@code most}. */
+    default ToolRun run(List<String> arguments, Path directory, Duration most) {
+        RunningTool run = start(arguments, Map.of(), directory, new byte[0], false);
+        Integer exit = run.await(most);
+        String stderr = new String(run.stderr(), StandardCharsets.UTF_8);
+        if (exit == null) throw new IllegalStateException(arguments + " did not finish: " + stderr);
+        return new ToolRun(arguments, exit, new String(run.stdout(), StandardCharsets.UTF_8), stderr);
+    }
 }

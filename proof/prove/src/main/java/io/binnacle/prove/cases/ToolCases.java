@@ -5,7 +5,9 @@ import io.binnacle.etcdutl.Etcdutl;
 import io.binnacle.prove.process.OurServer;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.Repository;
+import io.binnacle.prove.process.RunningServer.Launcher;
 import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.server.boot.EmbeddedMember;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,22 +37,15 @@ public final class ToolCases {
 
     private final Map<String, Tool> inside;
     private final Map<String, Tool> outside;
-    private final Map<String, Tool> helpers;
-    private final CaseServers servers;
-    private final CaseServers processes;
+    private final Launcher servers;
+    private final Launcher processes;
     private final Path outputs;
     private final Path own;
 
     private ToolCases(
-            Map<String, Tool> inside,
-            Map<String, Tool> outside,
-            Map<String, Tool> helpers,
-            CaseServers servers,
-            CaseServers processes,
-            Path shared) {
+            Map<String, Tool> inside, Map<String, Tool> outside, Launcher servers, Launcher processes, Path shared) {
         this.inside = inside;
         this.outside = outside;
-        this.helpers = helpers;
         this.servers = servers;
         this.processes = processes;
         this.outputs = shared.resolve("conformance/ctl-outputs");
@@ -66,13 +61,13 @@ public final class ToolCases {
                 new ProcessTool(List.of(etcd.utl())),
                 "etcd",
                 new ProcessTool(etcd.server().command()));
-        CaseServers servers = CaseServers.processes(server);
-        return new ToolCases(tools, tools, tools, servers, servers, shared);
+        Launcher servers = processes(server);
+        return new ToolCases(tools, tools, servers, servers, shared);
     }
 
     /** Runs this project's tools against server processes. */
     public static ToolCases ours(ServerCommand server, Path shared) {
-        CaseServers servers = CaseServers.processes(server);
+        Launcher servers = processes(server);
         return ours(
                 servers, servers, OurServer.find().map(ServerCommand::command).orElse(List.of("false")), shared);
     }
@@ -82,18 +77,22 @@ public final class ToolCases {
      * them.
      */
     public static ToolCases oursInside(ServerCommand server, Path shared) {
-        return ours(CaseServers.embedded(), CaseServers.processes(server), server.command(), shared);
+        return ours(EmbeddedServer::launch, processes(server), server.command(), shared);
     }
 
     /** Tools run inside this JVM if the case allows it, otherwise as processes with this JVM's class path. */
-    private static ToolCases ours(CaseServers servers, CaseServers processes, List<String> server, Path shared) {
+    private static ToolCases ours(Launcher servers, Launcher processes, List<String> server, Path shared) {
         Map<String, Tool> inside = new HashMap<>(
                 Map.of("etcdctl", new InProcessTool(Etcdctl::run), "etcdutl", new InProcessTool(Etcdutl::run)));
         Map<String, Tool> outside =
                 new HashMap<>(Map.of("etcdctl", process(Etcdctl.class), "etcdutl", process(Etcdutl.class)));
         inside.put("etcd", new ProcessTool(server));
         outside.put("etcd", new ProcessTool(server));
-        return new ToolCases(inside, outside, outside, servers, processes, shared);
+        return new ToolCases(inside, outside, servers, processes, shared);
+    }
+
+    private static Launcher processes(ServerCommand server) {
+        return setup -> ServerProcess.launch(server, setup);
     }
 
     private static ProcessTool process(Class<?> main) {
@@ -135,7 +134,7 @@ public final class ToolCases {
         boolean mirrors = it.before().stream().anyMatch(a -> a.startsWith("mirror"));
         boolean killed = it.before().contains("kill") || it.steps().contains("run kill");
         return new CaseRunner(
-                killed ? processes : servers, outputs, apart ? outside : inside, mirrors ? helpers : inside);
+                killed ? processes : servers, outputs, apart ? outside : inside, mirrors ? outside : inside);
     }
 
     /** The cases that {@link #run} chooses from. */

@@ -2,10 +2,12 @@ package io.binnacle.prove.cluster;
 
 import io.binnacle.api.etcdserverpb.HashKVResponse;
 import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.base.Check;
 import io.binnacle.prove.cases.EmbeddedServer;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.Directories;
+import io.binnacle.prove.process.RunningServer;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -35,12 +37,11 @@ public final class Cluster implements AutoCloseable {
 
     private final List<Node> nodes = new ArrayList<>();
 
-    /** One member: its current setup, and its process if running. */
+    /** One member: its current setup, and its server if running. */
     private static final class Node {
         private ServerSetup setup;
         private EtcdClient client;
-        private @Nullable ServerProcess process;
-        private @Nullable EmbeddedServer embedded;
+        private @Nullable RunningServer server;
 
         Node(ServerSetup setup) {
             this.setup = setup;
@@ -129,8 +130,7 @@ public final class Cluster implements AutoCloseable {
     public String logs() {
         StringBuilder text = new StringBuilder();
         for (int member : running()) {
-            ServerProcess process = nodes.get(member).process;
-            if (process == null) continue;
+            if (!(nodes.get(member).server instanceof ServerProcess process)) continue;
             String state = process.exit() == null ? "running" : "exited with " + process.exit();
             text.append(
                     "\n--- m%d, %s, %s\n".formatted(member, process.command().name(), state));
@@ -141,9 +141,8 @@ public final class Cluster implements AutoCloseable {
 
     /** The process of a running member. */
     public ServerProcess process(int member) {
-        ServerProcess process = nodes.get(member).process;
-        if (process == null) throw new IllegalStateException("member " + member + " is not running");
-        return process;
+        if (nodes.get(member).server instanceof ServerProcess process) return process;
+        throw new IllegalStateException("member " + member + " is not running");
     }
 
     /** The URL at which other members reach this one. */
@@ -162,7 +161,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Whether a member has been started and not since terminated by this cluster. */
     public boolean runs(int member) {
-        return nodes.get(member).process != null || nodes.get(member).embedded != null;
+        return nodes.get(member).server != null;
     }
 
     /**
@@ -194,15 +193,15 @@ public final class Cluster implements AutoCloseable {
         Node node = nodes.get(member);
         List<String> all = new ArrayList<>(node.setup.flags());
         all.addAll(flags);
-        node.process = ServerProcess.launch(command, node.setup.withFlags(all));
-        node.process.requireReady(SETTLE_MAX);
+        node.server = ServerProcess.launch(command, node.setup.withFlags(all));
+        node.server.requireReady(SETTLE_MAX);
     }
 
     /** Starts Binnacle inside this JVM in a stopped member's place. It has no log and cannot be killed. */
     public void embed(int member, List<String> flags) throws StartFailure {
         Node node = nodes.get(member);
-        node.embedded = EmbeddedServer.launch(node.setup.withFlags(flags));
-        node.embedded.awaitReady(SETTLE_MAX);
+        node.server = EmbeddedServer.launch(node.setup.withFlags(flags));
+        node.server.requireReady(SETTLE_MAX);
         node.client.reconnect();
     }
 
@@ -218,7 +217,7 @@ public final class Cluster implements AutoCloseable {
             throw new IllegalStateException("m" + member + " still runs; its log ends:\n"
                     + process(member).log().tail(10));
         }
-        nodes.get(member).process = null;
+        nodes.get(member).server = null;
         return exit;
     }
 
@@ -229,26 +228,20 @@ public final class Cluster implements AutoCloseable {
 
     /** Stops a member gracefully; a process gets SIGTERM. */
     public void stop(int member) {
-        EmbeddedServer embedded = nodes.get(member).embedded;
-        if (embedded != null) {
-            nodes.get(member).embedded = null;
-            embedded.stop();
-            return;
-        }
-        int exit = process(member).stop();
-        nodes.get(member).process = null;
+        int exit = Check.present(nodes.get(member).server).stop();
+        nodes.get(member).server = null;
         if (exit != 0 && exit != 143) throw new IllegalStateException("member " + member + " ended with " + exit);
     }
 
     /** Kills a member with SIGKILL. */
     public void kill(int member) {
         process(member).kill();
-        nodes.get(member).process = null;
+        nodes.get(member).server = null;
     }
 
     /** Starts a member on its existing data with the given server, without waiting for it. */
     public void launch(int member, ServerCommand command) {
-        nodes.get(member).process = ServerProcess.launch(command, setup(member));
+        nodes.get(member).server = ServerProcess.launch(command, setup(member));
     }
 
     /** Restarts a member on its existing data with the given server, and waits until it serves. */
@@ -358,11 +351,11 @@ public final class Cluster implements AutoCloseable {
     @Override
     public void close() {
         for (Node node : nodes) {
-            if (node.process != null) node.process.close();
+            if (node.server instanceof ServerProcess process) process.close();
             node.client.close();
         }
         for (Node node : nodes) {
-            if (node.embedded != null) node.embedded.close();
+            if (node.server instanceof EmbeddedServer embedded) embedded.close();
         }
     }
 }

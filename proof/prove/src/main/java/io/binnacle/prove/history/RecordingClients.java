@@ -3,11 +3,7 @@ package io.binnacle.prove.history;
 import static io.binnacle.prove.client.Kv.bytes;
 
 import io.binnacle.api.etcdserverpb.Compare;
-import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
-import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.prove.client.CallResult;
@@ -177,15 +173,13 @@ public final class RecordingClients {
     private static CallResult<Output> make(EtcdClient client, Input input) {
         return switch (input) {
             case Operation.Put(String key, String value) ->
-                map(client.put(put(key, value)), r -> new Output(r.getHeader().getRevision(), null, 0, true));
+                map(client.put(key, value), r -> new Output(r.getHeader().getRevision(), null, 0, true));
             case Operation.Delete(String key) ->
                 map(
-                        client.delete(DeleteRangeRequest.newBuilder()
-                                .setKey(bytes(key))
-                                .build()),
+                        client.delete(Kv.delete(key).build()),
                         r -> new Output(r.getHeader().getRevision(), null, 0, r.getDeleted() > 0));
             case Operation.Get(String key) ->
-                map(client.range(RangeRequest.newBuilder().setKey(bytes(key)).build()), r -> {
+                map(client.get(key), r -> {
                     if (r.getKvsCount() == 0) return new Output(r.getHeader().getRevision(), null, 0, false);
                     KeyValue kv = r.getKvs(0);
                     return new Output(
@@ -198,17 +192,13 @@ public final class RecordingClients {
         };
     }
 
-    private static PutRequest put(String key, String value) {
-        return Kv.put(key, value).build();
-    }
-
     private static TxnRequest swap(String key, long expected, String value) {
         return TxnRequest.newBuilder()
                 .addCompare(Compare.newBuilder()
                         .setKey(bytes(key))
                         .setTarget(Compare.CompareTarget.MOD)
                         .setModRevision(expected))
-                .addSuccess(RequestOp.newBuilder().setRequestPut(put(key, value)))
+                .addSuccess(Kv.op(Kv.put(key, value)))
                 .build();
     }
 

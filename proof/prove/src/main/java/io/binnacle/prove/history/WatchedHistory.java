@@ -75,18 +75,19 @@ public final class WatchedHistory {
             return Optional.of("acknowledged at a revision after the last, " + last + ": "
                     + changes.values().iterator().next());
         }
-        return judge();
-    }
-
-    private Optional<String> judge() {
         Store start = new Store(
                 0,
                 Map.of(),
                 revision -> Optional.ofNullable(revisions.higher(revision)).orElse(Long.MAX_VALUE));
-        return switch (LinearizabilityChecker.check(settled, start, SEARCH_STEPS_MAX)) {
+        return judge(settled, start);
+    }
+
+    /** Describes why a history that begins with this store is not shown to be linearizable, or returns empty. */
+    public static Optional<String> judge(List<Operation> history, Store start) {
+        return switch (LinearizabilityChecker.check(history, start, SEARCH_STEPS_MAX)) {
             case LinearizabilityChecker.Linearizable _ -> Optional.empty();
             case LinearizabilityChecker.NotLinearizable(Operation stuckAt, int explained) ->
-                Optional.of("not linearizable: " + explained + " of " + settled.size() + " operations explained, then "
+                Optional.of("not linearizable: " + explained + " of " + history.size() + " operations explained, then "
                         + stuckAt);
             case LinearizabilityChecker.Undecided(long steps) ->
                 Optional.of("no verdict on linearizability after " + steps + " steps");

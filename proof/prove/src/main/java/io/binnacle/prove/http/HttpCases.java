@@ -9,7 +9,6 @@ import io.binnacle.prove.wire.Exchange;
 import io.binnacle.prove.wire.Http1;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -88,22 +87,12 @@ public final class HttpCases {
 
     private void run(String name, List<String> flags, List<HttpCase> cases) throws StartFailure, IOException {
         int metrics = ServerSetup.freePort();
-        int client = ServerSetup.freePort();
         int peer = ServerSetup.freePort();
         List<String> all = new ArrayList<>(flags);
         all.add("--listen-metrics-urls=http://127.0.0.1:" + metrics);
-        ServerSetup setup = new ServerSetup(
-                directory.resolve(name),
-                ServerSetup.LOOPBACK,
-                client,
-                peer,
-                List.of(
-                        "--name=m1",
-                        "--initial-cluster=m1=http://127.0.0.1:" + peer,
-                        "--initial-advertise-peer-urls=http://127.0.0.1:" + peer,
-                        "--advertise-client-urls=http://127.0.0.1:" + client,
-                        "--bcrypt-cost=4"),
-                all);
+        all.addAll(0, List.of("--initial-cluster=m1=http://127.0.0.1:" + peer, "--bcrypt-cost=4"));
+        ServerSetup setup = ServerSetup.member(directory.resolve(name), "m1", peer, all);
+        int client = setup.clientPort();
         placeholders = new Placeholders();
         placeholders.set("CLIENT_PORT", Integer.toString(client));
         placeholders.set("PEER_PORT", Integer.toString(peer));
@@ -124,19 +113,16 @@ public final class HttpCases {
      * reports them regardless of flags.
      */
     private static void awaitVersion(int port) {
-        Waiting.until("the versions are decided", VERSIONS_MAX, () -> {
-            try {
-                return text(Http1.get(port, "/version").body()).contains("\"storage\":\"3.7.0\"");
-            } catch (IOException refused) {
-                throw new UncheckedIOException(refused);
-            }
-        });
+        Waiting.until(
+                "the versions are decided",
+                VERSIONS_MAX,
+                () -> Http1.text(port, "/version").contains("\"storage\":\"3.7.0\""));
     }
 
     private void identify(int port) throws IOException {
         Exchange members = Http1.exchange(port, "POST", "/v3/cluster/member/list", Map.of(), new byte[0]);
         Matcher ids = Pattern.compile("\"cluster_id\":\"(\\d+)\",\"member_id\":\"(\\d+)\"")
-                .matcher(text(members.body()));
+                .matcher(members.text());
         if (!ids.find()) return; // without a gateway, responses contain no ids anyway
         placeholders.set("CLUSTER_ID", ids.group(1));
         placeholders.set("MEMBER_ID", ids.group(2));
@@ -166,7 +152,7 @@ public final class HttpCases {
         if (!placeholders.matches(versioned(recorded.toString()), answered.toString())) {
             found.add("header fields " + answered + " for " + recorded);
         }
-        String text = sorted(text(actual.body()));
+        String text = sorted(actual.text());
         // substitute first, since members are sorted by port
         String wanted = sorted(placeholders.filled(versioned(expected.answer())));
         if (!bodyMatches(expected, wanted, text)) found.add("body " + shown(text) + " for " + shown(wanted));
@@ -207,10 +193,6 @@ public final class HttpCases {
         String[] lines = text.split("\n", -1);
         Arrays.sort(lines);
         return String.join("\n", lines);
-    }
-
-    private static String text(byte[] body) {
-        return new String(body, StandardCharsets.UTF_8);
     }
 
     private static String shown(String text) {

@@ -2,7 +2,6 @@ package io.binnacle.prove.kill;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.DefragmentResponse;
-import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
@@ -36,8 +35,6 @@ public final class DefragKillProof {
     private static final int VALUE_BYTES = 20_000;
     private static final int LARGE_BYTES = 1_000_000;
     private static final int KILL_MILLIS_MAX = 2_500;
-    private static final ByteString WRITTEN = ByteString.copyFromUtf8("w");
-    private static final ByteString WRITTEN_END = ByteString.copyFromUtf8("x");
 
     private final ServerCommand command;
     private final RealEtcd tools;
@@ -86,11 +83,7 @@ public final class DefragKillProof {
 
     /** Fills the file and then frees most of it, so that live pages follow free ones. Returns the latest revision. */
     private long makeRoom(EtcdClient client, int round) {
-        client.delete(DeleteRangeRequest.newBuilder()
-                        .setKey(WRITTEN)
-                        .setRangeEnd(WRITTEN_END)
-                        .build())
-                .orThrow();
+        client.delete(Kv.delete("w").setRangeEnd(Kv.bytes("x")).build()).orThrow();
         for (int i = 0; i < VALUES; i++) {
             byte[] value = new byte[1 + random.nextInt(VALUE_BYTES)];
             random.nextBytes(value);
@@ -129,7 +122,7 @@ public final class DefragKillProof {
         Waiting.join(writing);
     }
 
-    private static void defragmentUntilGone(EtcdClient client) {
+    static void defragmentUntilGone(EtcdClient client) {
         CallResult<DefragmentResponse> last;
         do {
             last = client.defragment();

@@ -1,9 +1,6 @@
 package io.binnacle.prove.kill;
 
-import io.binnacle.api.etcdserverpb.DefragmentResponse;
-import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
-import io.binnacle.prove.history.LinearizabilityChecker;
 import io.binnacle.prove.history.Operation;
 import io.binnacle.prove.history.RecordingClients;
 import io.binnacle.prove.history.Store;
@@ -28,7 +25,6 @@ import java.util.Random;
  */
 public final class KillProof {
     private static final int CLIENTS = 8;
-    private static final long SEARCH_STEPS_MAX = 20_000_000;
     private static final int LOAD_MIN = 20;
     private static final int LOAD_SPREAD = 600;
     private static final int[] SNAPSHOT_COUNTS = {5, 50, 500};
@@ -113,10 +109,7 @@ public final class KillProof {
     /** Compacts the revisions the watcher has seen, then defragments repeatedly until the server is gone. */
     private static void maintain(EtcdClient client, long compactable) {
         if (compactable > 0) client.compact(compactable, true);
-        CallResult<DefragmentResponse> last;
-        do {
-            last = client.defragment();
-        } while (last instanceof CallResult.Done<DefragmentResponse>);
+        DefragKillProof.defragmentUntilGone(client);
     }
 
     private Optional<String> verify(Store before, List<Operation> history, WatchFollower watcher) {
@@ -132,14 +125,7 @@ public final class KillProof {
             watcher.forgetBefore(after.revision());
             if (unseen.isPresent()) return unseen;
         }
-        return switch (LinearizabilityChecker.check(all, before, SEARCH_STEPS_MAX)) {
-            case LinearizabilityChecker.Linearizable _ -> Optional.empty();
-            case LinearizabilityChecker.NotLinearizable(Operation stuckAt, int explained) ->
-                Optional.of("not linearizable: " + explained + " of " + all.size() + " operations explained, then "
-                        + stuckAt);
-            case LinearizabilityChecker.Undecided(long steps) ->
-                Optional.of("no verdict on linearizability after " + steps + " steps");
-        };
+        return WatchedHistory.judge(all, before);
     }
 
     /** Checks that every acknowledged change produced an event at its revision. */

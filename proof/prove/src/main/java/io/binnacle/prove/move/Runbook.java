@@ -3,18 +3,14 @@ package io.binnacle.prove.move;
 import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.etcdutl.Etcdutl;
 import io.binnacle.prove.cases.InProcessTool;
-import io.binnacle.prove.cases.RunningTool;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.process.Waiting;
 import io.binnacle.prove.wire.Http1;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -85,12 +81,7 @@ final class Runbook {
     }
 
     private String get(int member, String path) {
-        int port = cluster.setup(member).clientPort();
-        try {
-            return text(Http1.get(port, path).body());
-        } catch (IOException e) {
-            throw new IllegalStateException("GET " + path + " at m" + member + ": " + e, e);
-        }
+        return Http1.text(cluster.setup(member).clientPort(), path);
     }
 
     private void await(String command, Predicate<ToolRun> done) {
@@ -113,13 +104,6 @@ final class Runbook {
     }
 
     private ToolRun run(InProcessTool.Entry tool, List<String> words) {
-        RunningTool run = new InProcessTool(tool).start(words, Map.of(), directory, new byte[0], false);
-        Integer exit = run.await(STEP_MAX);
-        if (exit == null) throw new IllegalStateException(words + " did not finish: " + text(run.stderr()));
-        return new ToolRun(words, exit, text(run.stdout()), text(run.stderr()));
-    }
-
-    private static String text(byte[] bytes) {
-        return new String(bytes, StandardCharsets.UTF_8);
+        return new InProcessTool(tool).run(words, directory, STEP_MAX);
     }
 }

@@ -1,13 +1,12 @@
 package io.binnacle.prove.process;
 
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.BasicFileAttributes;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Operations on directory trees of test data. Thread-safe. */
 public final class Directories {
@@ -16,20 +15,7 @@ public final class Directories {
     /** Deletes a tree if it exists. */
     public static void delete(Path root) throws IOException {
         if (!Files.exists(root)) return;
-        Files.walkFileTree(root, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                Files.delete(file);
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult postVisitDirectory(Path dir, @Nullable IOException failure) throws IOException {
-                if (failure != null) throw failure;
-                Files.delete(dir);
-                return FileVisitResult.CONTINUE;
-            }
-        });
+        for (Path path : parentsFirst(root).reversed()) Files.delete(path);
     }
 
     /**
@@ -37,19 +23,18 @@ public final class Directories {
      * zeros.
      */
     public static void copy(Path from, Path to) throws IOException {
-        Files.walkFileTree(from, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path dir, BasicFileAttributes attributes) throws IOException {
-                Path target = to.resolve(from.relativize(dir).toString());
-                if (!Files.isDirectory(target)) Files.copy(dir, target, StandardCopyOption.COPY_ATTRIBUTES);
-                return FileVisitResult.CONTINUE;
-            }
+        for (Path path : parentsFirst(from)) {
+            Path target = to.resolve(from.relativize(path).toString());
+            boolean merges = Files.isDirectory(path) && Files.isDirectory(target);
+            if (!merges) Files.copy(path, target, StandardCopyOption.COPY_ATTRIBUTES);
+        }
+    }
 
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                Files.copy(file, to.resolve(from.relativize(file).toString()), StandardCopyOption.COPY_ATTRIBUTES);
-                return FileVisitResult.CONTINUE;
-            }
-        });
+    private static List<Path> parentsFirst(Path root) throws IOException {
+        try (Stream<Path> all = Files.walk(root)) {
+            return all.toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
     }
 }

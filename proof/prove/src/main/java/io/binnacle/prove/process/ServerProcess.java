@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Not thread-safe. A dedicated thread reads the log and exits with the process.
  */
-public final class ServerProcess implements AutoCloseable {
+public final class ServerProcess implements RunningServer {
     private static final Duration READY_MAX = Duration.ofMinutes(3); // generous, to allow for a busy machine
     private static final Duration STOP_MAX = Duration.ofSeconds(30);
 
@@ -67,6 +67,7 @@ public final class ServerProcess implements AutoCloseable {
      *
      * @throws StartFailure if it exits or the timeout expires first, in which case it is killed
      */
+    @Override
     public void requireReady(Duration most) throws StartFailure {
         if (!awaitReady(most)) {
             Integer exit = exit();
@@ -103,6 +104,7 @@ public final class ServerProcess implements AutoCloseable {
      * @return the exit code
      * @throws IllegalStateException if it is still running after 30 seconds, in which case it is killed
      */
+    @Override
     public int stop() {
         // Process.destroy also closes its output, so logging would crash it mid-shutdown
         process.toHandle().destroy();
@@ -115,6 +117,7 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /** Kills the process and its descendants with SIGKILL and waits for it to exit. */
+    @Override
     public void kill() {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly();

@@ -73,6 +73,16 @@ public record ServerSetup(
                 flags);
     }
 
+    /** A named member on loopback, which advertises its peer port and a free client port. */
+    public static ServerSetup member(Path dataDir, String name, int peerPort, List<String> flags) {
+        int clientPort = freePort();
+        List<String> identity = List.of(
+                "--name=" + name,
+                "--initial-advertise-peer-urls=http://" + LOOPBACK + ":" + peerPort,
+                "--advertise-client-urls=http://" + LOOPBACK + ":" + clientPort);
+        return new ServerSetup(dataDir, LOOPBACK, clientPort, peerPort, identity, flags);
+    }
+
     /** The founders of a cluster, one for each host, on free ports. They are named m0, m1 and so on. */
     public static List<ServerSetup> cluster(IntFunction<Path> dataDirs, List<String> hosts, List<String> flags) {
         List<ServerSetup> unnamed = IntStream.range(0, hosts.size())

@@ -8,24 +8,17 @@ public final class StartFailure extends Exception {
     private static final long serialVersionUID = 1;
     private static final int LINES_SHOWN_MAX = 25;
 
-    private final @Nullable Integer exit;
     private final transient List<String> lines;
 
     StartFailure(String name, @Nullable Integer exit, List<String> lines) {
         super(name + (exit == null ? " did not become ready in time" : " ended with " + exit) + "; its log ends:\n"
                 + String.join("\n", lines.subList(Math.max(0, lines.size() - LINES_SHOWN_MAX), lines.size())));
-        this.exit = exit;
         this.lines = List.copyOf(lines);
     }
 
     /** A start that failed for a reason that needs no log. */
     public static StartFailure of(String name, String why) {
         return new StartFailure(name, null, List.of(why));
-    }
-
-    /** The exit code, or null if the server was still running. */
-    public @Nullable Integer exit() {
-        return exit;
     }
 
     /** The last lines of its output. */

@@ -83,6 +83,14 @@ public record ToolRun(List<String> command, int exit, String stdout, String stde
         return stdout;
     }
 
+    /** The line of standard error that begins with {@code Error:}; empty if there is none. */
+    public String error() {
+        return stderr.lines()
+                .filter(line -> line.startsWith("Error:"))
+                .findFirst()
+                .orElse("");
+    }
+
     static void cleanEnvironment(ProcessBuilder builder) {
         builder.environment().keySet().removeIf(name -> name.startsWith("ETCD"));
     }

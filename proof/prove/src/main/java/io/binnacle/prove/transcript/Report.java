@@ -3,6 +3,7 @@ package io.binnacle.prove.transcript;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The result of replaying one scenario against a server.
@@ -23,16 +24,9 @@ public record Report(String scenario, int steps, SortedMap<Integer, List<String>
 
     /** The first differences, one step per line. */
     public String detail(int most) {
-        StringBuilder text = new StringBuilder();
-        differences.entrySet().stream()
+        return differences.entrySet().stream()
                 .limit(most)
-                .forEach(e -> text.append("  ")
-                        .append(scenario)
-                        .append(" step ")
-                        .append(e.getKey())
-                        .append(": ")
-                        .append(String.join("; ", e.getValue()))
-                        .append('\n'));
-        return text.toString();
+                .map(e -> "  " + scenario + " step " + e.getKey() + ": " + String.join("; ", e.getValue()) + "\n")
+                .collect(Collectors.joining());
     }
 }

@@ -6,10 +6,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * One recorded scenario. The format is described in the README next to the recordings.
@@ -41,13 +42,12 @@ public record Scenario(String name, List<String> flags, Map<String, String> file
         return new Scenario(head.path("scenario").asText(), flags, files, lines.subList(1, lines.size()));
     }
 
-    /** Reads all scenarios in a directory, sorted by name. */
-    public static List<Scenario> readAll(Path directory) throws IOException {
-        List<Scenario> all = new ArrayList<>();
+    /** The sorted names of the scenarios in a directory. */
+    public static SortedSet<String> names(Path directory) throws IOException {
+        SortedSet<String> names = new TreeSet<>();
         try (var files = Files.newDirectoryStream(directory, "*.jsonl")) {
-            for (Path file : files) all.add(read(file));
+            for (Path file : files) names.add(String.valueOf(file.getFileName()).replace(".jsonl", ""));
         }
-        all.sort(Comparator.comparing(Scenario::name));
-        return all;
+        return names;
     }
 }

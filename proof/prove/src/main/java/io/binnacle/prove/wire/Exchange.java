@@ -1,5 +1,6 @@
 package io.binnacle.prove.wire;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
@@ -15,5 +16,9 @@ public record Exchange(int status, Map<String, String> headers, Map<String, Stri
     public Exchange {
         headers = Map.copyOf(headers);
         trailers = Map.copyOf(trailers);
+    }
+
+    public String text() {
+        return new String(body, StandardCharsets.UTF_8);
     }
 }

@@ -29,6 +29,15 @@ public final class Http1 {
         return exchange(port, "GET", path, Map.of(), new byte[0]);
     }
 
+    /** The body of the response to a GET, whatever its status. A failure ends the proof. */
+    public static String text(int port, String path) {
+        try {
+            return get(port, path).text();
+        } catch (IOException e) {
+            throw new IllegalStateException("GET " + path + " at port " + port + ": " + e, e);
+        }
+    }
+
     /** Sends a request and reads the complete response. */
     public static Exchange exchange(int port, String method, String path, Map<String, String> headers, byte[] body)
             throws IOException {

@@ -7,6 +7,8 @@ import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.prove.Needs;
+import io.binnacle.prove.cases.ProcessTool;
+import io.binnacle.prove.cases.Tool;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.ServerCommand;
@@ -14,12 +16,12 @@ import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.StartFailure;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restored directories start under the source's version of etcd and under Binnacle. */
 @LongTest
@@ -45,22 +47,10 @@ final class RestoredClusterIT {
         folder = new BackupFolder(temp);
     }
 
-    @Test
-    void aBackupOfEtcd35Starts() throws Exception {
-        startsUnder(Needs.etcd35().server());
-    }
-
-    @Test
-    void aBackupOfEtcd36Starts() throws Exception {
-        startsUnder(Needs.etcd36().server());
-    }
-
-    @Test
-    void aBackupOfEtcd37Starts() throws Exception {
-        startsUnder(Needs.etcd37().server());
-    }
-
-    private void startsUnder(ServerCommand source) throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"3.5", "3.6", "3.7"})
+    void aBackupOfEtcdStarts(String release) throws Exception {
+        ServerCommand source = Needs.server(release);
         Past past = backUp(source);
         for (ServerCommand command : List.of(source, Needs.ourServer())) {
             folder.run("restore", folder.flags("--data-dir=member", past.flag()))
@@ -90,16 +80,9 @@ final class RestoredClusterIT {
         Past past = backUp(Needs.etcd37().server());
         folder.run("compact", folder.flags("--snapshot-file=past.db", past.flag()))
                 .output();
-        Process restore = new ProcessBuilder(Needs.etcd37().utl(), "snapshot", "restore", "past.db")
-                .directory(temp.toFile())
-                .redirectError(temp.resolve("log").toFile())
-                .start();
-        try {
-            assertThat(restore.waitFor(2, TimeUnit.MINUTES)).isTrue();
-            assertThat(restore.exitValue()).as(folder.log()).isZero();
-        } finally {
-            restore.destroyForcibly();
-        }
+        Tool etcdutl = new ProcessTool(List.of(Needs.etcd37().utl()));
+        etcdutl.run(List.of("snapshot", "restore", "past.db"), temp, EmbeddedWriter.PATIENCE)
+                .output();
         serve(
                 Needs.etcd37().server(),
                 "default.etcd",
@@ -111,20 +94,16 @@ final class RestoredClusterIT {
     @Test
     void membersRestoredOneByOneFormAMixedCluster() throws Exception {
         Past past = backUp(Needs.etcd37().server());
-        int[] ports = {ServerSetup.freePort(), ServerSetup.freePort()};
-        String cluster = "--initial-cluster=m0=http://127.0.0.1:" + ports[0] + ",m1=http://127.0.0.1:" + ports[1];
-        List<ServerSetup> setups = new ArrayList<>();
-        for (int member = 0; member < ports.length; member++) {
+        List<String> hosts = List.of(ServerSetup.LOOPBACK, ServerSetup.LOOPBACK);
+        List<ServerSetup> setups = ServerSetup.cluster(member -> temp.resolve("m" + member), hosts, FLAGS);
+        String cluster = "--initial-cluster=" + ServerSetup.initialCluster(setups);
+        for (int member = 0; member < setups.size(); member++) {
             String name = "--name=m" + member;
-            String peer = "--initial-advertise-peer-urls=http://127.0.0.1:" + ports[member];
+            String peer = "--initial-advertise-peer-urls=" + setups.get(member).peerUrl();
             folder.run(
                             "restore",
                             folder.flags("--data-dir=m" + member, name, peer, cluster, past.flag(), "--mark-compacted"))
                     .output();
-            int port = ServerSetup.freePort();
-            List<String> identity = List.of(name, peer, cluster, "--advertise-client-urls=http://127.0.0.1:" + port);
-            setups.add(new ServerSetup(
-                    temp.resolve("m" + member), ServerSetup.LOOPBACK, port, ports[member], identity, FLAGS));
         }
         try (var _ = ServerProcess.launch(Needs.etcd37().server(), setups.getFirst());
                 var _ = ServerProcess.start(Needs.ourServer(), setups.getLast());
