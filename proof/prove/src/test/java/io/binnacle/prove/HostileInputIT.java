@@ -15,6 +15,7 @@ import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.StartFailure;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -86,6 +89,9 @@ final class HostileInputIT {
 
     private final long seed = Seed.value();
     private final Random random = new Random(seed);
+    private final List<ServerProcess> servers = new ArrayList<>();
+    private Side ours;
+    private Side theirs;
 
     private record Said(int exit, String stdout, String stderr) {}
 
@@ -125,27 +131,27 @@ final class HostileInputIT {
         };
     }
 
-    private interface Talk {
-        void run(Side ours, Side theirs);
+    @BeforeEach
+    void start(@TempDir Path temp) throws StartFailure {
+        ours = withServer(new InProcessTool(Etcdctl::run), temp);
+        theirs = withServer(real(Needs.etcd37()), temp);
     }
 
-    private void beside(Path temp, Talk talk) throws Exception {
-        RealEtcd etcd = Needs.etcd37();
-        ServerSetup first = ServerSetup.recorded(temp.resolve("a"), List.of());
-        ServerSetup second = ServerSetup.recorded(temp.resolve("b"), List.of());
-        try (ServerProcess _ = ServerProcess.start(etcd.server(), first);
-                ServerProcess _ = ServerProcess.start(etcd.server(), second);
-                EtcdClient one = new EtcdClient(first.clientAddress(), "");
-                EtcdClient two = new EtcdClient(second.clientAddress(), "")) {
-            one.awaitReads();
-            two.awaitReads();
-            talk.run(
-                    new Side(new InProcessTool(Etcdctl::run), first.clientAddress(), temp),
-                    new Side(real(etcd), second.clientAddress(), temp));
+    private Side withServer(Tool tool, Path temp) throws StartFailure {
+        ServerSetup setup = ServerSetup.recorded(temp.resolve("data" + servers.size()), List.of());
+        servers.add(ServerProcess.start(Needs.etcd37().server(), setup));
+        try (EtcdClient client = new EtcdClient(setup.clientAddress(), "")) {
+            client.awaitReads();
         }
+        return new Side(tool, setup.clientAddress(), temp);
     }
 
-    private void same(Side ours, Side theirs, byte[] input, List<String> arguments) {
+    @AfterEach
+    void stop() {
+        servers.forEach(ServerProcess::close);
+    }
+
+    private void same(byte[] input, List<String> arguments) {
         Said expected = theirs.run(arguments, input);
         String shown = arguments.toString();
         assertThat(ours.run(arguments, input))
@@ -153,8 +159,8 @@ final class HostileInputIT {
                 .isEqualTo(expected);
     }
 
-    private void same(Side ours, Side theirs, String... arguments) {
-        same(ours, theirs, new byte[0], List.of(arguments));
+    private void same(String... arguments) {
+        same(new byte[0], List.of(arguments));
     }
 
     /** Random bytes that a command line can hold: anything but zero. */
@@ -171,75 +177,56 @@ final class HostileInputIT {
     }
 
     @Test
-    void binaryKeysAndValuesComeOutTheSameInEveryForm(@TempDir Path temp) throws Exception {
-        beside(temp, (ours, theirs) -> {
-            for (int round = 0; round < ROUNDS; round++) {
-                String key = word(20);
-                byte[] value = new byte[random.nextInt(60)];
-                random.nextBytes(value);
-                String form = FORMS.get(random.nextInt(FORMS.size() - 1));
-                switch (random.nextInt(6)) {
-                    case 0 -> same(ours, theirs, "put", key, word(30), "-w", form, "--prev-kv");
-                    case 1 -> same(ours, theirs, value, List.of("put", key, "-w", form));
-                    case 2 -> same(ours, theirs, "get", "", "--prefix", "-w", form, "--hex");
-                    case 3 -> same(ours, theirs, "get", key.substring(0, 1), "--prefix", "--keys-only", "-w", form);
-                    case 4 -> same(ours, theirs, "del", key.substring(0, 1), "--prefix", "--prev-kv", "-w", form);
-                    default ->
-                        same(
-                                ours,
-                                theirs,
-                                "get",
-                                "",
-                                "--from-key",
-                                "--sort-by=VALUE",
-                                "--order=DESCEND",
-                                "--limit=7",
-                                "-w",
-                                form);
-                }
+    void binaryKeysAndValuesComeOutTheSameInEveryForm() {
+        for (int round = 0; round < ROUNDS; round++) {
+            String key = word(20);
+            byte[] value = new byte[random.nextInt(60)];
+            random.nextBytes(value);
+            String form = FORMS.get(random.nextInt(FORMS.size() - 1));
+            switch (random.nextInt(6)) {
+                case 0 -> same("put", key, word(30), "-w", form, "--prev-kv");
+                case 1 -> same(value, List.of("put", key, "-w", form));
+                case 2 -> same("get", "", "--prefix", "-w", form, "--hex");
+                case 3 -> same("get", key.substring(0, 1), "--prefix", "--keys-only", "-w", form);
+                case 4 -> same("del", key.substring(0, 1), "--prefix", "--prev-kv", "-w", form);
+                default -> same("get", "", "--from-key", "--sort-by=VALUE", "--order=DESCEND", "--limit=7", "-w", form);
             }
-        });
+        }
     }
 
     @Test
-    void longKeysAndHugeScriptsAreAnsweredTheSame(@TempDir Path temp) throws Exception {
-        beside(temp, (ours, theirs) -> {
-            String mega = "k".repeat(1 << 20);
-            same(ours, theirs, script("put " + mega + " v"), List.of("txn", "-w", "json"));
-            same(ours, theirs, "get", "k", "--prefix", "--count-only", "-w", "fields");
-            same(ours, theirs, "get", "k", "--prefix", "-w", "simple");
-            same(ours, theirs, script("put " + mega + mega + " v"), List.of("txn"));
-            same(
-                    ours,
-                    theirs,
-                    script("put \"\\x00\\xff\\u00e9\" '\"'", "get \"\\x00\" \"\\xff\""),
-                    List.of("txn", "-w", "fields"));
-            StringBuilder many = new StringBuilder();
-            for (int i = 0; i < 20_000; i++) many.append("put key").append(i).append(" value\n");
-            same(ours, theirs, script(many.toString().strip()), List.of("txn"));
-            same(ours, theirs, new byte[3_000_000], List.of("put", "big"));
-            same(ours, theirs, new byte[1_000_000], List.of("put", "big"));
-            same(ours, theirs, "put", "long", "v".repeat(100_000));
-            for (String line : List.of(
-                    "",
-                    "put",
-                    "put a",
-                    "bogus a b",
-                    "get a --bogus",
-                    "put a \"\\q\"",
-                    "mod(\"a\") > \"0\"",
-                    "\"",
-                    "'",
-                    "put 'a b' \"c",
-                    "get --limit x a")) {
-                same(ours, theirs, script(line), List.of("txn"));
-                same(ours, theirs, (line + "\n\n\n\n").getBytes(StandardCharsets.UTF_8), List.of("txn"));
-            }
-            byte[] noise = new byte[5_000];
-            random.nextBytes(noise);
-            Said theirNoise = theirs.run(List.of("txn"), noise);
-            assertThat(ours.run(List.of("txn"), noise).exit).as("seed %d", seed).isEqualTo(theirNoise.exit);
-        });
+    void longKeysAndHugeScriptsAreAnsweredTheSame() {
+        String mega = "k".repeat(1 << 20);
+        same(script("put " + mega + " v"), List.of("txn", "-w", "json"));
+        same("get", "k", "--prefix", "--count-only", "-w", "fields");
+        same("get", "k", "--prefix", "-w", "simple");
+        same(script("put " + mega + mega + " v"), List.of("txn"));
+        same(script("put \"\\x00\\xff\\u00e9\" '\"'", "get \"\\x00\" \"\\xff\""), List.of("txn", "-w", "fields"));
+        StringBuilder many = new StringBuilder();
+        for (int i = 0; i < 20_000; i++) many.append("put key").append(i).append(" value\n");
+        same(script(many.toString().strip()), List.of("txn"));
+        same(new byte[3_000_000], List.of("put", "big"));
+        same(new byte[1_000_000], List.of("put", "big"));
+        same("put", "long", "v".repeat(100_000));
+        for (String line : List.of(
+                "",
+                "put",
+                "put a",
+                "bogus a b",
+                "get a --bogus",
+                "put a \"\\q\"",
+                "mod(\"a\") > \"0\"",
+                "\"",
+                "'",
+                "put 'a b' \"c",
+                "get --limit x a")) {
+            same(script(line), List.of("txn"));
+            same((line + "\n\n\n\n").getBytes(StandardCharsets.UTF_8), List.of("txn"));
+        }
+        byte[] noise = new byte[5_000];
+        random.nextBytes(noise);
+        Said theirNoise = theirs.run(List.of("txn"), noise);
+        assertThat(ours.run(List.of("txn"), noise).exit).as("seed %d", seed).isEqualTo(theirNoise.exit);
     }
 
     private static byte[] script(String... operations) {
@@ -248,48 +235,44 @@ final class HostileInputIT {
 
     @Test
     @FullTest
-    void wrongTypesAndFlagsInAnyPlaceAreAnsweredTheSame(@TempDir Path temp) throws Exception {
-        beside(temp, (ours, theirs) -> {
-            same(ours, theirs, "put", "key", "value");
-            for (int round = 0; round < 2 * ROUNDS; round++) {
-                List<String> words = new ArrayList<>(List.of("get", "key"));
-                for (int i = random.nextInt(4); i >= 0; i--) {
-                    String flag = GET_FLAGS.get(random.nextInt(GET_FLAGS.size()));
-                    String value = FLAG_VALUES.get(random.nextInt(FLAG_VALUES.size()));
-                    switch (random.nextInt(3)) {
-                        case 0 -> words.add(flag);
-                        case 1 -> words.add(flag + "=" + value);
-                        default -> words.addAll(List.of(flag, value));
-                    }
-                }
-                if (random.nextInt(3) == 0) Collections.rotate(words, random.nextInt(words.size()));
-                // Skip flags whose output depends on timing.
-                if (words.stream().noneMatch(w -> w.startsWith("--endpoints") || w.startsWith("--debug"))) {
-                    same(ours, theirs, new byte[0], words);
+    void wrongTypesAndFlagsInAnyPlaceAreAnsweredTheSame() {
+        same("put", "key", "value");
+        for (int round = 0; round < 2 * ROUNDS; round++) {
+            List<String> words = new ArrayList<>(List.of("get", "key"));
+            for (int i = random.nextInt(4); i >= 0; i--) {
+                String flag = GET_FLAGS.get(random.nextInt(GET_FLAGS.size()));
+                String value = FLAG_VALUES.get(random.nextInt(FLAG_VALUES.size()));
+                switch (random.nextInt(3)) {
+                    case 0 -> words.add(flag);
+                    case 1 -> words.add(flag + "=" + value);
+                    default -> words.addAll(List.of(flag, value));
                 }
             }
-        });
+            if (random.nextInt(3) == 0) Collections.rotate(words, random.nextInt(words.size()));
+            // Skip flags whose output depends on timing.
+            if (words.stream().noneMatch(w -> w.startsWith("--endpoints") || w.startsWith("--debug"))) {
+                same(new byte[0], words);
+            }
+        }
     }
 
     @Test
-    void thousandsOfEndpointsDoNotHideTheOneThatAnswers(@TempDir Path temp) throws Exception {
-        beside(temp, (ours, theirs) -> {
-            for (Side side : List.of(ours, theirs)) {
-                List<String> endpoints = new ArrayList<>(Collections.nCopies(2_000, "127.0.0.1:1"));
-                endpoints.add(random.nextInt(endpoints.size()), side.endpoint);
-                assertThat(side.run(
-                                        List.of(
-                                                "put",
-                                                "key",
-                                                "value",
-                                                "--command-timeout=30s",
-                                                "--endpoints",
-                                                String.join(",", endpoints)),
-                                        new byte[0])
-                                .exit)
-                        .isZero();
-            }
-            same(ours, theirs, "get", "key", "--endpoints", ",".repeat(3_000), "--command-timeout=300ms");
-        });
+    void thousandsOfEndpointsDoNotHideTheOneThatAnswers() {
+        for (Side side : List.of(ours, theirs)) {
+            List<String> endpoints = new ArrayList<>(Collections.nCopies(2_000, "127.0.0.1:1"));
+            endpoints.add(random.nextInt(endpoints.size()), side.endpoint);
+            assertThat(side.run(
+                                    List.of(
+                                            "put",
+                                            "key",
+                                            "value",
+                                            "--command-timeout=30s",
+                                            "--endpoints",
+                                            String.join(",", endpoints)),
+                                    new byte[0])
+                            .exit)
+                    .isZero();
+        }
+        same("get", "key", "--endpoints", ",".repeat(3_000), "--command-timeout=300ms");
     }
 }
