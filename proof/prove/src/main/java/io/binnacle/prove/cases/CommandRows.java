@@ -27,7 +27,6 @@ public final class CommandRows {
      * @param program {@code etcdctl} or {@code etcdutl}
      * @param command the command's words; {@code (global)} and {@code (root)} mean no command
      * @param flag the flag and its short form, or {@code -} if the row describes the command itself
-     * @param type the flag's type
      * @param initial the flag's default value
      * @param availability the releases that have it
      */

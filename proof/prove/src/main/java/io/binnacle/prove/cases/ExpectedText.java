@@ -13,11 +13,9 @@ import java.util.regex.Pattern;
 /**
  * A run's expected output: lines with variables and placeholders.
  *
- * @param lines the lines of the section
  * @param attributes keywords that control the comparison
  */
 public record ExpectedText(List<String> lines, List<String> attributes) {
-    /** No output. */
     public static final ExpectedText NOTHING = new ExpectedText(List.of(), List.of());
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{([a-z0-9]+)}}");

@@ -11,9 +11,6 @@ import org.jspecify.annotations.Nullable;
  * The result of {@code check perf}, normalized as if the machine had been fast. The recorded runs all passed, and a
  * slow disk or busy machine is not a difference between tools. A line is normalized only if its own number confirms the
  * slowness, and a run only if it exited as failed.
- *
- * @param stdout its standard output
- * @param exit its exit code
  */
 record LoadVerdict(Bytes stdout, @Nullable Integer exit) {
     /**

@@ -14,7 +14,6 @@ public interface RunningTool {
     /** Writes to its standard input. */
     void write(String text);
 
-    /** Closes its standard input. */
     void endInput();
 
     /** Sends SIGINT or SIGTERM. */

@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  * @param stdin standard input, or null if empty
  * @param arguments the arguments after the program name
  * @param steps the actions performed after the tool starts
- * @param timeoutSeconds the time limit
- * @param exit the exit code
  * @param stdout expected standard output
  * @param stderr expected standard error
  */
@@ -65,7 +63,6 @@ public record ToolCase(
         return name.substring(0, name.lastIndexOf('/'));
     }
 
-    /** Whether it needs a server. */
     public boolean needsServer() {
         return !server.getFirst().equals("none");
     }

@@ -18,7 +18,6 @@ import java.util.TreeMap;
  * A member's reported state. Two servers with the same data report the same facts.
  *
  * @param revision the latest revision
- * @param compactRevision the compact revision
  * @param hashes HashKV by revision, above the compact revision
  * @param live every key with its metadata, as text
  * @param leases granted TTL in seconds and attached keys, by decimal lease id
@@ -92,14 +91,12 @@ public record Facts(
         return users.entrySet().stream().map(e -> e.getKey() + e.getValue()).toList();
     }
 
-    /** HashKV at the newest revision. */
     public int newestHash() {
         Integer hash = hashes.get(revision);
         if (hash == null) throw new IllegalStateException("no hash at revision " + revision);
         return hash;
     }
 
-    /** Lists the differences, if any. */
     public List<String> differences(Facts later) {
         List<String> found = new ArrayList<>();
         if (revision != later.revision || compactRevision != later.compactRevision) {

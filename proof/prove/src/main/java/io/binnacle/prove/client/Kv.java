@@ -12,7 +12,6 @@ import java.util.List;
 public final class Kv {
     private Kv() {}
 
-    /** The text as UTF-8. */
     public static ByteString bytes(String text) {
         return ByteString.copyFromUtf8(text);
     }

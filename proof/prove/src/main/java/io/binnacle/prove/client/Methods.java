@@ -22,7 +22,6 @@ public final class Methods {
 
     private Methods() {}
 
-    /** The path of a request to this method. */
     public static String path(MethodDescriptor method) {
         return "/" + method.getService().getFullName() + "/" + method.getName();
     }

@@ -121,7 +121,6 @@ public final class Cluster implements AutoCloseable {
         nodes.forEach(node -> node.client = node.client.as(user, password, PROBE_MAX));
     }
 
-    /** The members for which {@link #runs} holds. */
     public List<Integer> running() {
         return IntStream.range(0, size()).filter(this::runs).boxed().toList();
     }

@@ -22,7 +22,6 @@ public final class Membership {
     private final Cluster cluster;
     private final RealEtcd tools;
 
-    /** Takes the etcd whose {@code etcdctl} it runs. */
     public Membership(Cluster cluster, RealEtcd tools) {
         this.cluster = cluster;
         this.tools = tools;

@@ -63,7 +63,6 @@ public final class Namespaces implements AutoCloseable {
         return prefix + "n" + number;
     }
 
-    /** The address of a namespace. */
     public String host(int number) {
         return subnet + (number + 1);
     }

@@ -79,7 +79,6 @@ public final class CtlScenario {
         return script("scenario.txt");
     }
 
-    /** Loads a bundled script by name. */
     public static List<String> script(String name) throws IOException {
         try (InputStream in = CtlScenario.class.getResourceAsStream(name)) {
             if (in == null) throw new IOException("resource " + name + " not found");

@@ -39,7 +39,6 @@ final class ExtremeCalls {
     /**
      * One call.
      *
-     * @param method the method to call
      * @param messages the messages to send, in order; exactly one unless the client streams
      * @param shown the first message in readable form
      * @param metadata header fields

@@ -149,7 +149,6 @@ final class ExtremeHttp {
         return new Json(whole, method.isServerStreaming() || method.isClientStreaming());
     }
 
-    /** A request to the peer port. */
     byte[] toPeers() {
         return request(values.any(METHODS), odd(values.any(PEER_PATHS)), body());
     }

@@ -191,14 +191,12 @@ final class ExtremeValues {
         return ByteString.copyFrom(made);
     }
 
-    /** Random bytes of this length. */
     byte[] noise(int length) {
         byte[] bytes = new byte[length];
         random.nextBytes(bytes);
         return bytes;
     }
 
-    /** A random element of the list. */
     <T> T any(List<T> of) {
         return of.get(random.nextInt(of.size()));
     }

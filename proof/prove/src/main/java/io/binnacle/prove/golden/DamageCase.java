@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A corrupted copy of a recorded directory, and how etcd 3.7 handled it. Immutable.
  *
- * @param name the case name
  * @param base the name of the intact directory
  * @param edits the corruptions to apply
  * @param expected the recorded outcome
@@ -48,7 +47,6 @@ public record DamageCase(String name, String base, JsonNode edits, Outcome expec
     /** The server neither serves nor exits. */
     public record Stuck() implements Outcome {}
 
-    /** Reads all cases from a file. */
     public static List<DamageCase> readAll(Path file) throws IOException {
         List<DamageCase> cases = new ArrayList<>();
         for (JsonNode one : JSON.readTree(Files.readAllBytes(file))) {

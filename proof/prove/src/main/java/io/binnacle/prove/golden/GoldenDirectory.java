@@ -18,7 +18,6 @@ import java.util.zip.GZIPInputStream;
  * A recorded data directory and its known contents. The layout is described in the README next to the recordings.
  * Immutable.
  *
- * @param name the recording's name
  * @param source the directory that holds {@code files} and {@code manifest.json}
  * @param manifest the expected facts
  */

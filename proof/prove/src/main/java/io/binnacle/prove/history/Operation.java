@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
  * One client request and its response.
  *
  * @param client the caller; each client has one operation in flight at a time
- * @param input the request
  * @param output the response; null if the outcome is unknown, in which case the request may take effect at any later
  *     time or never
  * @param callNanos when the request was sent, on the monotonic clock

@@ -34,7 +34,6 @@ public record Store(long revision, Map<String, Entry> entries, LongUnaryOperator
     /** A key's value and the revision of its last change. */
     public record Entry(String value, long modRevision) {}
 
-    /** An empty store at the given revision. */
     public static Store empty(long revision) {
         return new Store(revision, Map.of());
     }

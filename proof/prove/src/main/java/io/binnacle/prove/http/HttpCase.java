@@ -14,11 +14,7 @@ import java.util.Map;
 /**
  * One recorded request and its response.
  *
- * @param id the case name
  * @param listener client, metrics or peer
- * @param method the request method
- * @param path the request path
- * @param headers the request headers
  * @param body the request body, with placeholders; empty for none
  * @param status the response status; 0 if the connection was closed without a response
  * @param answerHeaders the response headers, by lower-case name

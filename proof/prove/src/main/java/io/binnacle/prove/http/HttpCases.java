@@ -58,7 +58,6 @@ public final class HttpCases {
         this.different = Map.copyOf(different);
     }
 
-    /** How many cases were compared. */
     public int compared() {
         return compared;
     }

@@ -53,7 +53,6 @@ public final class RawCases {
         this.different = Set.copyOf(different);
     }
 
-    /** How many cases were compared. */
     public int compared() {
         return compared;
     }

@@ -68,7 +68,6 @@ public final class KillProof {
         }
     }
 
-    /** The total number of operations recorded. */
     public long operations() {
         return operations;
     }

@@ -104,7 +104,6 @@ final class ControlPlane {
         for (int i = 0; i < OBJECTS; i++) update();
     }
 
-    /** Performs this many random actions. */
     void run(int actions) {
         for (int i = 0; i < actions; i++) {
             switch (random.nextInt(16)) {

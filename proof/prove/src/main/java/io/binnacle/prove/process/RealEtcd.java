@@ -45,12 +45,10 @@ public record RealEtcd(String version, Path directory) {
                 "etcd " + version, version, List.of(directory.resolve("server").toString()));
     }
 
-    /** The path of {@code etcdctl}. */
     public String ctl() {
         return directory.resolve("etcdctl").toString();
     }
 
-    /** The path of {@code etcdutl}. */
     public String utl() {
         return directory.resolve("etcdutl").toString();
     }

@@ -15,7 +15,6 @@ public interface RunningServer extends AutoCloseable {
     /** Stops it gracefully, and returns its exit code. */
     int stop();
 
-    /** Kills it immediately. */
     void kill();
 
     /** Terminates it by any means if it is still running. */

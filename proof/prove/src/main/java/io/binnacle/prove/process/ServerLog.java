@@ -88,7 +88,6 @@ public final class ServerLog {
         }
     }
 
-    /** The last lines, joined into one string. */
     public String tail(int count) {
         List<String> all = lines();
         return String.join("\n", all.subList(Math.max(0, all.size() - count), all.size()));

@@ -18,10 +18,7 @@ import java.util.stream.IntStream;
 /**
  * One member's data directory, listen addresses and identity.
  *
- * @param dataDir its data directory
  * @param host the address it listens on
- * @param clientPort the client API port
- * @param peerPort the peer API port
  * @param identity the flags that determine the member and cluster ids; empty if the data directory already holds them
  * @param flags all other flags
  */
@@ -116,7 +113,6 @@ public record ServerSetup(
         return peerScheme(flags) + "://" + host + ":" + peerPort;
     }
 
-    /** The same member and data with different flags. */
     public ServerSetup withFlags(List<String> others) {
         return new ServerSetup(dataDir, host, clientPort, peerPort, identity, others);
     }
@@ -126,7 +122,6 @@ public record ServerSetup(
         return host + ":" + clientPort;
     }
 
-    /** The peer URL scheme implied by these flags. */
     public static String peerScheme(List<String> flags) {
         boolean tls = flags.contains("--peer-auto-tls")
                 || flags.stream().anyMatch(flag -> flag.startsWith("--peer-cert-file="));

@@ -14,8 +14,6 @@ import java.util.stream.Stream;
 /**
  * One finished run of a command-line tool.
  *
- * @param command the command line
- * @param exit its exit code
  * @param stdout its standard output, as UTF-8
  * @param stderr its standard error, as UTF-8
  */

@@ -8,8 +8,6 @@ import java.util.stream.Collectors;
 /**
  * The result of replaying one scenario against a server.
  *
- * @param scenario the scenario name
- * @param steps the number of steps
  * @param differences the differences in each differing step, numbered from 1
  */
 public record Report(String scenario, int steps, SortedMap<Integer, List<String>> differences) {

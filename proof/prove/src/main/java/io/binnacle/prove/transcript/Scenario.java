@@ -15,7 +15,6 @@ import java.util.TreeSet;
 /**
  * One recorded scenario. The format is described in the README next to the recordings.
  *
- * @param name the scenario name
  * @param flags the server's flags, in which {@code {dir}} stands for the directory of {@code files}
  * @param files the contents of files that the server reads, by file name
  * @param steps the steps in order; step n of a report is element n - 1

@@ -6,7 +6,6 @@ import java.util.Map;
 /**
  * A completed HTTP exchange.
  *
- * @param status the status code
  * @param headers response headers by lower-case name; for a repeated header, the last value
  * @param trailers HTTP/2 trailers, in the same form
  * @param body the complete body
