@@ -9,31 +9,29 @@ import io.binnacle.command.Invocation;
 
 /** {@code alarm}. */
 final class AlarmCommands {
-    private static final AlarmRequest GET =
+    static final AlarmRequest GET =
             AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build();
 
     private AlarmCommands() {}
 
     static void list(Invocation call) throws CommandFailure {
         if (!call.arguments().isEmpty()) throw Exits.badArguments("alarm list command accepts no arguments");
-        long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
-            print(session.printer(), session.ask(Rpc.alarm(), GET, nanos));
+            print(session.printer(), session.ask(Rpc.alarm(), GET));
         }
     }
 
     static void disarm(Invocation call) throws CommandFailure {
         if (!call.arguments().isEmpty()) throw Exits.badArguments("alarm disarm command accepts no arguments");
-        long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
             AlarmResponse.Builder disarmed = AlarmResponse.newBuilder();
-            for (AlarmMember alarm : session.ask(Rpc.alarm(), GET, nanos).getAlarmsList()) {
+            for (AlarmMember alarm : session.ask(Rpc.alarm(), GET).getAlarmsList()) {
                 AlarmRequest request = AlarmRequest.newBuilder()
                         .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
                         .setMemberID(alarm.getMemberID())
                         .setAlarm(alarm.getAlarm())
                         .build();
-                disarmed.addAllAlarms(session.ask(Rpc.alarm(), request, nanos).getAlarmsList());
+                disarmed.addAllAlarms(session.ask(Rpc.alarm(), request).getAlarmsList());
             }
             print(session.printer(), disarmed.build());
         }

@@ -19,28 +19,24 @@ final class AuthCommands {
 
     static void enable(Invocation call) throws CommandFailure {
         noArguments(call);
-        long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
             for (boolean enabled = false; !enabled; ) {
                 try {
-                    session.client().unary(Rpc.authEnable(), AuthEnableRequest.getDefaultInstance(), nanos);
+                    session.client().unary(Rpc.authEnable(), AuthEnableRequest.getDefaultInstance(), session.nanos());
                     enabled = true;
                 } catch (RpcFailure e) {
                     if (!e.is("etcdserver: root user does not have root role")) throw e.exit(Exits.ERROR);
-                    grantRoot(session, nanos); // a failure here exits the loop
+                    grantRoot(session); // a failure here exits the loop
                 }
             }
             call.out().line("Authentication Enabled");
         }
     }
 
-    private static void grantRoot(Session session, long nanos) throws CommandFailure {
+    private static void grantRoot(Session session) throws CommandFailure {
         try {
-            session.client()
-                    .unary(
-                            Rpc.roleAdd(),
-                            AuthRoleAddRequest.newBuilder().setName(ROOT).build(),
-                            nanos);
+            var role = AuthRoleAddRequest.newBuilder().setName(ROOT).build();
+            session.client().unary(Rpc.roleAdd(), role, session.nanos());
         } catch (RpcFailure e) {
             if (!e.is("etcdserver: role name already exists")) throw e.exit(Exits.ERROR);
         }
@@ -49,24 +45,21 @@ final class AuthCommands {
                 AuthUserGrantRoleRequest.newBuilder()
                         .setUser(ROOT)
                         .setRole(ROOT)
-                        .build(),
-                nanos);
+                        .build());
     }
 
     static void disable(Invocation call) throws CommandFailure {
         noArguments(call);
-        long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
-            session.ask(Rpc.authDisable(), AuthDisableRequest.getDefaultInstance(), nanos);
+            session.ask(Rpc.authDisable(), AuthDisableRequest.getDefaultInstance());
             call.out().line("Authentication Disabled");
         }
     }
 
     static void status(Invocation call) throws CommandFailure {
         noArguments(call);
-        long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
-            AuthStatusResponse reply = session.ask(Rpc.authStatus(), AuthStatusRequest.getDefaultInstance(), nanos);
+            AuthStatusResponse reply = session.ask(Rpc.authStatus(), AuthStatusRequest.getDefaultInstance());
             session.printer()
                     .print(
                             reply,

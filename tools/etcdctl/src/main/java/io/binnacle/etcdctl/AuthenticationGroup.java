@@ -11,9 +11,7 @@ final class AuthenticationGroup {
     private AuthenticationGroup() {}
 
     static Command auth() {
-        return new Command("auth", "Enable or disable authentication. Use `etcdctl auth --help` to see subcommands")
-                .describes("Enable or disable authentication")
-                .group(HEADING)
+        return CommandTable.parent("auth", "Enable or disable authentication", HEADING)
                 .children(
                         new Command("enable", "Enables authentication").runs(AuthCommands::enable),
                         new Command("disable", "Disables authentication").runs(AuthCommands::disable),
@@ -21,9 +19,7 @@ final class AuthenticationGroup {
     }
 
     static Command user() {
-        return new Command("user", "User related commands. Use `etcdctl user --help` to see subcommands")
-                .describes("User related commands")
-                .group(HEADING)
+        return CommandTable.parent("user", "User related commands", HEADING)
                 .children(
                         new Command("add <user name or user:password> [options]", "Adds a new user")
                                 .flags(
@@ -54,9 +50,7 @@ final class AuthenticationGroup {
     }
 
     static Command role() {
-        return new Command("role", "Role related commands. Use `etcdctl role --help` to see subcommands")
-                .describes("Role related commands")
-                .group(HEADING)
+        return CommandTable.parent("role", "Role related commands", HEADING)
                 .children(
                         new Command("add <role name>", "Adds a new role").runs(RoleCommands::add),
                         new Command("delete <role name>", "Deletes a role").runs(RoleCommands::delete),

@@ -50,11 +50,7 @@ final class CheckDatascale {
                 writes.run(0, Long.MAX_VALUE, load.keys(), KEY_BYTES, VALUE_BYTES);
                 double after = resident(call, session.config(), "after");
                 writes.cleanUp();
-                if (!writes.errors().isEmpty()) {
-                    call.out().line("FAIL: too many errors");
-                    writes.errors().forEach((text, count) -> call.out().line("FAIL: ERROR(" + text + ") -> " + count));
-                    throw CommandFailure.silent(Exits.ERROR);
-                }
+                if (writes.reportErrors()) throw CommandFailure.silent(Exits.ERROR);
                 call.out()
                         .line("PASS: Approximate system memory used : "
                                 + String.format(Locale.ROOT, "%.2f", (after - before) / MIB) + " MB.");

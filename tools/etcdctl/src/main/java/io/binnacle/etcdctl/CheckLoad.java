@@ -8,6 +8,7 @@ import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.client.etcd.Client;
+import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
@@ -43,14 +44,8 @@ final class CheckLoad implements AutoCloseable {
         this.session = session;
         this.call = session.call();
         this.prefix = prefix;
-        for (int i = 0; i < connections; i++) {
-            try {
-                clients.add(Connector.connect(
-                        session.config().many(), call.console(), new JsonLog(call.err(), "etcd-client")));
-            } catch (RpcFailure e) {
-                throw e.exit(Exits.BAD_CONNECTION);
-            }
-        }
+        ClientConfig config = session.config().many();
+        for (int i = 0; i < connections; i++) clients.add(Connector.open(config, call.console()));
     }
 
     /** Rejects a prefix that is in use; {@code hint} explains how to empty it. */
@@ -146,8 +141,11 @@ final class CheckLoad implements AutoCloseable {
         return count == 0 ? 0 : Math.sqrt(Math.max(0, sumSquares / count - mean * mean));
     }
 
-    synchronized Map<String, Integer> errors() {
-        return new TreeMap<>(errors);
+    /** Prints the failed writes, and returns whether there were any. */
+    synchronized boolean reportErrors() {
+        if (!errors.isEmpty()) call.out().line("FAIL: too many errors");
+        errors.forEach((text, times) -> call.out().line("FAIL: ERROR(" + text + ") -> " + times));
+        return !errors.isEmpty();
     }
 
     /** Deletes the written keys, then compacts and defragments if requested. */
@@ -185,8 +183,7 @@ final class CheckLoad implements AutoCloseable {
     private void defragment() throws CommandFailure {
         for (String endpoint : session.config().endpoints()) {
             call.out().line("Defragmenting \"" + endpoint + "\"");
-            try (Client client = Connector.connect(
-                    session.config().at(List.of(endpoint)), call.console(), new JsonLog(call.err(), "etcd-client"))) {
+            try (Client client = session.connect(endpoint)) {
                 client.unary(Rpc.defragment(), DefragmentRequest.getDefaultInstance(), STEP_NANOS);
             } catch (RpcFailure e) {
                 throw e.exit(Exits.ERROR);

@@ -4,7 +4,6 @@ import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Invocation;
 import io.binnacle.command.Output;
 import java.util.Locale;
-import java.util.Map;
 
 /** {@code check perf}: writes for a minute and reports whether performance was adequate. */
 final class CheckPerf {
@@ -41,13 +40,7 @@ final class CheckPerf {
     }
 
     private static void verdict(Output out, CheckLoad writes, double seconds, int wanted) throws CommandFailure {
-        boolean good = true;
-        Map<String, Integer> errors = writes.errors();
-        if (!errors.isEmpty()) {
-            out.line("FAIL: too many errors");
-            errors.forEach((text, count) -> out.line("FAIL: ERROR(" + text + ") -> " + count));
-            good = false;
-        }
+        boolean good = !writes.reportErrors();
         double rate = writes.count() / seconds;
         int shown = (int) rate + 1;
         boolean fast = rate / wanted > THROUGHPUT_MIN;

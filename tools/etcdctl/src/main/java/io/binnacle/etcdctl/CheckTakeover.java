@@ -2,7 +2,6 @@ package io.binnacle.etcdctl;
 
 import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.etcdserverpb.AlarmMember;
-import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.AuthRoleGetRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleListRequest;
@@ -28,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CheckTakeover {
 
-    private static final AlarmRequest ALARMS =
-            AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build();
-
     /** etcd sorts a role's permissions by start key, and its sort is stable only up to this many. */
     private static final int STABLE_PERMISSIONS_MAX = 12;
 
@@ -54,7 +50,9 @@ public final class CheckTakeover {
                     MemberListRequest.newBuilder().setLinearizable(true).build();
             List<Member> all =
                     session.client().unary(Rpc.memberList(), list, nanos).getMembersList();
-            alarms = session.client().unary(Rpc.alarm(), ALARMS, nanos).getAlarmsList();
+            alarms = session.client()
+                    .unary(Rpc.alarm(), AlarmCommands.GET, nanos)
+                    .getAlarmsList();
             for (Member member : all) members.add(ask(session, member, nanos));
             roles = roleObstacles(call, session.client(), nanos);
         } catch (RpcFailure failed) {
@@ -103,11 +101,9 @@ public final class CheckTakeover {
     }
 
     private static Asked ask(Session session, Member member, long nanos) throws CommandFailure {
-        Invocation call = session.call();
-        JsonLog log = new JsonLog(call.err(), "etcd-client");
         String failure = "it has no client URL";
         for (String url : member.getClientURLsList()) {
-            try (Client client = Connector.connect(session.config().at(List.of(url)), call.console(), log)) {
+            try (Client client = session.connect(url)) {
                 return new Asked(member, client.unary(Rpc.status(), StatusRequest.getDefaultInstance(), nanos), "");
             } catch (RpcFailure unreachable) {
                 failure = url + ": " + unreachable.text();

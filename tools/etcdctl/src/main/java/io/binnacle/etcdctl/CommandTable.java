@@ -55,6 +55,13 @@ final class CommandTable {
                         UtilityGroup.options());
     }
 
+    /** A command that only holds subcommands. */
+    static Command parent(String name, String description, String heading) {
+        return new Command(name, description + ". Use `etcdctl " + name + " --help` to see subcommands")
+                .describes(description)
+                .group(heading);
+    }
+
     /** The commands for a transaction's operations, under an unnamed root with no flags of its own. */
     static Command operations() {
         return new Command("", "").children(KeyValueGroup.put(), KeyValueGroup.get(), KeyValueGroup.del());

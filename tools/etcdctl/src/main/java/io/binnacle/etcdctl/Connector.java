@@ -28,7 +28,20 @@ final class Connector implements Client.Observer {
         this.log = log;
     }
 
+    /** Like {@link #connect}, but a failed login fails the command. */
+    static Client open(ClientConfig config, Console console) throws CommandFailure {
+        try {
+            return connect(config, console);
+        } catch (RpcFailure e) {
+            throw e.exit(Exits.BAD_CONNECTION);
+        }
+    }
+
     /** Connects lazily, but logs in immediately if a user is configured. */
+    static Client connect(ClientConfig config, Console console) throws CommandFailure, RpcFailure {
+        return connect(config, console, new JsonLog(console.err(), "etcd-client"));
+    }
+
     static Client connect(ClientConfig config, Console console, JsonLog log) throws CommandFailure, RpcFailure {
         check(config);
         return Client.connect(config, transport(config, console), new Connector(config, log));

@@ -16,8 +16,9 @@ final class DefragCommand {
 
     static void run(Invocation call) throws CommandFailure {
         Session.Settings settings = Session.Settings.of(call, false);
+        long nanos = call.flags().nanos("command-timeout");
         boolean failed = false;
-        for (String endpoint : Members.endpoints(call, settings)) {
+        for (String endpoint : EndpointCommands.endpoints(call, settings)) {
             long began = System.nanoTime();
             try (Client client = EndpointCommands.connect(call, settings, endpoint)) {
                 ProgressBar progress = new ProgressBar(
@@ -27,17 +28,11 @@ final class DefragCommand {
                         0,
                         System::nanoTime);
                 long bytes = progress.drawn()
-                        ? client.unary(
-                                        Rpc.status(),
-                                        StatusRequest.getDefaultInstance(),
-                                        call.flags().nanos("command-timeout"))
+                        ? client.unary(Rpc.status(), StatusRequest.getDefaultInstance(), nanos)
                                 .getDbSize()
                         : 0;
                 progress.show();
-                client.unary(
-                        Rpc.defragment(),
-                        DefragmentRequest.getDefaultInstance(),
-                        call.flags().nanos("command-timeout"));
+                client.unary(Rpc.defragment(), DefragmentRequest.getDefaultInstance(), nanos);
                 progress.add(bytes);
                 progress.end();
                 call.out()

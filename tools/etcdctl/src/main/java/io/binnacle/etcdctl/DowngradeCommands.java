@@ -31,19 +31,14 @@ final class DowngradeCommands {
     }
 
     private static void run(Invocation call, DowngradeAction action, String version) throws CommandFailure {
-        long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
             DowngradeRequest request = DowngradeRequest.newBuilder()
                     .setAction(action)
                     .setVersion(version)
                     .build();
-            DowngradeResponse reply = session.ask(Rpc.downgrade(), request, nanos);
-            session.printer()
-                    .print(
-                            reply,
-                            () -> call.out()
-                                    .line("Downgrade " + call.command().name() + " success, cluster version "
-                                            + reply.getVersion()));
+            DowngradeResponse reply = session.ask(Rpc.downgrade(), request);
+            String done = "Downgrade " + call.command().name() + " success, cluster version " + reply.getVersion();
+            session.printer().print(reply, () -> call.out().line(done));
         }
     }
 }

@@ -3,11 +3,12 @@ package io.binnacle.etcdctl;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.binnacle.api.etcdserverpb.AlarmMember;
-import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmResponse;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.HashKVRequest;
 import io.binnacle.api.etcdserverpb.HashKVResponse;
+import io.binnacle.api.etcdserverpb.Member;
+import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
@@ -31,8 +32,6 @@ import org.jspecify.annotations.Nullable;
 final class EndpointCommands {
     private static final RangeRequest PROBE =
             RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("health")).build();
-    private static final AlarmRequest ALARMS =
-            AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build();
 
     /** Platform threads are used for up to this many endpoints. */
     private static final int SYSTEM_THREADS_MAX = 64;
@@ -45,11 +44,34 @@ final class EndpointCommands {
 
     private EndpointCommands() {}
 
+    /** The configured endpoints or, with {@code --cluster}, the client URLs of all members. */
+    static List<String> endpoints(Invocation call, Session.Settings settings) throws CommandFailure {
+        if (!call.flags().bool("cluster")) return settings.config().endpoints();
+        try (Session session = Session.open(call)) {
+            MemberListRequest request =
+                    MemberListRequest.newBuilder().setLinearizable(true).build();
+            List<String> all = new ArrayList<>();
+            for (Member member : session.client()
+                    .unary(Rpc.memberList(), request, call.flags().nanos("command-timeout"))
+                    .getMembersList()) {
+                all.addAll(member.getClientURLsList());
+            }
+            return all;
+        } catch (RpcFailure e) {
+            throw Exits.error("failed to fetch endpoints from etcd cluster member list: " + e.text());
+        }
+    }
+
+    /** Connects to one endpoint. A failed login fails the command. */
+    static Client connect(Invocation call, Session.Settings settings, String endpoint) throws CommandFailure {
+        return Connector.open(settings.config().at(List.of(endpoint)), call.console());
+    }
+
     // ---- health
 
     static void health(Invocation call) throws CommandFailure, InterruptedException {
         Session.Settings settings = Session.Settings.of(call, false);
-        List<String> endpoints = Members.endpoints(call, settings);
+        List<String> endpoints = endpoints(call, settings);
         long nanos = call.flags().nanos("command-timeout");
         BlockingQueue<Health> answers = new LinkedBlockingQueue<>(Math.max(1, endpoints.size()));
         ClientConfig config =
@@ -88,7 +110,7 @@ final class EndpointCommands {
             }
         }
         try {
-            AlarmResponse alarms = client.unary(Rpc.alarm(), ALARMS, Math.max(1, end - System.nanoTime()));
+            AlarmResponse alarms = client.unary(Rpc.alarm(), AlarmCommands.GET, Math.max(1, end - System.nanoTime()));
             StringBuilder active = new StringBuilder();
             for (AlarmMember alarm : alarms.getAlarmsList()) {
                 if (alarm.getAlarm() != AlarmType.NONE) {
@@ -149,16 +171,12 @@ final class EndpointCommands {
 
     static void status(Invocation call) throws CommandFailure {
         Session.Settings settings = Session.Settings.of(call, false);
+        long nanos = call.flags().nanos("command-timeout");
         List<Status> all = new ArrayList<>();
         boolean failed = false;
-        for (String endpoint : Members.endpoints(call, settings)) {
+        for (String endpoint : endpoints(call, settings)) {
             try (Client client = connect(call, settings, endpoint)) {
-                all.add(new Status(
-                        endpoint,
-                        client.unary(
-                                Rpc.status(),
-                                StatusRequest.getDefaultInstance(),
-                                call.flags().nanos("command-timeout"))));
+                all.add(new Status(endpoint, client.unary(Rpc.status(), StatusRequest.getDefaultInstance(), nanos)));
             } catch (RpcFailure e) {
                 call.err().line("Failed to get the status of endpoint " + endpoint + " (" + e.text() + ")");
                 failed = true;
@@ -166,16 +184,6 @@ final class EndpointCommands {
         }
         print(settings.printer(), all);
         if (failed) throw CommandFailure.silent(Exits.ERROR);
-    }
-
-    /** Connects to one endpoint. A failed login fails the command. */
-    static Client connect(Invocation call, Session.Settings settings, String endpoint) throws CommandFailure {
-        try {
-            return Connector.connect(
-                    settings.config().at(List.of(endpoint)), call.console(), new JsonLog(call.err(), "etcd-client"));
-        } catch (RpcFailure e) {
-            throw e.exit(Exits.BAD_CONNECTION);
-        }
     }
 
     private static void print(Printer printer, List<Status> all) throws CommandFailure {
@@ -263,7 +271,7 @@ final class EndpointCommands {
                 .build();
         List<Hash> all = new ArrayList<>();
         @Nullable RpcFailure last = null;
-        for (String endpoint : Members.endpoints(call, settings)) {
+        for (String endpoint : endpoints(call, settings)) {
             try (Client client = connect(call, settings, endpoint)) {
                 all.add(new Hash(
                         endpoint,

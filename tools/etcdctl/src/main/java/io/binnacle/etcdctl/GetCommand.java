@@ -24,10 +24,10 @@ final class GetCommand {
     static void run(Invocation call) throws CommandFailure, InterruptedException {
         RangeRequest request = request(call);
         FlagValues flags = call.flags();
-        long nanos = flags.nanos("command-timeout"); // before the environment is read, as in etcd
         try (Session session = Session.open(call)) {
-            RangeResponse reply =
-                    flags.bool("stream") ? streamed(session, request, nanos) : session.ask(Rpc.range(), request, nanos);
+            RangeResponse reply = flags.bool("stream")
+                    ? streamed(session, request, session.nanos())
+                    : session.ask(Rpc.range(), request);
             Printer printer = session.printer();
             if (flags.bool("count-only") && printer.form() != Printer.Form.FIELDS) {
                 throw Exits.badArguments("--count-only is only for `--write-out=fields`");
@@ -66,15 +66,13 @@ final class GetCommand {
         if (arguments.isEmpty()) {
             throw Exits.badArguments("get command needs one argument as key and an optional argument as range_end");
         }
-        if (flags.bool("prefix") && flags.bool("from-key")) {
-            throw Exits.badArguments("`--prefix` and `--from-key` cannot be set at the same time, choose one");
-        }
+        checkOneKindOfRange(flags);
         if (flags.bool("keys-only") && flags.bool("count-only")) {
             throw Exits.badArguments("`--keys-only` and `--count-only` cannot be set at the same time, choose one");
         }
         RangeRequest.Builder request = RangeRequest.newBuilder()
                 .setSerializable(serializable(flags.string("consistency"), flags.string("consistency")));
-        range(call, request);
+        request.setKey(key(call)).setRangeEnd(rangeEnd(call));
         request.setLimit(flags.number("limit")).setRevision(Math.max(0, flags.number("rev")));
         sort(flags, request);
         request.setKeysOnly(flags.bool("keys-only")).setCountOnly(flags.bool("count-only"));
@@ -91,23 +89,30 @@ final class GetCommand {
         };
     }
 
-    private static void range(Invocation call, RangeRequest.Builder request) throws CommandFailure {
-        FlagValues flags = call.flags();
+    static void checkOneKindOfRange(FlagValues flags) throws CommandFailure {
+        if (flags.bool("prefix") && flags.bool("from-key")) {
+            throw Exits.badArguments("`--prefix` and `--from-key` cannot be set at the same time, choose one");
+        }
+    }
+
+    /** The first key that {@code get} or {@code del} names. An empty prefix or lower bound means all keys. */
+    static ByteString key(Invocation call) {
         ByteString key = KeyRanges.bytes(call.arguments().getFirst());
-        boolean whole = key.isEmpty() && (flags.bool("prefix") || flags.bool("from-key"));
-        request.setKey(whole ? KeyRanges.ZERO : key);
-        if (call.arguments().size() > 1) {
-            if (flags.bool("prefix") || flags.bool("from-key")) {
-                throw Exits.badArguments(
-                        "too many arguments, only accept one argument when `--prefix` or `--from-key` is set");
-            }
-            request.setRangeEnd(KeyRanges.bytes(call.arguments().get(1)));
+        return key.isEmpty() && (call.flags().bool("prefix") || call.flags().bool("from-key")) ? KeyRanges.ZERO : key;
+    }
+
+    static ByteString rangeEnd(Invocation call) throws CommandFailure {
+        List<String> arguments = call.arguments();
+        boolean fromKey = call.flags().bool("from-key");
+        if (!fromKey && !call.flags().bool("prefix")) {
+            return arguments.size() > 1 ? KeyRanges.bytes(arguments.get(1)) : ByteString.EMPTY;
         }
-        if (flags.bool("prefix")) {
-            request.setRangeEnd(whole ? KeyRanges.ZERO : KeyRanges.prefixEnd(key));
-        } else if (flags.bool("from-key")) {
-            request.setRangeEnd(KeyRanges.ZERO);
+        if (arguments.size() > 1) {
+            throw Exits.badArguments(
+                    "too many arguments, only accept one argument when `--prefix` or `--from-key` is set");
         }
+        ByteString key = KeyRanges.bytes(arguments.getFirst());
+        return fromKey || key.isEmpty() ? KeyRanges.ZERO : KeyRanges.prefixEnd(key);
     }
 
     private static void sort(FlagValues flags, RangeRequest.Builder request) throws CommandFailure {

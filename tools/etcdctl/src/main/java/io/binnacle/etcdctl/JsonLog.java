@@ -6,22 +6,9 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 
-/** Writes JSON log lines to standard error. Thread-safe. */
-final class JsonLog {
+/** Writes JSON log lines to standard error, under a logger's name unless that is empty. Thread-safe. */
+record JsonLog(Output err, String logger) {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSSXX");
-    private final Output err;
-    private final String logger;
-
-    /** {@code logger} is the logger's name; empty for none. */
-    JsonLog(Output err, String logger) {
-        this.err = err;
-        this.logger = logger;
-    }
-
-    /** A logger with a different name and the same output. */
-    JsonLog named(String name) {
-        return new JsonLog(err, name);
-    }
 
     /** Fields are name-value pairs; each value is a string or a number. */
     void line(String level, String message, Object... fields) {

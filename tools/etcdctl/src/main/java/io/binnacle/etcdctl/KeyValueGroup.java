@@ -140,9 +140,7 @@ final class KeyValueGroup {
     }
 
     static Command lease() {
-        return new Command("lease", "Lease related commands. Use `etcdctl lease --help` to see subcommands")
-                .describes("Lease related commands")
-                .group(HEADING)
+        return CommandTable.parent("lease", "Lease related commands", HEADING)
                 .children(
                         new Command("grant <ttl>", "Creates leases").runs(LeaseCommands::grant),
                         new Command("revoke <leaseID>", "Revokes leases").runs(LeaseCommands::revoke),

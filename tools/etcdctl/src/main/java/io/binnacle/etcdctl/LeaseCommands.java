@@ -1,7 +1,6 @@
 package io.binnacle.etcdctl;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
@@ -43,13 +42,9 @@ final class LeaseCommands {
         } catch (GoNumbers.Malformed e) {
             throw Exits.badArguments("bad TTL (" + e.getMessage() + ")");
         }
-        long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
-            LeaseGrantResponse reply = session.client()
-                    .unary(
-                            Rpc.leaseGrant(),
-                            LeaseGrantRequest.newBuilder().setTTL(ttl).build(),
-                            nanos);
+            var request = LeaseGrantRequest.newBuilder().setTTL(ttl).build();
+            LeaseGrantResponse reply = session.client().unary(Rpc.leaseGrant(), request, session.nanos());
             Printer printer = session.printer();
             print(
                     printer,
@@ -72,20 +67,16 @@ final class LeaseCommands {
 
     static void revoke(Invocation call) throws CommandFailure {
         long id = id(call, "lease revoke command needs 1 argument");
-        long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
-            LeaseRevokeResponse reply = session.client()
-                    .unary(
-                            Rpc.leaseRevoke(),
-                            LeaseRevokeRequest.newBuilder().setID(id).build(),
-                            nanos);
+            var request = LeaseRevokeRequest.newBuilder().setID(id).build();
+            LeaseRevokeResponse reply = session.client().unary(Rpc.leaseRevoke(), request, session.nanos());
             Printer printer = session.printer();
             // as in etcd: the lease is gone, and scripts see this exit code
             if (printer.form() == Printer.Form.PROTOBUF) {
                 throw Exits.badFeature(
                         "marshal unsupported for type *clientv3.LeaseRevokeResponse (" + JsonForm.of(reply) + ")");
             }
-            printer.printHeaded(reply, reply.getHeader(), "lease " + Printer.leaseHex(id) + " revoked");
+            printer.printHeaded(reply, "lease " + Printer.leaseHex(id) + " revoked");
         } catch (RpcFailure e) {
             throw Exits.error("failed to revoke lease (" + e.text() + ")");
         }
@@ -224,7 +215,7 @@ final class LeaseCommands {
                                 .fieldsOf(JsonForm.of(header))
                                 .fieldsOf(json.toString())
                                 .toString());
-            case PROTOBUF -> printer.out().write(((Message) header).toByteArray());
+            case PROTOBUF -> printer.out().write(header.toByteArray());
             case TABLE -> throw printer.unsupported();
         }
     }

@@ -11,9 +11,7 @@ final class MaintenanceGroup {
     private MaintenanceGroup() {}
 
     static Command alarm() {
-        return new Command("alarm", "Alarm related commands. Use `etcdctl alarm --help` to see subcommands")
-                .describes("Alarm related commands")
-                .group(HEADING)
+        return CommandTable.parent("alarm", "Alarm related commands", HEADING)
                 .children(
                         new Command("disarm", "Disarms all alarms").runs(AlarmCommands::disarm),
                         new Command("list", "Lists all alarms").runs(AlarmCommands::list));
@@ -27,9 +25,7 @@ final class MaintenanceGroup {
     }
 
     static Command endpoint() {
-        return new Command("endpoint", "Endpoint related commands. Use `etcdctl endpoint --help` to see subcommands")
-                .describes("Endpoint related commands")
-                .group(HEADING)
+        return CommandTable.parent("endpoint", "Endpoint related commands", HEADING)
                 .persistentFlags(Flag.bool("cluster", "use all endpoints from the cluster member list"))
                 .children(
                         new Command("health", "Checks the healthiness of endpoints specified in `--endpoints` flag")
@@ -56,9 +52,7 @@ final class MaintenanceGroup {
     }
 
     static Command member() {
-        return new Command("member", "Membership related commands. Use `etcdctl member --help` to see subcommands")
-                .describes("Membership related commands")
-                .group(HEADING)
+        return CommandTable.parent("member", "Membership related commands", HEADING)
                 .children(
                         new Command("add <memberName> [options]", "Adds a member into the cluster")
                                 .flags(
@@ -116,9 +110,7 @@ final class MaintenanceGroup {
     }
 
     static Command downgrade() {
-        return new Command("downgrade", "Downgrade related commands. Use `etcdctl downgrade --help` to see subcommands")
-                .describes("Downgrade related commands")
-                .group(HEADING)
+        return CommandTable.parent("downgrade", "Downgrade related commands", HEADING)
                 .children(
                         new Command(
                                         "validate <TARGET_VERSION>",

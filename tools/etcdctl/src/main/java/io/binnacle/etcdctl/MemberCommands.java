@@ -39,7 +39,6 @@ final class MemberCommands {
         }
         List<String> urls = urls(call);
         boolean learner = call.flags().bool("learner");
-        long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
             UrlCheck.list(call.flags().string("peer-urls"));
             MemberAddResponse reply = session.ask(
@@ -47,8 +46,7 @@ final class MemberCommands {
                     MemberAddRequest.newBuilder()
                             .addAllPeerURLs(urls)
                             .setIsLearner(learner)
-                            .build(),
-                    nanos);
+                            .build());
             print(session.printer(), reply, () -> simpleAdd(call, reply, arguments.getFirst(), learner));
         }
     }
@@ -84,12 +82,10 @@ final class MemberCommands {
 
     static void remove(Invocation call) throws CommandFailure {
         long id = id(call);
-        long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
             var reply = session.ask(
                     Rpc.memberRemove(),
-                    MemberRemoveRequest.newBuilder().setID(id).build(),
-                    nanos);
+                    MemberRemoveRequest.newBuilder().setID(id).build());
             changed(session, reply, reply.getHeader(), id, "removed from");
         }
     }
@@ -97,7 +93,6 @@ final class MemberCommands {
     static void update(Invocation call) throws CommandFailure {
         long id = id(call);
         List<String> urls = urls(call);
-        long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
             UrlCheck.list(call.flags().string("peer-urls"));
             var reply = session.ask(
@@ -105,32 +100,25 @@ final class MemberCommands {
                     MemberUpdateRequest.newBuilder()
                             .setID(id)
                             .addAllPeerURLs(urls)
-                            .build(),
-                    nanos);
+                            .build());
             changed(session, reply, reply.getHeader(), id, "updated in");
         }
     }
 
     static void promote(Invocation call) throws CommandFailure {
         long id = id(call);
-        long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
             var reply = session.ask(
                     Rpc.memberPromote(),
-                    MemberPromoteRequest.newBuilder().setID(id).build(),
-                    nanos);
+                    MemberPromoteRequest.newBuilder().setID(id).build());
             changed(session, reply, reply.getHeader(), id, "promoted in");
         }
     }
 
     private static void changed(Session session, Message reply, ResponseHeader header, long id, String what)
             throws CommandFailure {
-        print(
-                session.printer(),
-                reply,
-                () -> session.call()
-                        .out()
-                        .line("Member " + padded(id) + " " + what + " cluster " + padded(header.getClusterId())));
+        String done = "Member " + padded(id) + " " + what + " cluster " + padded(header.getClusterId());
+        print(session.printer(), reply, () -> session.call().out().line(done));
     }
 
     private static long id(Invocation call) throws CommandFailure {
@@ -144,12 +132,10 @@ final class MemberCommands {
 
     static void list(Invocation call) throws CommandFailure {
         boolean linearizable = !GetCommand.serializable(call.flags().string("consistency"), "l");
-        long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
             MemberListResponse reply = session.ask(
                     Rpc.memberList(),
-                    MemberListRequest.newBuilder().setLinearizable(linearizable).build(),
-                    nanos);
+                    MemberListRequest.newBuilder().setLinearizable(linearizable).build());
             Printer printer = session.printer();
             switch (printer.form()) {
                 case TABLE -> {

@@ -1,7 +1,6 @@
 package io.binnacle.etcdctl;
 
 import com.google.protobuf.ByteString;
-import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
@@ -71,17 +70,8 @@ final class MirrorCommand {
         Connector.check(tls, call.console());
         Credentials who = Session.Settings.credentials(
                 call, flags.string("dest-user"), flags.string("dest-password"), "Destination Password: ");
-        ClientConfig config = new ClientConfig(
-                List.of(call.arguments().getFirst()),
-                tls,
-                who,
-                flags.nanos("dial-timeout"),
-                flags.nanos("keepalive-time"),
-                flags.nanos("keepalive-timeout"),
-                (int) flags.number("max-request-bytes"),
-                (int) flags.number("max-recv-bytes"),
-                ClientConfig::thread);
-        try (Client target = target(config, call);
+        ClientConfig config = Session.Settings.config(flags, call.arguments(), tls, who);
+        try (Client target = Connector.open(config, call.console());
                 Session session = Session.open(call)) {
             if (!flags.string("dest-prefix").isEmpty() && flags.bool("no-dest-prefix")) {
                 throw Exits.badArguments(
@@ -97,14 +87,6 @@ final class MirrorCommand {
             throw Exits.error("<nil>");
         } catch (RpcFailure e) {
             throw e.exit(Exits.ERROR);
-        }
-    }
-
-    private static Client target(ClientConfig config, Invocation call) throws CommandFailure {
-        try {
-            return Connector.connect(config, call.console(), new JsonLog(call.err(), "etcd-client"));
-        } catch (RpcFailure e) {
-            throw e.exit(Exits.BAD_CONNECTION);
         }
     }
 
@@ -216,17 +198,13 @@ final class MirrorCommand {
             }
             revision = next;
             ByteString key = renamed(event.getKv().getKey());
-            ops.add(
-                    event.getType() == Event.EventType.PUT
-                            ? RequestOp.newBuilder()
-                                    .setRequestPut(PutRequest.newBuilder()
-                                            .setKey(key)
-                                            .setValue(event.getKv().getValue()))
-                                    .build()
-                            : RequestOp.newBuilder()
-                                    .setRequestDeleteRange(
-                                            DeleteRangeRequest.newBuilder().setKey(key))
-                                    .build());
+            RequestOp.Builder op = RequestOp.newBuilder();
+            if (event.getType() == Event.EventType.PUT) {
+                op.getRequestPutBuilder().setKey(key).setValue(event.getKv().getValue());
+            } else {
+                op.getRequestDeleteRangeBuilder().setKey(key);
+            }
+            ops.add(op.build());
             count(event.getKv());
         }
         commit(ops);

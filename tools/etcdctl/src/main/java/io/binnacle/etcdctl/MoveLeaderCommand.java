@@ -26,10 +26,7 @@ final class MoveLeaderCommand {
         try (Session session = Session.open(call)) {
             long end = System.nanoTime() + call.flags().nanos("command-timeout");
             for (String endpoint : session.config().endpoints()) {
-                try (Client client = Connector.connect(
-                        session.config().at(java.util.List.of(endpoint)),
-                        call.console(),
-                        new JsonLog(call.err(), "etcd-client"))) {
+                try (Client client = session.connect(endpoint)) {
                     StatusResponse status = client.unary(
                             Rpc.status(), StatusRequest.getDefaultInstance(), Math.max(1, end - System.nanoTime()));
                     if (status.getHeader().getMemberId() == status.getLeader()) {
@@ -51,12 +48,9 @@ final class MoveLeaderCommand {
                 Rpc.moveLeader(),
                 MoveLeaderRequest.newBuilder().setTargetID(target).build(),
                 nanos);
-        session.printer()
-                .print(
-                        MoveLeaderResponse.newBuilder(reply).clearHeader().build(),
-                        () -> session.call()
-                                .out()
-                                .line("Leadership transferred from " + Long.toHexString(from) + " to "
-                                        + Long.toHexString(target)));
+        String done = "Leadership transferred from " + Long.toHexString(from) + " to " + Long.toHexString(target);
+        Printer printer = session.printer();
+        printer.print(
+                reply.toBuilder().clearHeader().build(), () -> printer.out().line(done));
     }
 }

@@ -20,7 +20,7 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /** Prints responses in the requested format. Not thread-safe. */
-final class Printer {
+record Printer(Output out, Form form, boolean hex) {
     /** The {@code -w} output formats. */
     enum Form {
         SIMPLE,
@@ -28,16 +28,6 @@ final class Printer {
         JSON,
         TABLE,
         PROTOBUF
-    }
-
-    private final Output out;
-    private final Form form;
-    private final boolean hex;
-
-    private Printer(Output out, Form form, boolean hex) {
-        this.out = out;
-        this.form = form;
-        this.hex = hex;
     }
 
     static Printer of(Invocation call) throws CommandFailure {
@@ -50,18 +40,6 @@ final class Printer {
             default -> throw Exits.badFeature("unsupported output format");
         };
         return new Printer(call.out(), form, call.flags().bool("hex"));
-    }
-
-    Form form() {
-        return form;
-    }
-
-    boolean hex() {
-        return hex;
-    }
-
-    Output out() {
-        return out;
     }
 
     /** The failure for a format that the command does not support. */
@@ -112,13 +90,16 @@ final class Printer {
     }
 
     /** Prints a response whose fields output is just its header. */
-    void printHeaded(Message reply, ResponseHeader header, String simple) throws CommandFailure {
-        print(reply, () -> out.line(simple), () -> header(header));
+    void printHeaded(Message reply, String simple) throws CommandFailure {
+        print(reply, () -> out.line(simple), () -> header(headerOf(reply)));
+    }
+
+    private static ResponseHeader headerOf(Message reply) {
+        return (ResponseHeader) reply.getField(reply.getDescriptorForType().findFieldByName("header"));
     }
 
     // ---- "fields" format
 
-    /** Prints one field on its own line. */
     void field(String name, Object value) {
         out.line("\"" + name + "\" : " + value);
     }
@@ -136,7 +117,6 @@ final class Printer {
         field(name, hex ? Long.toHexString(id) : Long.toUnsignedString(id));
     }
 
-    /** Prints a lease id. */
     void lease(String name, long id) {
         field(name, hex ? leaseHex(id) : Long.toString(id));
     }

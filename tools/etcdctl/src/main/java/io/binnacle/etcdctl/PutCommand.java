@@ -17,9 +17,8 @@ final class PutCommand {
 
     static void run(Invocation call) throws CommandFailure {
         PutRequest request = request(call);
-        long nanos = call.flags().nanos("command-timeout");
         try (Session session = Session.open(call)) {
-            session.printer().put(session.ask(Rpc.put(), request, nanos));
+            session.printer().put(session.ask(Rpc.put(), request));
         }
     }
 

@@ -11,6 +11,7 @@ import io.binnacle.api.etcdserverpb.AuthRoleListRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleListResponse;
 import io.binnacle.api.etcdserverpb.AuthRoleRevokePermissionRequest;
 import io.binnacle.base.text.GoQuote;
+import io.binnacle.base.text.RawText;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Rpc;
@@ -28,34 +29,20 @@ final class RoleCommands {
 
     static void add(Invocation call) throws CommandFailure {
         String role = role(call);
-        try (Session session = Session.open(call)) {
-            var reply = session.ask(
-                    Rpc.roleAdd(), AuthRoleAddRequest.newBuilder().setName(role).build(), Client.FOREVER);
-            session.printer().printHeaded(reply, reply.getHeader(), "Role " + role + " created");
-        }
+        var request = AuthRoleAddRequest.newBuilder().setName(role).build();
+        Session.change(call, Rpc.roleAdd(), request, "Role " + role + " created");
     }
 
     static void delete(Invocation call) throws CommandFailure {
         String role = role(call);
-        try (Session session = Session.open(call)) {
-            var reply = session.ask(
-                    Rpc.roleDelete(),
-                    AuthRoleDeleteRequest.newBuilder().setRole(role).build(),
-                    Client.FOREVER);
-            session.printer().printHeaded(reply, reply.getHeader(), "Role " + role + " deleted");
-        }
+        var request = AuthRoleDeleteRequest.newBuilder().setRole(role).build();
+        Session.change(call, Rpc.roleDelete(), request, "Role " + role + " deleted");
     }
 
     static void get(Invocation call) throws CommandFailure {
         String role = role(call);
         try (Session session = Session.open(call)) {
-            print(
-                    session.printer(),
-                    role,
-                    session.ask(
-                            Rpc.roleGet(),
-                            AuthRoleGetRequest.newBuilder().setRole(role).build(),
-                            Client.FOREVER));
+            show(session, role);
         }
     }
 
@@ -82,7 +69,10 @@ final class RoleCommands {
         }
     }
 
-    static void print(Printer printer, String role, AuthRoleGetResponse reply) throws CommandFailure {
+    static void show(Session session, String role) throws CommandFailure {
+        var request = AuthRoleGetRequest.newBuilder().setRole(role).build();
+        AuthRoleGetResponse reply = session.ask(Rpc.roleGet(), request, Client.FOREVER);
+        Printer printer = session.printer();
         printer.print(reply, () -> simple(printer.out(), role, reply.getPermList()), () -> {
             printer.header(reply.getHeader());
             for (Permission permission : reply.getPermList()) {
@@ -141,14 +131,11 @@ final class RoleCommands {
                 .setKey(range.key())
                 .setRangeEnd(range.end())
                 .build();
-        try (Session session = Session.open(call)) {
-            AuthRoleGrantPermissionRequest request = AuthRoleGrantPermissionRequest.newBuilder()
-                    .setName(arguments.getFirst())
-                    .setPerm(permission)
-                    .build();
-            var reply = session.ask(Rpc.roleGrant(), request, Client.FOREVER);
-            session.printer().printHeaded(reply, reply.getHeader(), "Role " + arguments.getFirst() + " updated");
-        }
+        AuthRoleGrantPermissionRequest request = AuthRoleGrantPermissionRequest.newBuilder()
+                .setName(arguments.getFirst())
+                .setPerm(permission)
+                .build();
+        Session.change(call, Rpc.roleGrant(), request, "Role " + arguments.getFirst() + " updated");
     }
 
     static void revokePermission(Invocation call) throws CommandFailure {
@@ -158,24 +145,18 @@ final class RoleCommands {
                     "role revoke-permission command requires role name and key [endkey] as its argument");
         }
         KeyRange range = range(call, arguments.subList(1, arguments.size()));
-        try (Session session = Session.open(call)) {
-            AuthRoleRevokePermissionRequest request = AuthRoleRevokePermissionRequest.newBuilder()
-                    .setRole(arguments.getFirst())
-                    .setKey(range.key())
-                    .setRangeEnd(range.end())
-                    .build();
-            var reply = session.ask(Rpc.roleRevoke(), request, Client.FOREVER);
-            String typed = arguments.get(1);
-            String end = io.binnacle.base.text.RawText.of(range.end().toByteArray());
-            String what = range.end().isEmpty()
-                    ? "key " + typed
-                    : "range [" + typed + ", " + (range.end().equals(KeyRanges.ZERO) ? "<open ended>" : end + ")");
-            session.printer()
-                    .printHeaded(
-                            reply,
-                            reply.getHeader(),
-                            "Permission of " + what + " is revoked from role " + arguments.getFirst());
-        }
+        AuthRoleRevokePermissionRequest request = AuthRoleRevokePermissionRequest.newBuilder()
+                .setRole(arguments.getFirst())
+                .setKey(range.key())
+                .setRangeEnd(range.end())
+                .build();
+        String typed = arguments.get(1);
+        String end = RawText.of(range.end().toByteArray());
+        String what = range.end().isEmpty()
+                ? "key " + typed
+                : "range [" + typed + ", " + (range.end().equals(KeyRanges.ZERO) ? "<open ended>" : end + ")");
+        String done = "Permission of " + what + " is revoked from role " + arguments.getFirst();
+        Session.change(call, Rpc.roleRevoke(), request, done);
     }
 
     private static KeyRange range(Invocation call, List<String> keys) throws CommandFailure {

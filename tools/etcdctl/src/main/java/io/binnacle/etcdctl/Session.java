@@ -1,5 +1,6 @@
 package io.binnacle.etcdctl;
 
+import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.ClientConfig;
@@ -12,29 +13,26 @@ import io.binnacle.command.FlagValues;
 import io.binnacle.command.Invocation;
 import java.util.List;
 
-/** A command's context: its settings from flags and environment, its printer and its connection. Not thread-safe. */
-final class Session implements AutoCloseable {
-    private final Invocation call;
-    private final Printer printer;
-    private final ClientConfig config;
-    private final Client client;
-
-    private Session(Invocation call, Printer printer, ClientConfig config, Client client) {
-        this.call = call;
-        this.printer = printer;
-        this.config = config;
-        this.client = client;
-    }
-
+/**
+ * A command's context: its settings from flags and environment, its printer and its connection. Not thread-safe.
+ *
+ * @param nanos {@code --command-timeout} as it was before the environment was read, which is when etcd's tool takes it
+ */
+record Session(Invocation call, Printer printer, ClientConfig config, Client client, long nanos)
+        implements AutoCloseable {
     /** Reads the settings and connects. */
     static Session open(Invocation call) throws CommandFailure {
+        long nanos = call.flags().nanos("command-timeout");
         Settings settings = Settings.of(call, true);
-        try {
-            Client client =
-                    Connector.connect(settings.config(), call.console(), new JsonLog(call.err(), "etcd-client"));
-            return new Session(call, settings.printer(), settings.config(), client);
-        } catch (RpcFailure e) {
-            throw e.exit(Exits.BAD_CONNECTION);
+        Client client = Connector.open(settings.config(), call.console());
+        return new Session(call, settings.printer(), settings.config(), client, nanos);
+    }
+
+    /** Connects, makes one call without a deadline, and prints that it is done. */
+    static <Q extends MessageLite> void change(
+            Invocation call, Method<Q, ? extends Message> method, Q request, String done) throws CommandFailure {
+        try (Session session = open(call)) {
+            session.printer.printHeaded(session.ask(method, request, Client.FOREVER), done);
         }
     }
 
@@ -54,20 +52,22 @@ final class Session implements AutoCloseable {
             Connector.check(tls, call.console());
             // the lookup runs, and may fail, even if its result is unused
             List<String> found = Discovery.endpoints(call);
-            List<String> endpoints = discovery ? found : flags.strings("endpoints");
-            List<String> trimmed =
-                    discovery ? endpoints.stream().map(String::strip).toList() : endpoints;
-            ClientConfig config = new ClientConfig(
-                    trimmed,
+            List<String> endpoints =
+                    discovery ? found.stream().map(String::strip).toList() : flags.strings("endpoints");
+            return new Settings(printer, config(flags, endpoints, tls, credentials(call)));
+        }
+
+        static ClientConfig config(FlagValues flags, List<String> endpoints, TlsSettings tls, Credentials who) {
+            return new ClientConfig(
+                    endpoints,
                     tls,
-                    credentials(call),
+                    who,
                     flags.nanos("dial-timeout"),
                     flags.nanos("keepalive-time"),
                     flags.nanos("keepalive-timeout"),
                     (int) flags.number("max-request-bytes"),
                     (int) flags.number("max-recv-bytes"),
                     ClientConfig::thread);
-            return new Settings(printer, config);
         }
 
         private static TlsSettings tls(Invocation call) throws CommandFailure {
@@ -112,20 +112,13 @@ final class Session implements AutoCloseable {
         }
     }
 
-    Invocation call() {
-        return call;
+    /** A further client, of one member. The caller closes it. */
+    Client connect(String endpoint) throws CommandFailure, RpcFailure {
+        return Connector.connect(config.at(List.of(endpoint)), call.console());
     }
 
-    Printer printer() {
-        return printer;
-    }
-
-    Client client() {
-        return client;
-    }
-
-    ClientConfig config() {
-        return config;
+    <Q extends MessageLite, R extends MessageLite> R ask(Method<Q, R> method, Q request) throws CommandFailure {
+        return ask(method, request, nanos);
     }
 
     /** Makes one call; on failure the command exits with code 1. */

@@ -38,7 +38,7 @@ final class SnapshotCommand {
         this.session = session;
         this.call = session.call();
         this.log = new JsonLog(call.err(), "");
-        this.clientLog = log.named("client");
+        this.clientLog = new JsonLog(call.err(), "client");
     }
 
     static void save(Invocation call) throws CommandFailure, InterruptedException {
@@ -80,11 +80,10 @@ final class SnapshotCommand {
 
     private static FileChannel create(Path part, String name) throws CommandFailure {
         try {
-            FileChannel file = FileChannel.open(
+            return FileChannel.open(
                     part,
                     Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING),
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            return file;
         } catch (IOException e) {
             throw failed("could not open " + name + " (open " + name + ": " + FileFault.reason(e) + ")");
         }

@@ -78,19 +78,12 @@ final class TxnCommand {
                     .line("help is not available inside a transaction");
             throw CommandFailure.silent(CRASH_EXIT);
         }
-        return switch (command.name()) {
-            case "put" ->
-                RequestOp.newBuilder()
-                        .setRequestPut(PutCommand.request(operation))
-                        .build();
-            case "get" ->
-                RequestOp.newBuilder()
-                        .setRequestRange(GetCommand.request(operation))
-                        .build();
-            default ->
-                RequestOp.newBuilder()
-                        .setRequestDeleteRange(DelCommand.request(operation))
-                        .build();
-        };
+        RequestOp.Builder op = RequestOp.newBuilder();
+        switch (command.name()) {
+            case "put" -> op.setRequestPut(PutCommand.request(operation));
+            case "get" -> op.setRequestRange(GetCommand.request(operation));
+            default -> op.setRequestDeleteRange(DelCommand.request(operation));
+        }
+        return op.build();
     }
 }

@@ -1,7 +1,6 @@
 package io.binnacle.etcdctl;
 
 import io.binnacle.api.authpb.UserAddOptions;
-import io.binnacle.api.etcdserverpb.AuthRoleGetRequest;
 import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
 import io.binnacle.api.etcdserverpb.AuthUserChangePasswordRequest;
 import io.binnacle.api.etcdserverpb.AuthUserDeleteRequest;
@@ -43,11 +42,8 @@ final class UserCommands {
             }
         }
         if (!request.hasOptions()) request.setOptions(UserAddOptions.getDefaultInstance());
-        try (Session session = Session.open(call)) {
-            var reply = session.ask(
-                    Rpc.userAdd(), request.setName(name).setPassword(password).build(), Client.FOREVER);
-            session.printer().printHeaded(reply, reply.getHeader(), "User " + name + " created");
-        }
+        Session.change(
+                call, Rpc.userAdd(), request.setName(name).setPassword(password).build(), "User " + name + " created");
     }
 
     private static String password(Invocation call, String name) throws CommandFailure {
@@ -69,13 +65,8 @@ final class UserCommands {
 
     static void delete(Invocation call) throws CommandFailure {
         String name = name(call, "user delete command requires user name as its argument");
-        try (Session session = Session.open(call)) {
-            var reply = session.ask(
-                    Rpc.userDelete(),
-                    AuthUserDeleteRequest.newBuilder().setName(name).build(),
-                    Client.FOREVER);
-            session.printer().printHeaded(reply, reply.getHeader(), "User " + name + " deleted");
-        }
+        var request = AuthUserDeleteRequest.newBuilder().setName(name).build();
+        Session.change(call, Rpc.userDelete(), request, "User " + name + " deleted");
     }
 
     static void get(Invocation call) throws CommandFailure {
@@ -93,13 +84,7 @@ final class UserCommands {
             call.out().line("User: " + name);
             for (String role : reply.getRolesList()) {
                 call.out().line("");
-                RoleCommands.print(
-                        session.printer(),
-                        role,
-                        session.ask(
-                                Rpc.roleGet(),
-                                AuthRoleGetRequest.newBuilder().setRole(role).build(),
-                                Client.FOREVER));
+                RoleCommands.show(session, role);
             }
         }
     }
@@ -109,53 +94,37 @@ final class UserCommands {
         try (Session session = Session.open(call)) {
             AuthUserListResponse reply =
                     session.ask(Rpc.userList(), AuthUserListRequest.getDefaultInstance(), Client.FOREVER);
-            session.printer()
-                    .print(
-                            reply,
-                            () -> reply.getUsersList()
-                                    .forEach(user -> call.out().line(user)));
+            session.printer().print(reply, () -> reply.getUsersList().forEach(call.out()::line));
         }
     }
 
     static void passwd(Invocation call) throws CommandFailure {
         String name = name(call, "user passwd command requires user name as its argument");
         String password = password(call, name);
-        try (Session session = Session.open(call)) {
-            AuthUserChangePasswordRequest request = AuthUserChangePasswordRequest.newBuilder()
-                    .setName(name)
-                    .setPassword(password)
-                    .build();
-            var reply = session.ask(Rpc.userPassword(), request, Client.FOREVER);
-            session.printer().printHeaded(reply, reply.getHeader(), "Password updated");
-        }
+        AuthUserChangePasswordRequest request = AuthUserChangePasswordRequest.newBuilder()
+                .setName(name)
+                .setPassword(password)
+                .build();
+        Session.change(call, Rpc.userPassword(), request, "Password updated");
     }
 
     static void grantRole(Invocation call) throws CommandFailure {
         List<String> names = two(call, "user grant command requires user name and role name as its argument");
-        try (Session session = Session.open(call)) {
-            AuthUserGrantRoleRequest request = AuthUserGrantRoleRequest.newBuilder()
-                    .setUser(names.get(0))
-                    .setRole(names.get(1))
-                    .build();
-            var reply = session.ask(Rpc.userGrant(), request, Client.FOREVER);
-            session.printer()
-                    .printHeaded(
-                            reply, reply.getHeader(), "Role " + names.get(1) + " is granted to user " + names.get(0));
-        }
+        AuthUserGrantRoleRequest request = AuthUserGrantRoleRequest.newBuilder()
+                .setUser(names.get(0))
+                .setRole(names.get(1))
+                .build();
+        Session.change(call, Rpc.userGrant(), request, "Role " + names.get(1) + " is granted to user " + names.get(0));
     }
 
     static void revokeRole(Invocation call) throws CommandFailure {
         List<String> names = two(call, "user revoke-role requires user name and role name as its argument");
-        try (Session session = Session.open(call)) {
-            AuthUserRevokeRoleRequest request = AuthUserRevokeRoleRequest.newBuilder()
-                    .setName(names.get(0))
-                    .setRole(names.get(1))
-                    .build();
-            var reply = session.ask(Rpc.userRevoke(), request, Client.FOREVER);
-            session.printer()
-                    .printHeaded(
-                            reply, reply.getHeader(), "Role " + names.get(1) + " is revoked from user " + names.get(0));
-        }
+        AuthUserRevokeRoleRequest request = AuthUserRevokeRoleRequest.newBuilder()
+                .setName(names.get(0))
+                .setRole(names.get(1))
+                .build();
+        Session.change(
+                call, Rpc.userRevoke(), request, "Role " + names.get(1) + " is revoked from user " + names.get(0));
     }
 
     private static String name(Invocation call, String complaint) throws CommandFailure {

@@ -59,12 +59,7 @@ final class UtilityGroup {
     static Command check() {
         Flag autoCompact = Flag.bool("auto-compact", "Compact storage with last revision after test is finished.");
         Flag autoDefrag = Flag.bool("auto-defrag", "Defragment storage after test is finished.");
-        return new Command(
-                        "check",
-                        "commands for checking properties of the etcd cluster. Use `etcdctl check --help` to see"
-                                + " subcommands")
-                .describes("commands for checking properties of the etcd cluster")
-                .group(HEADING)
+        return CommandTable.parent("check", "commands for checking properties of the etcd cluster", HEADING)
                 .children(
                         new Command("perf [options]", "Check the performance of the etcd cluster")
                                 .flags(

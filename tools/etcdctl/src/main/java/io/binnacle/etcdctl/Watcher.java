@@ -4,6 +4,7 @@ import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchProgressRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
+import io.binnacle.base.Check;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
@@ -71,9 +72,7 @@ final class Watcher implements AutoCloseable {
 
     private synchronized Client.Stream<WatchRequest, WatchResponse> stream() throws RpcFailure, InterruptedException {
         open();
-        Client.Stream<WatchRequest, WatchResponse> now = stream;
-        if (now == null) throw new IllegalStateException("the watch stream is not open");
-        return now;
+        return Check.present(stream);
     }
 
     /** The next response of interest to the caller; null once the watch has ended after a cancellation. */

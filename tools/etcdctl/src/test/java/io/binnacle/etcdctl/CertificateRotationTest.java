@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.LongTest;
 import io.binnacle.client.etcd.TlsSettings;
 import io.binnacle.command.Console;
-import io.binnacle.command.Output;
 import io.binnacle.rpc.CertificateMaker;
 import io.binnacle.rpc.CertificateMaker.Made;
 import io.binnacle.rpc.CertificateMaker.Subject;
@@ -14,7 +13,6 @@ import io.binnacle.tls.OwnKey;
 import io.binnacle.tls.RotatingKey;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -28,7 +26,6 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -57,8 +54,7 @@ class CertificateRotationTest {
     }
 
     private Console console() {
-        Output output = new Output(errors);
-        return new Console(Map.of(), folder, InputStream.nullInputStream(), output, output, false);
+        return ScriptedMember.console(folder, errors);
     }
 
     /** Listens like etcd, which lets clients resume their TLS sessions. */

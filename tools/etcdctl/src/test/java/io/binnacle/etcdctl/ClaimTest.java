@@ -1,5 +1,6 @@
 package io.binnacle.etcdctl;
 
+import static io.binnacle.etcdctl.ScriptedMember.encoded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -12,7 +13,6 @@ import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Call;
-import io.binnacle.rpc.CallKind;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -45,23 +45,17 @@ class ClaimTest {
             response.addKvs(KeyValue.newBuilder().setKey(request.getKey()).setCreateRevision(ownCreated))
                     .setCount(1);
         }
-        call.reply(Bytes.of(response.build().toByteArray()));
+        call.reply(encoded(response));
     }
 
     private void watch(Call call) {
-        call.send(Bytes.of(WatchResponse.newBuilder()
-                .setHeader(header(6))
-                .setCreated(true)
-                .build()
-                .toByteArray()));
+        call.send(encoded(WatchResponse.newBuilder().setHeader(header(6)).setCreated(true)));
         if (overtaken) {
             overtaken = false;
-            call.send(Bytes.of(WatchResponse.newBuilder()
+            call.send(encoded(WatchResponse.newBuilder()
                     .setHeader(header(7))
                     .setCanceled(true)
-                    .setCompactRevision(7)
-                    .build()
-                    .toByteArray()));
+                    .setCompactRevision(7)));
             return;
         }
         olderGone = true;
@@ -69,26 +63,18 @@ class ClaimTest {
                 .setType(Event.EventType.DELETE)
                 .setKv(OLDER.toBuilder().setModRevision(8))
                 .build();
-        call.send(Bytes.of(WatchResponse.newBuilder()
-                .setHeader(header(8))
-                .addEvents(gone)
-                .build()
-                .toByteArray()));
+        call.send(encoded(WatchResponse.newBuilder().setHeader(header(8)).addEvents(gone)));
     }
 
     private boolean acquires(Claim[] made) throws Exception {
         try (ScriptedMember member = new ScriptedMember(List.of(
-                ScriptedMember.method(
+                ScriptedMember.unary(
                         "KV",
                         "Txn",
-                        CallKind.UNARY,
-                        (call, message) -> call.reply(Bytes.of(TxnResponse.newBuilder()
-                                .setHeader(header(5))
-                                .setSucceeded(true)
-                                .build()
-                                .toByteArray()))),
-                ScriptedMember.method("KV", "Range", CallKind.UNARY, this::range),
-                ScriptedMember.method("Watch", "Watch", CallKind.BIDI, (call, message) -> watch(call))))) {
+                        (call, message) -> call.reply(encoded(
+                                TxnResponse.newBuilder().setHeader(header(5)).setSucceeded(true)))),
+                ScriptedMember.unary("KV", "Range", this::range),
+                ScriptedMember.watch((call, message) -> watch(call))))) {
             made[0] = new Claim(member.client, "l", 7);
             return made[0].acquire(ByteString.EMPTY) != null;
         }

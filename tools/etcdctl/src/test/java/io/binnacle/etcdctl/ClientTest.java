@@ -11,7 +11,6 @@ import io.binnacle.client.etcd.Credentials;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.rpc.Call;
-import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
@@ -41,8 +40,8 @@ class ClientTest {
     }
 
     private <Q extends MessageLite> void call(Credentials who, Method<Q, ?> method, Q request) throws Exception {
-        RpcMethod put = ScriptedMember.method("KV", "Put", CallKind.UNARY, this::answer);
-        RpcMethod range = ScriptedMember.method("KV", "Range", CallKind.UNARY, this::answer);
+        RpcMethod put = ScriptedMember.unary("KV", "Put", this::answer);
+        RpcMethod range = ScriptedMember.unary("KV", "Range", this::answer);
         try (ScriptedMember member = new ScriptedMember(List.of(put, range), who)) {
             member.client.unary(method, request, TimeUnit.SECONDS.toNanos(10));
         }

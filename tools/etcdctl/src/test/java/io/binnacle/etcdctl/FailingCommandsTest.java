@@ -4,18 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.LongTest;
-import io.binnacle.command.Console;
-import io.binnacle.command.Output;
-import io.binnacle.rpc.CallKind;
 import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,13 +29,11 @@ class FailingCommandsTest {
 
     private int run(String... line) {
         said.reset();
-        Output output = new Output(said);
-        return Etcdctl.run(
-                List.of(line), new Console(Map.of(), folder, InputStream.nullInputStream(), output, output, false));
+        return Etcdctl.run(List.of(line), ScriptedMember.console(folder, said));
     }
 
     private ScriptedMember answering(String service, String method, Bytes reply) throws Exception {
-        return new ScriptedMember(List.of(ScriptedMember.method(service, method, CallKind.UNARY, (call, _) -> {
+        return new ScriptedMember(List.of(ScriptedMember.unary(service, method, (call, _) -> {
             calls.incrementAndGet();
             call.reply(reply);
         })));

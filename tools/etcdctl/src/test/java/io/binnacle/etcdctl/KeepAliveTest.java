@@ -1,11 +1,10 @@
 package io.binnacle.etcdctl;
 
+import static io.binnacle.etcdctl.ScriptedMember.encoded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.binnacle.api.etcdserverpb.AuthenticateResponse;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveResponse;
-import io.binnacle.base.Bytes;
 import io.binnacle.client.etcd.Credentials;
 import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallKind;
@@ -31,14 +30,7 @@ class KeepAliveTest {
     private ScriptedMember member(Credentials who) throws Exception {
         return new ScriptedMember(
                 List.of(
-                        ScriptedMember.method(
-                                "Auth",
-                                "Authenticate",
-                                CallKind.UNARY,
-                                (call, message) -> call.reply(Bytes.of(AuthenticateResponse.newBuilder()
-                                        .setToken("t" + logins.incrementAndGet())
-                                        .build()
-                                        .toByteArray()))),
+                        ScriptedMember.login(logins),
                         ScriptedMember.method(
                                 "Lease", "LeaseKeepAlive", CallKind.BIDI, (call, message) -> renew(call))),
                 who);
@@ -48,8 +40,7 @@ class KeepAliveTest {
         if (asked.incrementAndGet() <= refusals) {
             call.finish(refusal);
         } else if (!silent) {
-            call.send(Bytes.of(
-                    LeaseKeepAliveResponse.newBuilder().setTTL(7).build().toByteArray()));
+            call.send(encoded(LeaseKeepAliveResponse.newBuilder().setTTL(7)));
             call.request(1);
         }
     }

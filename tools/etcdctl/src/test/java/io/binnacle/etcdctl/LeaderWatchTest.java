@@ -1,9 +1,9 @@
 package io.binnacle.etcdctl;
 
+import static io.binnacle.etcdctl.ScriptedMember.encoded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.ResponseHeader;
 import io.binnacle.api.etcdserverpb.WatchRequest;
@@ -12,7 +12,6 @@ import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Call;
-import io.binnacle.rpc.CallKind;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,10 +30,6 @@ class LeaderWatchTest {
     private volatile long compactRevision = 8;
     private volatile long revision = 9;
 
-    private static Bytes encoded(MessageLite message) {
-        return Bytes.of(message.toByteArray());
-    }
-
     private static Event event(Event.EventType type, long revision) {
         return Event.newBuilder()
                 .setType(type)
@@ -45,27 +40,19 @@ class LeaderWatchTest {
     private void range(Call call) {
         call.reply(encoded(RangeResponse.newBuilder()
                 .setHeader(ResponseHeader.newBuilder().setRevision(revision))
-                .addKvs(LEADER)
-                .build()));
+                .addKvs(LEADER)));
     }
 
     private void watch(Call call, Bytes message) throws IOException {
         long start =
                 WatchRequest.parseFrom(message.toByteArray()).getCreateRequest().getStartRevision();
-        call.send(encoded(WatchResponse.newBuilder().setCreated(true).build()));
+        call.send(encoded(WatchResponse.newBuilder().setCreated(true)));
         if (start < compactRevision) {
-            call.send(encoded(WatchResponse.newBuilder()
-                    .setCanceled(true)
-                    .setCompactRevision(compactRevision)
-                    .build()));
+            call.send(encoded(WatchResponse.newBuilder().setCanceled(true).setCompactRevision(compactRevision)));
             revision = compactRevision;
         } else {
-            call.send(encoded(WatchResponse.newBuilder()
-                    .addEvents(event(Event.EventType.PUT, start))
-                    .build()));
-            call.send(encoded(WatchResponse.newBuilder()
-                    .addEvents(event(Event.EventType.DELETE, start + 1))
-                    .build()));
+            call.send(encoded(WatchResponse.newBuilder().addEvents(event(Event.EventType.PUT, start))));
+            call.send(encoded(WatchResponse.newBuilder().addEvents(event(Event.EventType.DELETE, start + 1))));
         }
     }
 
@@ -73,8 +60,8 @@ class LeaderWatchTest {
     private List<Long> told(int rounds) throws Exception {
         List<Long> told = new ArrayList<>();
         try (ScriptedMember member = new ScriptedMember(List.of(
-                ScriptedMember.method("KV", "Range", CallKind.UNARY, (call, message) -> range(call)),
-                ScriptedMember.method("Watch", "Watch", CallKind.BIDI, this::watch)))) {
+                ScriptedMember.unary("KV", "Range", (call, message) -> range(call)),
+                ScriptedMember.watch(this::watch)))) {
             LeaderWatch leaders =
                     new LeaderWatch(member.client, "e", (header, leader) -> told.add(leader.getModRevision()));
             for (int round = 0; round < rounds; round++) leaders.next();

@@ -1,36 +1,30 @@
 package io.binnacle.etcdctl;
 
+import static io.binnacle.etcdctl.ScriptedMember.encoded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.binnacle.api.etcdserverpb.PutRequest;
-import io.binnacle.api.etcdserverpb.PutResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.ResponseHeader;
 import io.binnacle.api.etcdserverpb.TxnRequest;
-import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.base.Bytes;
-import io.binnacle.command.Console;
-import io.binnacle.command.Output;
 import io.binnacle.rpc.Call;
-import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.Status;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@code make-mirror} between clusters with different request and response size limits. */
@@ -59,7 +53,7 @@ class MirrorCommandTest {
     /** A source that holds all keys, changes them all in one transaction, and reports later revisions as compacted. */
     private List<RpcMethod> source() {
         return List.of(
-                ScriptedMember.method("KV", "Range", CallKind.UNARY, (call, message) -> {
+                ScriptedMember.unary("KV", "Range", (call, message) -> {
                     RangeRequest request = RangeRequest.parseFrom(message.toByteArray());
                     RangeResponse.Builder reply = RangeResponse.newBuilder().setHeader(HEADER);
                     for (int number = 0; number < KEYS && request.getLimit() > 0; number++) {
@@ -72,40 +66,35 @@ class MirrorCommandTest {
                             reply.setMore(true);
                         }
                     }
-                    call.reply(Bytes.of(reply.build().toByteArray()));
+                    call.reply(encoded(reply));
                 }),
-                ScriptedMember.method("Watch", "Watch", CallKind.BIDI, (call, _) -> {
+                ScriptedMember.watch((call, _) -> {
                     WatchResponse.Builder events = WatchResponse.newBuilder().setHeader(HEADER);
                     for (int number = 0; number < KEYS; number++) {
                         events.addEvents(Event.newBuilder().setKv(pair(number)));
                     }
-                    call.send(Bytes.of(WatchResponse.newBuilder()
-                            .setHeader(HEADER)
-                            .setCreated(true)
-                            .build()
-                            .toByteArray()));
-                    call.send(Bytes.of(events.build().toByteArray()));
-                    call.send(Bytes.of(WatchResponse.newBuilder()
+                    call.send(
+                            encoded(WatchResponse.newBuilder().setHeader(HEADER).setCreated(true)));
+                    call.send(encoded(events));
+                    call.send(encoded(WatchResponse.newBuilder()
                             .setHeader(HEADER)
                             .setCanceled(true)
-                            .setCompactRevision(30)
-                            .build()
-                            .toByteArray()));
+                            .setCompactRevision(30)));
                 }));
     }
 
     /** A destination with the given limits on request size and operations per transaction. */
     private List<RpcMethod> target(int bytesMax, int opsMax) {
         return List.of(
-                ScriptedMember.method("KV", "Put", CallKind.UNARY, (call, message) -> {
+                ScriptedMember.unary("KV", "Put", (call, message) -> {
                     if (refused(call, message.length() > bytesMax, "etcdserver: request is too large")) return;
                     mirrored.add("put "
                             + PutRequest.parseFrom(message.toByteArray())
                                     .getKey()
                                     .toStringUtf8());
-                    call.reply(Bytes.of(PutResponse.getDefaultInstance().toByteArray()));
+                    call.reply(Bytes.EMPTY);
                 }),
-                ScriptedMember.method("KV", "Txn", CallKind.UNARY, (call, message) -> {
+                ScriptedMember.unary("KV", "Txn", (call, message) -> {
                     TxnRequest request = TxnRequest.parseFrom(message.toByteArray());
                     if (refused(
                                     call,
@@ -117,7 +106,7 @@ class MirrorCommandTest {
                     request.getSuccessList()
                             .forEach(op -> mirrored.add(
                                     "txn " + op.getRequestPut().getKey().toStringUtf8()));
-                    call.reply(Bytes.of(TxnResponse.getDefaultInstance().toByteArray()));
+                    call.reply(Bytes.EMPTY);
                 }));
     }
 
@@ -132,11 +121,7 @@ class MirrorCommandTest {
             List<String> line = new ArrayList<>(
                     List.of("make-mirror", "--endpoints=" + from.address(), "--dest-insecure-transport", to.address()));
             line.addAll(Arrays.asList(flags));
-            Output output = new Output(said);
-            int exit = Etcdctl.run(
-                    line, new Console(Map.of(), Path.of(""), InputStream.nullInputStream(), output, output, false));
-            output.flush();
-            return exit;
+            return Etcdctl.run(line, ScriptedMember.console(Path.of(""), said));
         }
     }
 

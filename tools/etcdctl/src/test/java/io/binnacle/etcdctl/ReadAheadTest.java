@@ -1,5 +1,6 @@
 package io.binnacle.etcdctl;
 
+import static io.binnacle.etcdctl.ScriptedMember.encoded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -33,11 +34,9 @@ class ReadAheadTest {
                 .setValue(VALUE)
                 .setModRevision(revision)
                 .build();
-        return Bytes.of(WatchResponse.newBuilder()
+        return encoded(WatchResponse.newBuilder()
                 .setHeader(ResponseHeader.newBuilder().setRevision(revision))
-                .addEvents(Event.newBuilder().setKv(pair))
-                .build()
-                .toByteArray());
+                .addEvents(Event.newBuilder().setKv(pair)));
     }
 
     private CallReceiver watch(Call call) {

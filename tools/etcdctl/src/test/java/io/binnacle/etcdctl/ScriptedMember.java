@@ -2,6 +2,8 @@ package io.binnacle.etcdctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.MessageLite;
+import io.binnacle.api.etcdserverpb.AuthenticateResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.ClientConfig;
@@ -17,9 +19,9 @@ import io.binnacle.rpc.Status;
 import io.binnacle.rpc.netty.RpcConfig;
 import io.binnacle.rpc.netty.RpcLoops;
 import io.binnacle.rpc.netty.RpcServer;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A member with scripted responses, and a client connected to it. */
 final class ScriptedMember implements AutoCloseable {
@@ -51,7 +54,6 @@ final class ScriptedMember implements AutoCloseable {
                 .config(RpcConfig.defaults().withReceiveBytesMax(8 << 20))
                 .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
         server.serve();
-        Output err = new Output(new ByteArrayOutputStream());
         ClientConfig config = new ClientConfig(
                 List.of("127.0.0.1:" + server.port()),
                 new TlsSettings(false, "", "", "", false),
@@ -62,12 +64,36 @@ final class ScriptedMember implements AutoCloseable {
                 0,
                 0,
                 ClientConfig::thread);
-        Console console = new Console(Map.of(), Path.of(""), new ByteArrayInputStream(new byte[0]), err, err, false);
-        client = Connector.connect(config, console, new JsonLog(err, "etcd-client"));
+        client = Connector.connect(config, console(Path.of(""), OutputStream.nullOutputStream()));
+    }
+
+    /** A console without variables or input, which prints both of its streams to one. */
+    static Console console(Path directory, OutputStream printed) {
+        Output output = new Output(printed);
+        return new Console(Map.of(), directory, InputStream.nullInputStream(), output, output, false);
     }
 
     String address() {
         return "127.0.0.1:" + server.port();
+    }
+
+    static Bytes encoded(MessageLite.Builder message) {
+        return Bytes.of(message.build().toByteArray());
+    }
+
+    /** Hands out a new token for each login, and counts them. */
+    static RpcMethod login(AtomicInteger logins) {
+        return unary("Auth", "Authenticate", (call, _) -> {
+            call.reply(encoded(AuthenticateResponse.newBuilder().setToken("t" + logins.incrementAndGet())));
+        });
+    }
+
+    static RpcMethod watch(Answer answer) {
+        return method("Watch", "Watch", CallKind.BIDI, answer);
+    }
+
+    static RpcMethod unary(String service, String method, Answer answer) {
+        return method(service, method, CallKind.UNARY, answer);
     }
 
     static RpcMethod method(String service, String method, CallKind kind, Answer answer) {

@@ -3,7 +3,6 @@ package io.binnacle.etcdctl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.RangeRequest;
-import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.url.Lookups;
 import io.binnacle.client.etcd.Client;
@@ -12,8 +11,6 @@ import io.binnacle.client.etcd.Credentials;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.command.Console;
-import io.binnacle.command.Output;
-import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CertificateMaker;
 import io.binnacle.rpc.CertificateMaker.Made;
 import io.binnacle.rpc.CertificateMaker.Subject;
@@ -23,7 +20,6 @@ import io.binnacle.rpc.netty.RpcLoops;
 import io.binnacle.rpc.netty.RpcServer;
 import io.binnacle.rpc.netty.TlsEncryption;
 import io.binnacle.tls.Authorities;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -34,11 +30,9 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,10 +53,6 @@ class ServerNameTest {
     ServerNameTest(@TempDir Path folder) throws Exception {
         this.folder = folder;
         this.authority = make(new Subject("", "authority", List.of(), true, List.of()), null, Duration.ofHours(1));
-    }
-
-    @BeforeEach
-    void trust() throws Exception {
         Files.writeString(folder.resolve("ca.crt"), authority.certificatePem());
     }
 
@@ -72,8 +62,7 @@ class ServerNameTest {
     }
 
     private Console console() {
-        Output nowhere = new Output(OutputStream.nullOutputStream());
-        return new Console(Map.of(), folder, InputStream.nullInputStream(), nowhere, nowhere, false);
+        return ScriptedMember.console(folder, OutputStream.nullOutputStream());
     }
 
     private static Made make(Subject subject, @Nullable Made issuer, Duration left) throws GeneralSecurityException {
@@ -98,43 +87,10 @@ class ServerNameTest {
      * certificate.
      */
     private String call(String host, int runs, Made own) throws Exception {
-        Path certificate = Files.writeString(folder.resolve("server.crt"), own.certificatePem());
-        Path key = Files.writeString(folder.resolve("server.key"), own.keyPem());
-        TlsSettings tls = new TlsSettings(
-                certificate,
-                key,
-                runs > 1,
-                Authorities.in(Files.writeString(folder.resolve("clients.crt"), authority.certificatePem()), _ -> {}),
-                null,
-                List.of(),
-                List.of(),
-                false,
-                List.of(),
-                List.of("TLSv1.2", "TLSv1.3"),
-                List.of("h2"),
-                false);
         Console console = console();
-        try (RpcServer server = RpcServer.builder(loops)
-                .methods(List.of(ScriptedMember.method(
-                        "KV",
-                        "Range",
-                        CallKind.UNARY,
-                        (call, _) -> call.reply(
-                                Bytes.of(RangeResponse.getDefaultInstance().toByteArray())))))
-                .encryption(
-                        new TlsEncryption(tls, new Lookups<>(_ -> Lookups.Found.none("no names")), (_, _, _, _) -> {}))
-                .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))) {
-            server.serve();
-            ClientConfig config = new ClientConfig(
-                    List.of("https://" + host + ":" + server.port()),
-                    new io.binnacle.client.etcd.TlsSettings(true, "", "", "ca.crt", false),
-                    Credentials.NOBODY,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    ClientConfig::thread);
+        var range = ScriptedMember.unary("KV", "Range", (call, _) -> call.reply(Bytes.EMPTY));
+        try (RpcServer server = serve(RpcServer.builder(loops).methods(List.of(range)), own, runs > 1)) {
+            ClientConfig config = config("https://" + host + ":" + server.port(), "", "");
             String first = outcome(config, console);
             for (int run = 1; run < runs; run++) {
                 assertThat(outcome(config, console)).isEqualTo(first);
@@ -143,8 +99,34 @@ class ServerNameTest {
         }
     }
 
+    private RpcServer serve(RpcServer.Builder member, Made own, boolean wantsCertificate) throws Exception {
+        TlsSettings tls = new TlsSettings(
+                Files.writeString(folder.resolve("server.crt"), own.certificatePem()),
+                Files.writeString(folder.resolve("server.key"), own.keyPem()),
+                wantsCertificate,
+                Authorities.in(folder.resolve("ca.crt"), _ -> {}),
+                null,
+                List.of(),
+                List.of(),
+                false,
+                List.of(),
+                List.of("TLSv1.2", "TLSv1.3"),
+                List.of("h2", "http/1.1"),
+                false);
+        member.encryption(
+                new TlsEncryption(tls, new Lookups<>(_ -> Lookups.Found.none("no names")), (_, _, _, _) -> {}));
+        RpcServer server = member.bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
+        server.serve();
+        return server;
+    }
+
+    private static ClientConfig config(String endpoint, String certificate, String key) {
+        var tls = new io.binnacle.client.etcd.TlsSettings(true, certificate, key, "ca.crt", false);
+        return new ClientConfig(List.of(endpoint), tls, Credentials.NOBODY, 0, 0, 0, 0, 0, ClientConfig::thread);
+    }
+
     private static String outcome(ClientConfig config, Console console) throws Exception {
-        try (Client client = Connector.connect(config, console, new JsonLog(console.err(), "etcd-client"))) {
+        try (Client client = Connector.connect(config, console)) {
             while (true) {
                 try {
                     client.unary(Rpc.range(), RangeRequest.getDefaultInstance(), TimeUnit.MILLISECONDS.toNanos(100));
@@ -199,41 +181,10 @@ class ServerNameTest {
                 new Subject("", "member", List.of("localhost"), false, List.of(Subject.SERVER, Subject.CLIENT)),
                 authority,
                 Duration.ofHours(1));
-        Path certificate = Files.writeString(folder.resolve("server.crt"), own.certificatePem());
-        Path key = Files.writeString(folder.resolve("server.key"), own.keyPem());
-        TlsSettings tls = new TlsSettings(
-                certificate,
-                key,
-                true,
-                Authorities.in(Files.writeString(folder.resolve("clients.crt"), authority.certificatePem()), _ -> {}),
-                null,
-                List.of(),
-                List.of(),
-                false,
-                List.of(),
-                List.of("TLSv1.3"),
-                List.of("h2", "http/1.1"),
-                false);
-        try (RpcServer server = RpcServer.builder(loops)
-                .http(exchange -> exchange.respond(
-                        200, Metadata.EMPTY, Bytes.utf8("a 1\nprocess_resident_memory_bytes 1.5e+06\n")))
-                .encryption(
-                        new TlsEncryption(tls, new Lookups<>(_ -> Lookups.Found.none("no names")), (_, _, _, _) -> {}))
-                .bind(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)))) {
-            server.serve();
-            io.binnacle.client.etcd.TlsSettings shown =
-                    new io.binnacle.client.etcd.TlsSettings(true, "server.crt", "server.key", "ca.crt", false);
-            ClientConfig config = new ClientConfig(
-                    List.of("localhost:" + server.port()),
-                    shown,
-                    Credentials.NOBODY,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    ClientConfig::thread);
-
+        Bytes metrics = Bytes.utf8("a 1\nprocess_resident_memory_bytes 1.5e+06\n");
+        var member = RpcServer.builder(loops).http(exchange -> exchange.respond(200, Metadata.EMPTY, metrics));
+        try (RpcServer server = serve(member, own, true)) {
+            ClientConfig config = config("localhost:" + server.port(), "server.crt", "server.key");
             assertThat(CheckDatascale.resident(console(), config)).isEqualTo(1.5e6);
         }
     }

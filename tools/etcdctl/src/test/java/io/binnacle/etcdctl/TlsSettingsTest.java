@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.client.etcd.TlsSettings;
 import io.binnacle.command.Console;
-import io.binnacle.command.Output;
 import io.binnacle.rpc.CertificateMaker;
 import io.binnacle.rpc.CertificateMaker.Made;
 import io.binnacle.rpc.CertificateMaker.Subject;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +15,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,8 +36,7 @@ class TlsSettingsTest {
     }
 
     private Object context(String certificate, String key) throws Exception {
-        Output nowhere = new Output(OutputStream.nullOutputStream());
-        Console console = new Console(Map.of(), folder, InputStream.nullInputStream(), nowhere, nowhere, false);
+        Console console = ScriptedMember.console(folder, OutputStream.nullOutputStream());
         return Connector.context(new TlsSettings(true, certificate, key, "", false), console);
     }
 

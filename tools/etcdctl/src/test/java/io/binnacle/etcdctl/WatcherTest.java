@@ -1,10 +1,10 @@
 package io.binnacle.etcdctl;
 
+import static io.binnacle.etcdctl.ScriptedMember.encoded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import io.binnacle.api.etcdserverpb.AuthenticateResponse;
 import io.binnacle.api.etcdserverpb.ResponseHeader;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
@@ -14,7 +14,6 @@ import io.binnacle.api.mvccpb.KeyValue;
 import io.binnacle.base.Bytes;
 import io.binnacle.client.etcd.Credentials;
 import io.binnacle.rpc.Call;
-import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
 import java.io.IOException;
@@ -48,20 +47,15 @@ class WatcherTest {
                             .setKey(ByteString.copyFromUtf8("k"))
                             .setModRevision(revision)));
         }
-        call.send(Bytes.of(WatchResponse.newBuilder()
-                .setHeader(header)
-                .setCreated(true)
-                .build()
-                .toByteArray()));
-        call.send(Bytes.of(events.build().toByteArray()));
+        call.send(encoded(WatchResponse.newBuilder().setHeader(header).setCreated(true)));
+        call.send(encoded(events));
         call.finish(new Status(Code.UNAVAILABLE, "the member goes away"));
     }
 
     @Test
     void itGoesOnBehindTheLastEventSoThatNoneComesTwiceAndNoneIsMissing() throws Exception {
         List<Long> seen = new ArrayList<>();
-        try (ScriptedMember member = new ScriptedMember(
-                        List.of(ScriptedMember.method("Watch", "Watch", CallKind.BIDI, this::serve)));
+        try (ScriptedMember member = new ScriptedMember(List.of(ScriptedMember.watch(this::serve)));
                 Watcher watcher = Watcher.patient(
                         member.client,
                         WatchCreateRequest.newBuilder().setStartRevision(4).build())) {
@@ -77,12 +71,8 @@ class WatcherTest {
     }
 
     private static void refused(Call call, String why) {
-        call.send(Bytes.of(WatchResponse.newBuilder()
-                .setCreated(true)
-                .setCanceled(true)
-                .setCancelReason(why)
-                .build()
-                .toByteArray()));
+        call.send(encoded(
+                WatchResponse.newBuilder().setCreated(true).setCanceled(true).setCancelReason(why)));
     }
 
     @Test
@@ -90,25 +80,15 @@ class WatcherTest {
         AtomicInteger logins = new AtomicInteger();
         AtomicInteger watches = new AtomicInteger();
         try (ScriptedMember member = new ScriptedMember(
-                        List.of(
-                                ScriptedMember.method(
-                                        "Auth",
-                                        "Authenticate",
-                                        CallKind.UNARY,
-                                        (call, message) -> call.reply(Bytes.of(AuthenticateResponse.newBuilder()
-                                                .setToken("t" + logins.incrementAndGet())
-                                                .build()
-                                                .toByteArray()))),
-                                ScriptedMember.method("Watch", "Watch", CallKind.BIDI, (call, message) -> {
-                                    if (watches.incrementAndGet() == 1) {
-                                        refused(
-                                                call,
-                                                "rpc error: code = Unauthenticated desc = etcdserver: invalid auth"
-                                                        + " token");
-                                    } else {
-                                        serve(call, message);
-                                    }
-                                })),
+                        List.of(ScriptedMember.login(logins), ScriptedMember.watch((call, message) -> {
+                            if (watches.incrementAndGet() == 1) {
+                                refused(
+                                        call,
+                                        "rpc error: code = Unauthenticated desc = etcdserver: invalid auth" + " token");
+                            } else {
+                                serve(call, message);
+                            }
+                        })),
                         new Credentials("", "u", "pw"));
                 Watcher watcher = Watcher.patient(
                         member.client,
@@ -121,11 +101,8 @@ class WatcherTest {
 
     @Test
     void aWatchThatIsRefusedForGoodEnds() throws Exception {
-        try (ScriptedMember member = new ScriptedMember(List.of(ScriptedMember.method(
-                        "Watch",
-                        "Watch",
-                        CallKind.BIDI,
-                        (call, message) -> refused(call, "etcdserver: invalid auth token"))));
+        try (ScriptedMember member = new ScriptedMember(List.of(
+                        ScriptedMember.watch((call, message) -> refused(call, "etcdserver: invalid auth token"))));
                 Watcher watcher = Watcher.patient(member.client, WatchCreateRequest.getDefaultInstance())) {
             assertThat(Objects.requireNonNull(watcher.next()).getCanceled()).isTrue();
             assertThat(watcher.next()).isNull();
@@ -135,14 +112,13 @@ class WatcherTest {
     @Test
     void theImpatientEndWhereNobodyHasALeaderAndOthersWait() throws Exception {
         AtomicInteger watches = new AtomicInteger();
-        try (ScriptedMember member =
-                new ScriptedMember(List.of(ScriptedMember.method("Watch", "Watch", CallKind.BIDI, (call, message) -> {
-                    if (watches.incrementAndGet() < 4) {
-                        call.finish(new Status(Code.UNAVAILABLE, "etcdserver: no leader"));
-                    } else {
-                        serve(call, message);
-                    }
-                })))) {
+        try (ScriptedMember member = new ScriptedMember(List.of(ScriptedMember.watch((call, message) -> {
+            if (watches.incrementAndGet() < 4) {
+                call.finish(new Status(Code.UNAVAILABLE, "etcdserver: no leader"));
+            } else {
+                serve(call, message);
+            }
+        })))) {
             WatchCreateRequest request =
                     WatchCreateRequest.newBuilder().setStartRevision(4).build();
             try (Watcher watcher = Watcher.impatient(member.client, request)) {

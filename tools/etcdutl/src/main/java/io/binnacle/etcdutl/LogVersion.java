@@ -54,10 +54,7 @@ final class LogVersion {
     }
 
     private static StorageVersion ofTest(DowngradeVersionTestRequest test) {
-        String[] parts = test.getVer().split("\\.", -1);
-        boolean carries = parts.length >= 2 && parts[0].matches("[0-9]{1,4}") && parts[1].matches("[0-9]{1,4}");
-        StorageVersion carried =
-                carries ? new StorageVersion(Long.parseLong(parts[0]), Long.parseLong(parts[1])) : VERSION_TEST;
-        return carried.compareTo(VERSION_TEST) > 0 ? carried : VERSION_TEST;
+        StorageVersion carried = StorageVersion.parse(test.getVer());
+        return carried != null && carried.compareTo(VERSION_TEST) > 0 ? carried : VERSION_TEST;
     }
 }

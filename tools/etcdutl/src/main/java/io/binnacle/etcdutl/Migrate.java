@@ -1,6 +1,7 @@
 package io.binnacle.etcdutl;
 
 import io.binnacle.backend.Bucket;
+import io.binnacle.backend.MetaKeys;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.text.GoNumbers;
 import io.binnacle.bolt.BoltException;
@@ -116,9 +117,9 @@ final class Migrate {
         try {
             writer.createBucket(Bucket.META.bucketName());
             if (version.compareTo(StorageVersion.UNSTORED) > 0) {
-                writer.put(Bucket.META.bucketName(), StorageVersion.KEY, Bytes.utf8(version.stored()));
+                writer.put(Bucket.META.bucketName(), MetaKeys.STORAGE_VERSION, Bytes.utf8(version.stored()));
             } else {
-                writer.delete(Bucket.META.bucketName(), StorageVersion.KEY);
+                writer.delete(Bucket.META.bucketName(), MetaKeys.STORAGE_VERSION);
             }
             writer.commit();
         } finally {

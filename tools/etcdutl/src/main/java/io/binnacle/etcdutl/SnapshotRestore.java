@@ -84,7 +84,7 @@ final class SnapshotRestore {
             done = true;
         } catch (FileSystemException e) {
             throw CommandFailure.of(1, e.getFile() + ": " + e.getReason());
-        } catch (IOException | BoltException | WalFailure e) {
+        } catch (IOException | BoltException e) {
             throw CommandFailure.of(1, reason(dataDir, String.valueOf(e.getMessage())));
         } finally {
             if (!done) removeMade();
@@ -95,15 +95,6 @@ final class SnapshotRestore {
     /** Adds the path to the OS's disk-full message, which does not name a file. */
     private static String reason(String dataDir, String message) {
         return message.endsWith("No space left on device") ? "write " + dataDir + ": no space left on device" : message;
-    }
-
-    /** The write-ahead log could not be created. */
-    private static final class WalFailure extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        WalFailure(Exception cause) {
-            super(cause.getMessage(), cause);
-        }
     }
 
     private static String joined(String directory, String rest) {
@@ -154,8 +145,6 @@ final class SnapshotRestore {
             }
             made.add(wal);
             new RestoreSteps(call, log, db, cluster).run(disk, wal, snap, bump);
-        } catch (WalException e) {
-            throw new WalFailure(e);
         }
     }
 

@@ -2,6 +2,7 @@ package io.binnacle.etcdutl;
 
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.backend.Bucket;
+import io.binnacle.backend.MetaKeys;
 import io.binnacle.backend.RevisionKey;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.JsonObject;
@@ -148,7 +149,7 @@ final class SnapshotStatus {
                 }
             }
             if (name.equals(Bucket.META.bucketName())) {
-                Bytes stored = bucket.get(StorageVersion.KEY);
+                Bytes stored = bucket.get(MetaKeys.STORAGE_VERSION);
                 version = stored == null ? "" : stored.toUtf8();
             }
         }
@@ -162,10 +163,11 @@ final class SnapshotStatus {
     private static void print(Output out, OutputFormat format, Status s) throws CommandFailure {
         String hex = String.format(Locale.ROOT, "%x", s.hash());
         String number = Integer.toUnsignedString(s.hash());
+        String[] row = {
+            hex, Long.toString(s.revision()), Integer.toString(s.keys()), HumanBytes.format(s.size()), s.version()
+        };
         switch (format) {
-            case SIMPLE ->
-                out.line(hex + ", " + s.revision() + ", " + s.keys() + ", " + HumanBytes.format(s.size()) + ", "
-                        + s.version());
+            case SIMPLE -> out.line(String.join(", ", row));
             case JSON ->
                 out.line(new JsonObject()
                         .encoded("hash", number)
@@ -182,12 +184,7 @@ final class SnapshotStatus {
                         .line("\"Version\" : " + s.version());
             case TABLE ->
                 out.print(new TextTable("hash", "revision", "total keys", "total size", "version")
-                        .row(
-                                hex,
-                                Long.toString(s.revision()),
-                                Integer.toString(s.keys()),
-                                HumanBytes.format(s.size()),
-                                s.version())
+                        .row(row)
                         .text());
             case PROTOBUF -> throw OutputFormat.noProtobuf();
         }

@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param minor the significant part
  */
 record StorageVersion(long major, long minor) implements Comparable<StorageVersion> {
-    /** The key in the {@code meta} bucket. */
-    static final Bytes KEY = MetaKeys.STORAGE_VERSION;
+
     /** The last version that did not store a storage version. */
     static final StorageVersion UNSTORED = new StorageVersion(3, 5);
 
@@ -25,14 +24,17 @@ record StorageVersion(long major, long minor) implements Comparable<StorageVersi
     static @Nullable StorageVersion of(BoltSnapshot snapshot) {
         BoltBucket meta = snapshot.bucket(Bucket.META.bucketName());
         if (meta == null) return null;
-        Bytes stored = meta.get(KEY);
-        if (stored != null) {
-            String[] parts = stored.toUtf8().split("\\.", -1);
-            if (parts.length >= 2 && parts[0].matches("[0-9]{1,4}") && parts[1].matches("[0-9]{1,4}")) {
-                return new StorageVersion(Long.parseLong(parts[0]), Long.parseLong(parts[1]));
-            }
-        }
+        Bytes stored = meta.get(MetaKeys.STORAGE_VERSION);
+        StorageVersion version = stored == null ? null : parse(stored.toUtf8());
+        if (version != null) return version;
         return MetaKeys.number(meta.get(MetaKeys.TERM)) == 0 ? null : UNSTORED;
+    }
+
+    /** Null unless the text begins with {@code X.Y}. */
+    static @Nullable StorageVersion parse(String text) {
+        String[] parts = text.split("\\.", -1);
+        if (parts.length < 2 || !parts[0].matches("[0-9]{1,4}") || !parts[1].matches("[0-9]{1,4}")) return null;
+        return new StorageVersion(Long.parseLong(parts[0]), Long.parseLong(parts[1]));
     }
 
     /** {@code X.Y}. */
