@@ -48,8 +48,8 @@ final class ConsoleCommand {
                                 "listen",
                                 "127.0.0.1:0",
                                 "HOST:PORT to serve at; any address but loopback needs a certificate"),
-                        Flag.of(FlagType.STRING, CERTIFICATE, "", "serve HTTPS with this certificate"),
-                        Flag.of(FlagType.STRING, KEY, "", "the key of that certificate"),
+                        Flag.string(CERTIFICATE, "serve HTTPS with this certificate"),
+                        Flag.string(KEY, "the key of that certificate"),
                         Flag.bool("allow-writes", "let the pages edit keys and put the past back"),
                         Flag.bool("demo", "start three members with invented data and backups, and show those"))
                 .flags(SourceFlags.flags())

@@ -29,8 +29,7 @@ final class GetCommand {
             .offering("json", "yaml");
     private static final Flag MANAGED_FIELDS = Flag.bool("show-managed-fields", "keep metadata.managedFields");
     private static final Flag SECRETS = Flag.bool("show-secrets", "do not mask Secrets");
-    private static final Flag AT =
-            Flag.of(FlagType.STRING, "at", "", "read at this revision or time, such as 953 or \"10m ago\"");
+    private static final Flag AT = Flag.string("at", "read at this revision or time, such as 953 or \"10m ago\"");
 
     private GetCommand() {}
 

@@ -5,7 +5,6 @@ import io.binnacle.base.Check;
 import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
-import io.binnacle.command.FlagType;
 import io.binnacle.command.FlagValues;
 import io.binnacle.command.Invocation;
 import io.binnacle.console.source.Connection;
@@ -37,10 +36,8 @@ final class SourceFlags {
 
     static Flag[] flags() {
         Stream<Flag> own = Stream.of(
-                Flag.of(
-                        FlagType.STRING,
+                Flag.string(
                         "snapshot",
-                        "",
                         "look at this snapshot file or directory of a stopped member, instead of a cluster"),
                 KeySelection.KUBERNETES_PREFIX,
                 DecoderFlags.ENCRYPTION_CONFIG);

@@ -56,17 +56,11 @@ public final class GatewayCommand {
         return new Command("start", "start the gateway")
                 .flags(
                         Flag.of(FlagType.STRING, "listen-addr", "127.0.0.1:23790", "listen address"),
-                        Flag.of(FlagType.STRING, "discovery-srv", "", "DNS domain used to bootstrap initial cluster"),
-                        Flag.of(
-                                FlagType.STRING,
-                                "discovery-srv-name",
-                                "",
-                                "service name to query when using DNS discovery"),
+                        Flag.string("discovery-srv", "DNS domain used to bootstrap initial cluster"),
+                        Flag.string("discovery-srv-name", "service name to query when using DNS discovery"),
                         Flag.bool("insecure-discovery", "accept insecure SRV records"),
-                        Flag.of(
-                                FlagType.STRING,
+                        Flag.string(
                                 "trusted-ca-file",
-                                "",
                                 "path to the client server TLS CA file for verifying the discovered endpoints "
                                         + "when discovery-srv is provided."),
                         Flag.of(

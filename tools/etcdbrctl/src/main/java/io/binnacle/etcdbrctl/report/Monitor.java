@@ -2,7 +2,6 @@ package io.binnacle.etcdbrctl.report;
 
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
-import io.binnacle.command.FlagType;
 import io.binnacle.command.Invocation;
 import io.binnacle.etcdbrctl.http.WebClient;
 import io.binnacle.toolkit.cli.Log;
@@ -37,8 +36,8 @@ public final class Monitor implements AutoCloseable {
 
     public static Flag[] flags() {
         return new Flag[] {
-            Flag.of(FlagType.STRING, WEBHOOK, "", "file with a URL to which failures are posted as JSON"),
-            Flag.of(FlagType.STRING, ADDRESS, "", "HOST:PORT on which to serve /metrics over plain HTTP")
+            Flag.string(WEBHOOK, "file with a URL to which failures are posted as JSON"),
+            Flag.string(ADDRESS, "HOST:PORT on which to serve /metrics over plain HTTP")
         };
     }
 

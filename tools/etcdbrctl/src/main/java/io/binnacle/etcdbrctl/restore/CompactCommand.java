@@ -68,7 +68,7 @@ public final class CompactCommand {
                 .flags(SnapshotLeases.flags())
                 .flags(
                         ArchiveAction.ALLOW_EMPTY,
-                        Flag.of(FlagType.STRING, FILE, "", "write the snapshot to this new file, not to the store"),
+                        Flag.string(FILE, "write the snapshot to this new file, not to the store"),
                         Flag.of(FlagType.BOOL, "defragment", "true", "has no effect, as the result is always dense"),
                         Flag.of(FlagType.DURATION, "etcd-defrag-timeout", "8m0s", RestoreFlags.UNUSED),
                         Flag.of(FlagType.DURATION, "etcd-snapshot-timeout", "30m0s", RestoreFlags.UNUSED),

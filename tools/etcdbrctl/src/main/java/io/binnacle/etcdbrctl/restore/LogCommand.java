@@ -69,11 +69,7 @@ public final class LogCommand {
                 .flags(ArchiveFlags.flags())
                 .flags(KeySelection.flags())
                 .flags(
-                        Flag.of(
-                                FlagType.STRING,
-                                "since",
-                                "",
-                                "the first revision or time; by default the oldest delta"),
+                        Flag.string("since", "the first revision or time; by default the oldest delta"),
                         Flag.of(FlagType.STRING, "until", "latest", "the last revision or time"),
                         Flag.bool("summary", "print only the totals and the bursts"),
                         Flag.bool("deletions", "list only deletions, and Kubernetes' marks for them"),

@@ -7,7 +7,6 @@ import io.binnacle.archive.journal.Item;
 import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
-import io.binnacle.command.FlagType;
 import io.binnacle.command.Invocation;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.io.DataLayout;
@@ -74,7 +73,7 @@ public final class RestoreCommand {
                         KeySelection.KUBERNETES_PREFIX,
                         Flag.bool("all-members", "restore each member of --initial-cluster, to DATA-DIR/NAME.etcd"),
                         Flag.bool("dry-run", "only say what would come back; with --endpoints, also what differs"),
-                        Flag.of(FlagType.STRING, "progress-address", "", "serve /restore/progress at this host:port"))
+                        Flag.string("progress-address", "serve /restore/progress at this host:port"))
                 .exactly(0)
                 .runs(ArchiveAction.of((call, archive) -> new RestoreCommand(call, archive.source()).run()));
     }

@@ -43,8 +43,7 @@ public final class RestoreFlags {
                 Flag.of(FlagType.STRING, "data-dir", "default.etcd", "the member's data directory")
                         .letter('d')
                         .offeringDirectories(),
-                Flag.of(FlagType.STRING, "wal-dir", "", "the member's --wal-dir, if it has one")
-                        .offeringDirectories(),
+                Flag.string("wal-dir", "the member's --wal-dir, if it has one").offeringDirectories(),
                 Flag.of(FlagType.STRING, "name", "default", "the member's name"),
                 Flag.of(
                         FlagType.STRING,

@@ -88,8 +88,8 @@ final class ApiAccess {
 
     static Flag[] flags() {
         return new Flag[] {
-            Flag.of(FlagType.STRING, TOKEN, "", "file with the bearer token that callers of the API log in with"),
-            Flag.of(FlagType.STRING, CLIENT_CA, "", "file with the CAs whose client certificates log callers in"),
+            Flag.string(TOKEN, "file with the bearer token that callers of the API log in with"),
+            Flag.string(CLIENT_CA, "file with the CAs whose client certificates log callers in"),
             LOCAL,
             Flag.bool(OPEN, "serve every caller and method without a login; also " + VARIABLE)
         };

@@ -4,7 +4,6 @@ import io.binnacle.base.TextFile;
 import io.binnacle.base.text.GoNumbers;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
-import io.binnacle.command.FlagType;
 import io.binnacle.command.FlagValues;
 import io.binnacle.command.Invocation;
 import io.binnacle.toolkit.cli.Log;
@@ -16,8 +15,7 @@ import java.util.TreeMap;
 
 /** Translates {@code --config-file} into flag values. */
 final class ConfigFile {
-    static final Flag FLAG =
-            Flag.of(FlagType.STRING, "config-file", "", "YAML file that replaces the flags for which it has keys");
+    static final Flag FLAG = Flag.string("config-file", "YAML file that replaces the flags for which it has keys");
 
     private static final String STORE = """
         provider=storage-provider container=store-container prefix=store-prefix tempDir=snapstore-temp-directory

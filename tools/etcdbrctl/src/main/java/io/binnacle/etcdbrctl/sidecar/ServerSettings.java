@@ -45,9 +45,9 @@ record ServerSettings(
         return new Flag[] {
             Flag.of(FlagType.UINT, "server-port", "8080", "port of the API, the same for all members")
                     .letter('p'),
-            Flag.of(FlagType.STRING, "server-address", "", "address to listen on; all interfaces if empty"),
-            Flag.of(FlagType.STRING, "server-cert", "", "file with the certificate for serving HTTPS"),
-            Flag.of(FlagType.STRING, "server-key", "", "file with the key of that certificate"),
+            Flag.string("server-address", "address to listen on; all interfaces if empty"),
+            Flag.string("server-cert", "file with the certificate for serving HTTPS"),
+            Flag.string("server-key", "file with the key of that certificate"),
             Flag.bool("enable-profiling", "serve profiles of the JVM under /debug/pprof/"),
             Flag.of(FlagType.DURATION, "reelection-period", "5s", "how often to ask the member whether it leads"),
             Flag.of(FlagType.DURATION, POLL_TIMEOUT, "5s", "how long the member may take to say whether it leads"),

@@ -75,10 +75,8 @@ public final class BackupFlags {
                     "extra-snapshot-interval",
                     "5m0s",
                     "least time between full snapshots caused by changed users or failed verifications"),
-            Flag.of(
-                    FlagType.STRING,
+            Flag.string(
                     "etcd-snapshot-limit",
-                    "",
                     "bytes per second at which a member sends a snapshot, such as 20MB or 512KiB"),
             Flag.of(
                     FlagType.DURATION,

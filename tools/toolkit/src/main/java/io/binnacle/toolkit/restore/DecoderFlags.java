@@ -2,7 +2,6 @@ package io.binnacle.toolkit.restore;
 
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
-import io.binnacle.command.FlagType;
 import io.binnacle.command.FlagValues;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.EncryptionConfig;
@@ -12,11 +11,8 @@ import java.nio.file.Path;
 
 /** The flags that say how to read Kubernetes' values. */
 public final class DecoderFlags {
-    public static final Flag ENCRYPTION_CONFIG = Flag.of(
-            FlagType.STRING,
-            "encryption-config",
-            "",
-            "the API server's --encryption-provider-config, whose keys open encrypted values");
+    public static final Flag ENCRYPTION_CONFIG = Flag.string(
+            "encryption-config", "the API server's --encryption-provider-config, whose keys open encrypted values");
 
     private DecoderFlags() {}
 

@@ -30,10 +30,10 @@ public record KeySelection(KeyRange range, Predicate<Bytes> filter, Scope.Shape 
 
     public static Flag[] flags() {
         return new Flag[] {
-            Flag.of(FlagType.STRING, "etcd-key", "", "only this key, or the keys from it to --range-end"),
-            Flag.of(FlagType.STRING, "range-end", "", "the first key after the range that begins at --etcd-key"),
-            Flag.of(FlagType.STRING, "prefix", "", "only the keys with this prefix"),
-            Flag.of(FlagType.STRING, "namespace", "", "only this Kubernetes namespace and the objects in it"),
+            Flag.string("etcd-key", "only this key, or the keys from it to --range-end"),
+            Flag.string("range-end", "the first key after the range that begins at --etcd-key"),
+            Flag.string("prefix", "only the keys with this prefix"),
+            Flag.string("namespace", "only this Kubernetes namespace and the objects in it"),
             KUBERNETES_PREFIX
         };
     }

@@ -42,15 +42,9 @@ public record RestorePoint(Target target, long timeline, Bytes beforeChangeOf) {
     public static Flag[] flags() {
         return new Flag[] {
             Flag.of(FlagType.INT, "to-revision", "0", "use the state at this revision"),
-            Flag.of(
-                    FlagType.STRING,
-                    "to-time",
-                    "",
-                    "use the state at this time, such as 2026-05-04T03:00:00Z or \"10m ago\""),
-            Flag.of(
-                    FlagType.STRING,
+            Flag.string("to-time", "use the state at this time, such as 2026-05-04T03:00:00Z or \"10m ago\""),
+            Flag.string(
                     "before-change-of",
-                    "",
                     "use the state just before this key's last change, up to --to-revision or --to-time"),
             Flag.bool("latest", "use the newest state in the store"),
             TIMELINE

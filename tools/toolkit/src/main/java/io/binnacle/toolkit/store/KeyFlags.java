@@ -4,7 +4,6 @@ import io.binnacle.archive.format.Keyring;
 import io.binnacle.base.TextFile;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
-import io.binnacle.command.FlagType;
 import io.binnacle.command.Invocation;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.Options;
@@ -30,8 +29,8 @@ public enum KeyFlags {
 
     public List<Flag> flags() {
         return List.of(
-                Flag.of(FlagType.STRING, file, "", "file of 32-byte keys in base64 or hex, one a line; " + meaning),
-                Flag.of(FlagType.STRING, command, "", "shell command that prints what --" + file + " would hold"));
+                Flag.string(file, "file of 32-byte keys in base64 or hex, one a line; " + meaning),
+                Flag.string(command, "shell command that prints what --" + file + " would hold"));
     }
 
     /** Gets the keys once, so that a mistake shows at the start. A file is read again for each object. */
