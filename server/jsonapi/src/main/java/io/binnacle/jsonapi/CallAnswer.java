@@ -152,11 +152,20 @@ final class CallAnswer {
 
     /** Rejects a call that has not started. */
     void refuse(Status why) {
+        refuse(exchange, why, out);
+    }
+
+    /** Rejects a request that names no call. */
+    static void refuse(HttpExchange exchange, Status why) {
+        refuse(exchange, why, new JsonOutput(false));
+    }
+
+    private static void refuse(HttpExchange exchange, Status why, JsonOutput out) {
         Metadata fields = why.code() == Code.UNAUTHENTICATED
                 ? Metadata.of("Content-Type", JSON, "Www-Authenticate", why.message())
                 : PLAIN;
         out.status(why);
-        exchange.respond(HttpCodes.of(why.code()), fields, out.take());
+        exchange.respond(httpStatus(why.code()), fields, out.take());
     }
 
     /** Reports a failed call. */
@@ -172,9 +181,26 @@ final class CallAnswer {
         out.raw("{\"error\":");
         out.status(why);
         out.raw("}\n");
-        if (!started) exchange.start(HttpCodes.of(why.code()), PLAIN);
+        if (!started) exchange.start(httpStatus(why.code()), PLAIN);
         started = true;
         exchange.write(out.take());
         exchange.end();
+    }
+
+    private static int httpStatus(Code code) {
+        return switch (code) {
+            case OK -> 200;
+            case CANCELLED -> 499;
+            case INVALID_ARGUMENT, FAILED_PRECONDITION, OUT_OF_RANGE -> 400;
+            case UNAUTHENTICATED -> 401;
+            case PERMISSION_DENIED -> 403;
+            case NOT_FOUND -> 404;
+            case ALREADY_EXISTS, ABORTED -> 409;
+            case RESOURCE_EXHAUSTED -> 429;
+            case UNKNOWN, INTERNAL, DATA_LOSS -> 500;
+            case UNIMPLEMENTED -> 501;
+            case UNAVAILABLE -> 503;
+            case DEADLINE_EXCEEDED -> 504;
+        };
     }
 }

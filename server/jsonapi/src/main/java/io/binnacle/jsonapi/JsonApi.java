@@ -2,7 +2,6 @@ package io.binnacle.jsonapi;
 
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.HttpExchange;
-import io.binnacle.rpc.Metadata;
 import io.binnacle.rpc.RpcMethod;
 import io.binnacle.rpc.RpcObserver;
 import io.binnacle.rpc.Status;
@@ -20,8 +19,6 @@ public final class JsonApi {
     private static final int JSON_FACTOR = 4;
 
     private static final int JSON_BYTES_MAX = 1 << 30;
-
-    private static final Metadata JSON = Metadata.of("Content-Type", "application/json");
 
     private final JsonRoutes routes;
     private final CallSlots slots;
@@ -49,7 +46,7 @@ public final class JsonApi {
 
     /** All paths, sorted. */
     public List<String> paths() {
-        return routes.paths();
+        return List.copyOf(methodsByPath().keySet());
     }
 
     /**
@@ -68,13 +65,13 @@ public final class JsonApi {
     private void route(HttpExchange exchange, String path) {
         Route route = routes.find(path);
         if (route == null) {
-            refuse(exchange, new Status(Code.NOT_FOUND, "Not Found"));
+            CallAnswer.refuse(exchange, new Status(Code.NOT_FOUND, "Not Found"));
         } else if (!methodOf(exchange).equals("POST")) {
-            refuse(exchange, new Status(Code.UNIMPLEMENTED, "Method Not Allowed"));
+            CallAnswer.refuse(exchange, new Status(Code.UNIMPLEMENTED, "Method Not Allowed"));
         } else {
             RequestHeaders headers = RequestHeaders.of(exchange.headers());
             if (headers.refusal() != null) {
-                refuse(exchange, headers.refusal());
+                CallAnswer.refuse(exchange, headers.refusal());
             } else {
                 new JsonCall(exchange, route, headers, slots, messageBytesMax).begin();
             }
@@ -93,11 +90,5 @@ public final class JsonApi {
         boolean form =
                 "application/x-www-form-urlencoded".equals(exchange.headers().get("content-type"));
         return form ? other.toUpperCase(Locale.ROOT) : exchange.method();
-    }
-
-    private static void refuse(HttpExchange exchange, Status why) {
-        JsonOutput out = new JsonOutput(false);
-        out.status(why);
-        exchange.respond(HttpCodes.of(why.code()), JSON, out.take());
     }
 }

@@ -93,7 +93,7 @@ final class JsonNumber {
     static @Nullable Long read(String whole, FieldDescriptor.Type type) {
         try {
             return switch (type) {
-                case INT32 -> (long) Integer.parseInt(whole);
+                case INT32, ENUM -> (long) Integer.parseInt(whole);
                 case UINT32 -> (long) Integer.parseUnsignedInt(whole) & 0xffffffffL;
                 case UINT64 -> Long.parseUnsignedLong(whole);
                 default -> Long.parseLong(whole);

@@ -1,7 +1,6 @@
 package io.binnacle.jsonapi;
 
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
@@ -183,12 +182,7 @@ final class JsonRequest {
             if (value != null) varint(field, value.getNumber()); // an unknown name is treated as absent
             return true;
         }
-        if (next != '-' && (next < '0' || next > '9')) return false;
-        String whole = JsonNumber.whole(text.token());
-        Long value = whole == null ? null : JsonNumber.read(whole, FieldDescriptor.Type.INT32);
-        if (value == null) return false;
-        varint(field, value);
-        return true;
+        return number(field, next);
     }
 
     private void varint(Field field, long value) {

@@ -98,9 +98,4 @@ final class JsonRoutes {
     Route find(String path) {
         return byPath.get(path);
     }
-
-    /** All paths, sorted. */
-    List<String> paths() {
-        return List.copyOf(byPath.keySet());
-    }
 }

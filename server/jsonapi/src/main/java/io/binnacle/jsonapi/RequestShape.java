@@ -35,10 +35,8 @@ final class RequestShape {
         for (FieldDescriptor each : fields) {
             boolean message = each.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
             Field field = new Field(each, message ? of(each.getMessageType(), known) : null);
-            shape.byName.put(each.getName(), field);
-        }
-        for (FieldDescriptor each : fields) {
-            shape.byName.put(each.getJsonName(), Check.present(shape.byName.get(each.getName())));
+            shape.byName.putIfAbsent(each.getName(), field);
+            shape.byName.put(each.getJsonName(), field);
         }
         return shape;
     }

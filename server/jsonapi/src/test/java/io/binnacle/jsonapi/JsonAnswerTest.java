@@ -24,13 +24,12 @@ class JsonAnswerTest {
 
     @Test
     void zerosAreLeftOutAndPresentMessagesStay() {
-        is(RangeResponse.getDefaultInstance(), "{}");
+        is(RangeResponse.newBuilder(), "{}");
         is(
                 RangeResponse.newBuilder()
                         .setHeader(ResponseHeader.getDefaultInstance())
                         .setCount(3)
-                        .setMore(true)
-                        .build(),
+                        .setMore(true),
                 "{\"header\":{},\"more\":true,\"count\":\"3\"}");
         is(
                 TxnResponse.newBuilder()
@@ -40,8 +39,7 @@ class JsonAnswerTest {
                                         .setHeader(ResponseHeader.getDefaultInstance())
                                         .addResponses(ResponseOp.getDefaultInstance())))
                         .addResponses(ResponseOp.newBuilder()
-                                .setResponseRange(RangeResponse.newBuilder().setCount(1)))
-                        .build(),
+                                .setResponseRange(RangeResponse.newBuilder().setCount(1))),
                 "{\"succeeded\":true,\"responses\":[{\"response_txn\":{\"header\":{},\"responses\":[{}]}},"
                         + "{\"response_range\":{\"count\":\"1\"}}]}");
     }
@@ -52,8 +50,7 @@ class JsonAnswerTest {
                 HashKVResponse.newBuilder()
                         .setHash(-1)
                         .setCompactRevision(-1)
-                        .setHeader(ResponseHeader.newBuilder().setClusterId(-1))
-                        .build(),
+                        .setHeader(ResponseHeader.newBuilder().setClusterId(-1)),
                 "{\"header\":{\"cluster_id\":\"18446744073709551615\"},"
                         + "\"hash\":4294967295,\"compact_revision\":\"-1\"}");
     }
@@ -64,12 +61,9 @@ class JsonAnswerTest {
         for (String value : new String[] {"", "a", "ab", "abc", "\u00ff\u00ef"}) {
             kvs.addKvs(KeyValue.newBuilder().setKey(ByteString.copyFrom(value, StandardCharsets.ISO_8859_1)));
         }
-        is(kvs.build(), "{\"kvs\":[{},{\"key\":\"YQ==\"},{\"key\":\"YWI=\"},{\"key\":\"YWJj\"},{\"key\":\"/+8=\"}]}");
+        is(kvs, "{\"kvs\":[{},{\"key\":\"YQ==\"},{\"key\":\"YWI=\"},{\"key\":\"YWJj\"},{\"key\":\"/+8=\"}]}");
         is(
-                LeaseTimeToLiveResponse.newBuilder()
-                        .addKeys(ByteString.EMPTY)
-                        .addKeys(ByteString.copyFromUtf8("a"))
-                        .build(),
+                LeaseTimeToLiveResponse.newBuilder().addKeys(ByteString.EMPTY).addKeys(ByteString.copyFromUtf8("a")),
                 "{\"keys\":[\"\",\"YQ==\"]}");
     }
 
@@ -79,14 +73,12 @@ class JsonAnswerTest {
                 StatusResponse.newBuilder()
                         .setVersion("a\"\\\n\u0001<\u00e4😀")
                         .addErrors("")
-                        .addErrors("x")
-                        .build(),
+                        .addErrors("x"),
                 "{\"version\":\"a\\\"\\\\\\n\\u0001<\u00e4😀\",\"errors\":[\"\",\"x\"]}");
         is(
                 AlarmResponse.newBuilder()
                         .addAlarms(AlarmMember.newBuilder().setAlarm(AlarmType.CORRUPT))
-                        .addAlarms(AlarmMember.newBuilder().setAlarmValue(77))
-                        .build(),
+                        .addAlarms(AlarmMember.newBuilder().setAlarmValue(77)),
                 "{\"alarms\":[{\"alarm\":\"CORRUPT\"},{\"alarm\":77}]}");
     }
 
@@ -97,7 +89,8 @@ class JsonAnswerTest {
         assertThat(out.take().toUtf8()).isEqualTo("{\"version\":\"\\u003c\\u0026\\u003e\"}");
     }
 
-    private static void is(Message answer, String json) {
+    private static void is(Message.Builder given, String json) {
+        Message answer = given.build();
         int length = Math.max(1, answer.getSerializedSize());
         for (int piece = 1; piece <= length; piece++) {
             JsonOutput out = new JsonOutput(false);

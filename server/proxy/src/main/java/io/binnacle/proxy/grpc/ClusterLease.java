@@ -1,6 +1,5 @@
 package io.binnacle.proxy.grpc;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantResponse;
 import io.binnacle.api.etcdserverpb.LeaseKeepAliveRequest;
@@ -25,28 +24,18 @@ record ClusterLease(Upstream upstream, long id, long revision) {
                 LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build();
         Bytes reply = upstream.ask(
                 SERVICE + "LeaseGrant", false, Bytes.of(request.toByteArray()), CallContext.self(ASK_SECONDS_MAX));
-        try {
-            LeaseGrantResponse granted = LeaseGrantResponse.parseFrom(reply.asByteBuffer());
-            return new ClusterLease(
-                    upstream, granted.getID(), granted.getHeader().getRevision());
-        } catch (InvalidProtocolBufferException malformed) {
-            throw Refused.malformed(malformed);
-        }
+        LeaseGrantResponse granted = Upstream.parsed(LeaseGrantResponse.parser(), reply);
+        return new ClusterLease(upstream, granted.getID(), granted.getHeader().getRevision());
     }
 
     /** Renews the lease and returns its TTL in seconds, or 0 if it has expired. */
     long renew() throws Refused, InterruptedException {
         Onward call = upstream.open(SERVICE + "LeaseKeepAlive", CallContext.self(ASK_SECONDS_MAX));
         try {
-            call.send(
-                    Bytes.of(
-                            LeaseKeepAliveRequest.newBuilder().setID(id).build().toByteArray()),
-                    false);
+            call.send(Upstream.encoded(LeaseKeepAliveRequest.newBuilder().setID(id)), false);
             Bytes reply = call.take();
             if (reply == null) throw new Refused(call.end().ok() ? Refused.UNANSWERED : call.end());
-            return LeaseKeepAliveResponse.parseFrom(reply.asByteBuffer()).getTTL();
-        } catch (InvalidProtocolBufferException malformed) {
-            throw Refused.malformed(malformed);
+            return Upstream.parsed(LeaseKeepAliveResponse.parser(), reply).getTTL();
         } finally {
             call.cancel();
         }

@@ -22,10 +22,8 @@ import org.slf4j.LoggerFactory;
 final class Feed implements Runnable {
 
     private static final String WATCH = "/etcdserverpb.Watch/Watch";
-    private static final Bytes PROGRESS = Bytes.of(WatchRequest.newBuilder()
-            .setProgressRequest(WatchProgressRequest.getDefaultInstance())
-            .build()
-            .toByteArray());
+    private static final Bytes PROGRESS =
+            Upstream.encoded(WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()));
     private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
     /** Makes clients reconnect and resume from the last event they received. */
     private static final Status BROKEN = new Status(Code.UNAVAILABLE, "the proxy cannot continue this stream");
@@ -56,7 +54,7 @@ final class Feed implements Runnable {
     /** Starts with one watcher, at that watcher's start revision. */
     Feed(WatchGroup group, Watcher first) {
         this.group = group;
-        this.caller = new CallContext(group.metadata(), CallContext.FOREVER);
+        this.caller = new CallContext(group.kind().metadata(), CallContext.FOREVER);
         this.next = first.from();
         this.delivered = Math.max(0, next - 1);
         watchers.add(first);
@@ -188,7 +186,7 @@ final class Feed implements Runnable {
     private Onward upstreamCall() throws Refused, InterruptedException {
         Onward call = group.upstream().open(WATCH, caller);
         WatchRequest request = WatchRequest.newBuilder()
-                .setCreateRequest(group.range().toBuilder().setStartRevision(group.next(this)))
+                .setCreateRequest(group.kind().range().toBuilder().setStartRevision(group.next(this)))
                 .build();
         call.send(Bytes.of(request.toByteArray()), false);
         return call;

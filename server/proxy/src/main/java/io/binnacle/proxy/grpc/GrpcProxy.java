@@ -41,21 +41,15 @@ public final class GrpcProxy implements AutoCloseable {
         this.settings = settings;
         this.keys = new Keyspace(Bytes.utf8(settings.namespace()));
         this.watches = new Watches(upstream, keys);
-        this.registration = new Registration(
-                upstream,
-                keys,
-                settings.hostName(),
-                settings.advertised(),
-                settings.resolverPrefix(),
-                settings.resolverSeconds());
+        this.registration = new Registration(upstream, keys, settings);
         this.leasing = new LeasingKv(upstream, keys, Bytes.utf8(settings.leasingPrefix()));
     }
 
     /** Starts the proxy's background tasks. */
     public void start() {
-        if (!settings.resolverPrefix().isEmpty()) LastingTask.start("registration", registration);
-        if (!settings.leasingPrefix().isEmpty()) LastingTask.start("leasing", leasing);
-        if (settings.syncNanos() > 0) LastingTask.start("sync", new EndpointSync(upstream, settings.syncNanos()));
+        if (!settings.resolverPrefix().isEmpty()) LastingTask.start("registration", registration::run);
+        if (!settings.leasingPrefix().isEmpty()) LastingTask.start("leasing", leasing::run);
+        if (settings.syncNanos() > 0) LastingTask.start("sync", () -> upstream.followMembers(settings.syncNanos()));
     }
 
     public List<RpcMethod> methods() {

@@ -61,34 +61,7 @@ final class Keyspace {
     /** Translates a request or one of its operations to the cluster's keyspace. */
     Op outer(Op op) {
         return switch (op) {
-            case Range(
-                    Bytes key,
-                    Bytes to,
-                    long limit,
-                    long revision,
-                    int order,
-                    int target,
-                    boolean serializable,
-                    boolean keysOnly,
-                    boolean countOnly,
-                    long minMod,
-                    long maxMod,
-                    long minCreate,
-                    long maxCreate) ->
-                new Range(
-                        outer(key),
-                        outerEnd(to),
-                        limit,
-                        revision,
-                        order,
-                        target,
-                        serializable,
-                        keysOnly,
-                        countOnly,
-                        minMod,
-                        maxMod,
-                        minCreate,
-                        maxCreate);
+            case Range read -> at(read, outer(read.key()), outerEnd(read.rangeEnd()), read.serializable());
             case Put(Bytes key, Bytes value, long lease, boolean prevKv, boolean ignoreValue, boolean ignoreLease) ->
                 new Put(outer(key), value, lease, prevKv, ignoreValue, ignoreLease);
             case DeleteRange(Bytes key, Bytes to, boolean prevKv) -> new DeleteRange(outer(key), outerEnd(to), prevKv);
@@ -99,6 +72,24 @@ final class Keyspace {
                         failure.stream().map(this::outer).toList());
             case Op.None none -> none;
         };
+    }
+
+    /** A read with the same options, but of these keys and with this consistency. */
+    static Range at(Range read, Bytes key, Bytes rangeEnd, boolean serializable) {
+        return new Range(
+                key,
+                rangeEnd,
+                read.limit(),
+                read.revision(),
+                read.sortOrder(),
+                read.sortTarget(),
+                serializable,
+                read.keysOnly(),
+                read.countOnly(),
+                read.minModRevision(),
+                read.maxModRevision(),
+                read.minCreateRevision(),
+                read.maxCreateRevision());
     }
 
     /** Whether a transaction is nested too deeply to translate. */
@@ -165,19 +156,15 @@ final class Keyspace {
     }
 
     private ResponseOp inner(ResponseOp op) {
-        return switch (op.getResponseCase()) {
-            case RESPONSE_RANGE ->
-                op.toBuilder().setResponseRange(inner(op.getResponseRange())).build();
-            case RESPONSE_PUT ->
-                op.toBuilder().setResponsePut(inner(op.getResponsePut())).build();
-            case RESPONSE_DELETE_RANGE ->
-                op.toBuilder()
-                        .setResponseDeleteRange(inner(op.getResponseDeleteRange()))
-                        .build();
-            case RESPONSE_TXN ->
-                op.toBuilder().setResponseTxn(inner(op.getResponseTxn())).build();
-            case RESPONSE_NOT_SET -> op;
-        };
+        ResponseOp.Builder inner = op.toBuilder();
+        switch (op.getResponseCase()) {
+            case RESPONSE_RANGE -> inner.setResponseRange(inner(op.getResponseRange()));
+            case RESPONSE_PUT -> inner.setResponsePut(inner(op.getResponsePut()));
+            case RESPONSE_DELETE_RANGE -> inner.setResponseDeleteRange(inner(op.getResponseDeleteRange()));
+            case RESPONSE_TXN -> inner.setResponseTxn(inner(op.getResponseTxn()));
+            case RESPONSE_NOT_SET -> {}
+        }
+        return inner.build();
     }
 
     WatchResponse inner(WatchResponse response) {
@@ -204,7 +191,7 @@ final class Keyspace {
         return pair.toBuilder().setKey(pair.getKey().substring(prefix.length())).build();
     }
 
-    private static ByteString string(Bytes bytes) {
+    static ByteString string(Bytes bytes) {
         return UnsafeByteOperations.unsafeWrap(bytes.asByteBuffer());
     }
 

@@ -12,13 +12,16 @@ import org.slf4j.LoggerFactory;
  * @param name the task's name in the log
  * @param pauseNanos delay before a restart
  */
-record LastingTask(String name, Runnable task, long pauseNanos) implements Runnable {
+record LastingTask(String name, Work task, long pauseNanos) implements Runnable {
+    interface Work {
+        void run() throws InterruptedException;
+    }
 
     private static final Logger LOG = LoggerFactory.getLogger(LastingTask.class);
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Starts a task on its own thread. */
-    static void start(String name, Runnable task) {
+    static void start(String name, Work task) {
         Threads.virtual(name, LOG::error).start(new LastingTask(name, task, PAUSE_NANOS));
     }
 
@@ -31,7 +34,7 @@ record LastingTask(String name, Runnable task, long pauseNanos) implements Runna
         }
     }
 
-    private boolean ends() {
+    private boolean ends() throws InterruptedException {
         try {
             task.run();
             return true;

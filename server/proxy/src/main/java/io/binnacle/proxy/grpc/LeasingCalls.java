@@ -1,8 +1,6 @@
 package io.binnacle.proxy.grpc;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.UnsafeByteOperations;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
@@ -73,12 +71,8 @@ final class LeasingCalls {
 
     TxnResponse ask(Txn txn, CallContext caller) throws Refused, InterruptedException {
         Bytes reply = upstream.ask(TXN, false, keys.outer(txn).encoded(), caller);
-        try {
-            TxnResponse response = TxnResponse.parseFrom(reply.asByteBuffer());
-            return keys.isWhole() ? response : keys.inner(response);
-        } catch (InvalidProtocolBufferException malformed) {
-            throw Refused.malformed(malformed);
-        }
+        TxnResponse response = Upstream.parsed(TxnResponse.parser(), reply);
+        return keys.isWhole() ? response : keys.inner(response);
     }
 
     private void change(Bytes mark, long created, Op change, CallContext caller) throws Refused, InterruptedException {
@@ -105,7 +99,7 @@ final class LeasingCalls {
     void awaitRemoval(Bytes mark, long revision, CallContext caller) throws Refused, InterruptedException {
         Onward call = watch(
                 WatchCreateRequest.newBuilder()
-                        .setKey(string(mark))
+                        .setKey(Keyspace.string(mark))
                         .setStartRevision(revision)
                         .addFilters(WatchCreateRequest.FilterType.NOPUT),
                 caller);
@@ -125,33 +119,20 @@ final class LeasingCalls {
     Onward watchMarks(long revision, CallContext caller) throws Refused, InterruptedException {
         return watch(
                 WatchCreateRequest.newBuilder()
-                        .setKey(string(prefix))
-                        .setRangeEnd(string(Range.prefixEnd(prefix)))
+                        .setKey(Keyspace.string(prefix))
+                        .setRangeEnd(Keyspace.string(Range.prefixEnd(prefix)))
                         .setStartRevision(revision),
                 caller);
     }
 
     private Onward watch(WatchCreateRequest.Builder request, CallContext caller) throws Refused, InterruptedException {
         Onward call = upstream.open(WATCH, caller);
-        call.send(
-                Bytes.of(WatchRequest.newBuilder()
-                        .setCreateRequest(keys.outer(request.build()))
-                        .build()
-                        .toByteArray()),
-                false);
+        call.send(Upstream.encoded(WatchRequest.newBuilder().setCreateRequest(keys.outer(request.build()))), false);
         return call;
     }
 
     /** Parses a member's watch response. */
     WatchResponse heard(Bytes message) throws Refused {
-        try {
-            return keys.inner(WatchResponse.parseFrom(message.asByteBuffer()));
-        } catch (InvalidProtocolBufferException malformed) {
-            throw Refused.malformed(malformed);
-        }
-    }
-
-    private static ByteString string(Bytes bytes) {
-        return UnsafeByteOperations.unsafeWrap(bytes.asByteBuffer());
+        return keys.inner(Upstream.parsed(WatchResponse.parser(), message));
     }
 }

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * write through any proxy first makes the holder release the key. All writers must use proxies with the same prefix.
  * Thread-safe; methods block.
  */
-final class LeasingKv implements Runnable {
+final class LeasingKv {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeasingKv.class);
     private static final long TTL_SECONDS = 60;
@@ -55,28 +55,23 @@ final class LeasingKv implements Runnable {
     }
 
     /** Maintains a leasing session until closed. */
-    @Override
-    public void run() {
-        try {
-            while (!closed) {
-                try {
-                    long askedAt = System.nanoTime();
-                    hold(new LeasingSession(calls, ClusterLease.grant(upstream, TTL_SECONDS), askedAt, TTL_SECONDS));
-                } catch (Refused refused) {
-                    LOG.atWarn()
-                            .addKeyValue("error", refused.getMessage())
-                            .log("leasing session failed; keys cannot be cached");
-                }
-                TimeUnit.SECONDS.sleep(PAUSE_SECONDS);
+    void run() throws InterruptedException {
+        while (!closed) {
+            try {
+                long askedAt = System.nanoTime();
+                hold(new LeasingSession(calls, ClusterLease.grant(upstream, TTL_SECONDS), askedAt, TTL_SECONDS));
+            } catch (Refused refused) {
+                LOG.atWarn()
+                        .addKeyValue("error", refused.getMessage())
+                        .log("leasing session failed; keys cannot be cached");
             }
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
+            TimeUnit.SECONDS.sleep(PAUSE_SECONDS);
         }
     }
 
     private void hold(LeasingSession begun) throws InterruptedException {
         session = begun;
-        LastingTask.start("held-keys", begun);
+        LastingTask.start("held-keys", begun::run);
         while (begun.isValid()) TimeUnit.SECONDS.sleep(begun.renew() ? RENEWAL_SECONDS : PAUSE_SECONDS);
         begun.end();
         begun.revoke();
@@ -139,8 +134,7 @@ final class LeasingKv implements Runnable {
                             List.of(read, marks(mark, Bytes.EMPTY))),
                     caller);
             RangeResponse found = response.getResponses(0).getResponseRange();
-            Bytes reply = Bytes.of(
-                    found.toBuilder().setHeader(response.getHeader()).build().toByteArray());
+            Bytes reply = Upstream.encoded(found.toBuilder().setHeader(response.getHeader()));
             if (response.getSucceeded()) {
                 now.held().keep(key, asked, response.getHeader().getRevision(), reply);
                 done = true;
@@ -239,17 +233,15 @@ final class LeasingKv implements Runnable {
     private static Bytes replyOf(TxnResponse response) {
         ResponseHeader header = response.getHeader();
         ResponseOp op = response.getResponses(0);
-        MessageLite reply = switch (op.getResponseCase()) {
-            case RESPONSE_PUT ->
-                op.getResponsePut().toBuilder().setHeader(header).build();
+        MessageLite.Builder reply = switch (op.getResponseCase()) {
+            case RESPONSE_PUT -> op.getResponsePut().toBuilder().setHeader(header);
             case RESPONSE_DELETE_RANGE ->
-                op.getResponseDeleteRange().toBuilder().setHeader(header).build();
-            case RESPONSE_TXN ->
-                op.getResponseTxn().toBuilder().setHeader(header).build();
+                op.getResponseDeleteRange().toBuilder().setHeader(header);
+            case RESPONSE_TXN -> op.getResponseTxn().toBuilder().setHeader(header);
             case RESPONSE_RANGE, RESPONSE_NOT_SET ->
                 throw new IllegalStateException("unexpected response to a write: " + op.getResponseCase());
         };
-        return Bytes.of(reply.toByteArray());
+        return Upstream.encoded(reply);
     }
 
     /** The number of reads served without contacting the cluster. */

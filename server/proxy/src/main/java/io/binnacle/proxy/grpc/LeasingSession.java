@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * The period during which the proxy may hold keys: as long as its lease is certain to be alive, whether or not the
  * cluster is reachable. The session's thread releases keys that other proxies request.
  */
-final class LeasingSession implements Runnable {
+final class LeasingSession {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeasingSession.class);
     /** The last tenth of the TTL is left unused to allow for clock drift. */
@@ -29,11 +29,7 @@ final class LeasingSession implements Runnable {
     private final CallContext watching = new CallContext(Map.of(), CallContext.FOREVER);
     private volatile long until; // on the System.nanoTime clock
 
-    /**
-     * Starts a session.
-     *
-     * @param askedAt when the lease was requested, on the {@link System#nanoTime} clock
-     */
+    /** {@code askedAt} is when the lease was requested, on the {@link System#nanoTime} clock. */
     LeasingSession(LeasingCalls calls, ClusterLease lease, long askedAt, long ttlSeconds) {
         this.calls = calls;
         this.lease = lease;
@@ -87,8 +83,7 @@ final class LeasingSession implements Runnable {
     }
 
     /** Handles release requests until the session ends. An interrupted watch resumes where it left off. */
-    @Override
-    public void run() {
+    void run() throws InterruptedException {
         long next = lease.revision() + 1;
         try {
             while (isValid()) {
@@ -106,8 +101,6 @@ final class LeasingSession implements Runnable {
                 }
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
             }
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
         } finally {
             end();
         }

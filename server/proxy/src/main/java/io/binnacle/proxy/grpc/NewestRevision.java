@@ -1,6 +1,5 @@
 package io.binnacle.proxy.grpc;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Code;
@@ -44,10 +43,6 @@ final class NewestRevision {
     }
 
     private static long revisionOf(Bytes reply) throws Refused {
-        try {
-            return RangeResponse.parseFrom(reply.asByteBuffer()).getHeader().getRevision();
-        } catch (InvalidProtocolBufferException malformed) {
-            throw Refused.malformed(malformed);
-        }
+        return Upstream.parsed(RangeResponse.parser(), reply).getHeader().getRevision();
     }
 }

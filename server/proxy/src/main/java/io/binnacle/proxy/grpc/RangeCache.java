@@ -45,20 +45,7 @@ final class RangeCache {
 
     /** The cache key for a read, which ignores the serializable flag. */
     private static Range named(Range read) {
-        return new Range(
-                read.key(),
-                read.rangeEnd(),
-                read.limit(),
-                read.revision(),
-                read.sortOrder(),
-                read.sortTarget(),
-                true,
-                read.keysOnly(),
-                read.countOnly(),
-                read.minModRevision(),
-                read.maxModRevision(),
-                read.minCreateRevision(),
-                read.maxCreateRevision());
+        return Keyspace.at(read, read.key(), read.rangeEnd(), true);
     }
 
     /** The cached response to a read, if any. */

@@ -1,6 +1,5 @@
 package io.binnacle.proxy.grpc;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.api.etcdserverpb.RangeResponse;
@@ -21,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * Registers this proxy in the cluster under a lease and serves the registered proxies as the member list. Entries use
  * the format of etcd's resolver, so both kinds of proxy see each other. Blocks its thread.
  */
-final class Registration implements Runnable {
+final class Registration {
 
     private static final Logger LOG = LoggerFactory.getLogger(Registration.class);
     private static final long ASK_SECONDS_MAX = 5;
@@ -38,21 +37,13 @@ final class Registration implements Runnable {
     private volatile @Nullable ClusterLease lease;
     private volatile boolean closed;
 
-    /**
-     * Prepares a registration without registering yet.
-     *
-     * @param name this machine's name
-     * @param address the proxy's client address
-     * @param prefix key prefix for registrations; if empty, only this proxy is listed
-     * @param ttlSeconds how long the entry outlives the proxy
-     */
-    Registration(Upstream upstream, Keyspace keys, String name, String address, String prefix, long ttlSeconds) {
+    Registration(Upstream upstream, Keyspace keys, ProxySettings settings) {
         this.upstream = upstream;
         this.keys = keys;
-        this.name = name;
-        this.address = address;
-        this.prefix = prefix;
-        this.ttlSeconds = ttlSeconds;
+        this.name = settings.hostName();
+        this.address = settings.advertised();
+        this.prefix = settings.resolverPrefix();
+        this.ttlSeconds = settings.resolverSeconds();
     }
 
     private Bytes ask(String method, Op request) throws Refused, InterruptedException {
@@ -61,26 +52,21 @@ final class Registration implements Runnable {
     }
 
     /** Registers and keeps the lease alive until closed, registering again if the lease is lost. */
-    @Override
-    public void run() {
-        try {
-            while (!closed) {
-                try {
-                    ClusterLease granted = register();
-                    while (!closed && granted.renew() > 0) {
-                        TimeUnit.MILLISECONDS.sleep(Math.max(1, TimeUnit.SECONDS.toMillis(ttlSeconds) / RENEWALS));
-                    }
-                    if (!closed) LOG.warn("session expired; possible network partition or server restart");
-                } catch (Refused refused) {
-                    LOG.atWarn()
-                            .addKeyValue("addr", address)
-                            .addKeyValue("error", refused.getMessage())
-                            .log("failed to register the proxy");
+    void run() throws InterruptedException {
+        while (!closed) {
+            try {
+                ClusterLease granted = register();
+                while (!closed && granted.renew() > 0) {
+                    TimeUnit.MILLISECONDS.sleep(Math.max(1, TimeUnit.SECONDS.toMillis(ttlSeconds) / RENEWALS));
                 }
-                TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+                if (!closed) LOG.warn("session expired; possible network partition or server restart");
+            } catch (Refused refused) {
+                LOG.atWarn()
+                        .addKeyValue("addr", address)
+                        .addKeyValue("error", refused.getMessage())
+                        .log("failed to register the proxy");
             }
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
+            TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
         }
     }
 
@@ -121,19 +107,15 @@ final class Registration implements Runnable {
             Bytes from = Bytes.utf8(prefix + "/");
             Bytes end = Bytes.utf8(prefix + "0"); // '0' is the character after '/'
             Range list = new Range(from, end, 0, 0, 0, 0, true, false, false, 0, 0, 0, 0);
-            try {
-                RangeResponse found = RangeResponse.parseFrom(ask("Range", list).asByteBuffer());
-                for (KeyValue entry : found.getKvsList()) {
-                    add(members, entry.getValue().toStringUtf8());
-                }
-            } catch (InvalidProtocolBufferException malformed) {
-                throw Refused.malformed(malformed);
+            RangeResponse found = Upstream.parsed(RangeResponse.parser(), ask("Range", list));
+            for (KeyValue entry : found.getKvsList()) {
+                add(members, entry.getValue().toStringUtf8());
             }
         }
         if (members.getMembersCount() == 0) {
             members.addMembers(Member.newBuilder().setName(name).addClientURLs(address));
         }
-        return Bytes.of(members.build().toByteArray());
+        return Upstream.encoded(members);
     }
 
     /** Ignores values that are not proxy registrations. */

@@ -1,5 +1,9 @@
 package io.binnacle.proxy.grpc;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
+import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.base.Bytes;
 import io.binnacle.client.Call;
 import io.binnacle.client.Channel;
@@ -9,6 +13,8 @@ import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The connection to the cluster, treating all members as interchangeable. Thread-safe; methods block. */
 public final class Upstream implements AutoCloseable {
@@ -19,6 +25,8 @@ public final class Upstream implements AutoCloseable {
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final int ATTEMPTS_MAX = 5;
+    private static final long LIST_SECONDS_MAX = 5;
+    private static final Logger LOG = LoggerFactory.getLogger(Upstream.class);
 
     private final Channel channel;
     private final int sendBytesMax;
@@ -38,9 +46,24 @@ public final class Upstream implements AutoCloseable {
         return channel.connect(System.nanoTime() + nanosMax);
     }
 
-    /** Replaces the endpoints. Returns whether they changed. */
-    boolean move(List<String> endpoints) {
-        return channel.move(endpoints.stream().map(Endpoint::of).toList());
+    /** Replaces the endpoints by those of the voting members at this interval, until interrupted. */
+    void followMembers(long intervalNanos) throws InterruptedException {
+        while (true) {
+            TimeUnit.NANOSECONDS.sleep(intervalNanos);
+            try {
+                CallContext self = CallContext.self(LIST_SECONDS_MAX);
+                Bytes reply = ask("/etcdserverpb.Cluster/MemberList", true, Bytes.EMPTY, self);
+                List<String> urls = parsed(MemberListResponse.parser(), reply).getMembersList().stream()
+                        .filter(member -> !member.getName().isEmpty() && !member.getIsLearner())
+                        .flatMap(member -> member.getClientURLsList().stream())
+                        .toList();
+                if (channel.move(urls.stream().map(Endpoint::of).toList())) {
+                    LOG.atInfo().addKeyValue("endpoints", urls).log("the members have changed");
+                }
+            } catch (Refused refused) {
+                LOG.atWarn().addKeyValue("error", refused.getMessage()).log("Auto sync endpoints failed.");
+            }
+        }
     }
 
     /**
@@ -89,6 +112,19 @@ public final class Upstream implements AutoCloseable {
             if (end.ok()) throw new Refused(Refused.UNANSWERED);
             boolean again = call.untouched() || (readOnly && isAway(end));
             if (!again || attempt == ATTEMPTS_MAX) throw new Refused(end);
+        }
+    }
+
+    static Bytes encoded(MessageLite.Builder message) {
+        return Bytes.of(message.build().toByteArray());
+    }
+
+    /** Parses a member's response. */
+    static <T> T parsed(Parser<T> parser, Bytes reply) throws Refused {
+        try {
+            return parser.parseFrom(reply.array(), reply.offset(), reply.length());
+        } catch (InvalidProtocolBufferException malformed) {
+            throw Refused.malformed(malformed);
         }
     }
 

@@ -1,7 +1,6 @@
 package io.binnacle.proxy.grpc;
 
 import io.binnacle.api.etcdserverpb.ResponseHeader;
-import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.base.Bytes;
@@ -10,7 +9,6 @@ import io.binnacle.rpc.Status;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,29 +25,17 @@ final class WatchGroup {
 
     private final Upstream upstream;
     private final Keyspace keys;
-    private final WatchCreateRequest range;
-    private final Map<String, String> metadata;
+    private final Watches.Kind kind;
     private final Runnable changed;
     private final Set<Feed> feeds = new HashSet<>();
     private @Nullable Feed main;
     private ResponseHeader header = ResponseHeader.getDefaultInstance();
 
-    /**
-     * Creates an empty group.
-     *
-     * @param range the upstream watch request, without the start revision
-     * @param changed called when a feed ends, without holding the group's monitor
-     */
-    WatchGroup(
-            Upstream upstream,
-            Keyspace keys,
-            WatchCreateRequest range,
-            Map<String, String> metadata,
-            Runnable changed) {
+    /** {@code changed} is called when a feed ends, without holding the group's monitor. */
+    WatchGroup(Upstream upstream, Keyspace keys, Watches.Kind kind, Runnable changed) {
         this.upstream = upstream;
         this.keys = keys;
-        this.range = range;
-        this.metadata = metadata;
+        this.kind = kind;
         this.changed = changed;
     }
 
@@ -61,32 +47,25 @@ final class WatchGroup {
         return keys;
     }
 
-    WatchCreateRequest range() {
-        return range;
-    }
-
-    Map<String, String> metadata() {
-        return metadata;
+    Watches.Kind kind() {
+        return kind;
     }
 
     synchronized boolean isEmpty() {
         return feeds.isEmpty();
     }
 
-    /** The number of watchers and the number of feeds. */
-    synchronized int[] counts() {
-        return new int[] {feeds.stream().mapToInt(feed -> feed.watchers.size()).sum(), feeds.size()};
+    /** The number of watchers beyond one for each feed. */
+    synchronized int shared() {
+        return feeds.stream().mapToInt(feed -> feed.watchers.size() - 1).sum();
     }
 
     /** Adds a watcher. One with no start revision gets it from a member, so that it sees no earlier events. */
     synchronized void add(Watcher watcher) {
         if (watcher.from() > 0 && main != null && main.serves(watcher.from())) {
             main.watchers.add(watcher);
-            watcher.confirm(Bytes.of(WatchResponse.newBuilder()
-                    .setHeader(header)
-                    .setCreated(true)
-                    .build()
-                    .toByteArray()));
+            watcher.confirm(Upstream.encoded(
+                    WatchResponse.newBuilder().setHeader(header).setCreated(true)));
         } else {
             begin(new Feed(this, watcher));
         }

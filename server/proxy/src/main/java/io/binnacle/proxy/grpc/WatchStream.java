@@ -17,8 +17,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** One client's watch stream. Runs on the call's event loop, except for the callbacks from its watchers. */
-final class WatchStream implements CallReceiver, Watcher.Owner {
+/**
+ * One client's watch stream. Runs on the call's event loop, except for the callbacks from its watchers, which are
+ * thread-safe and do not block.
+ */
+final class WatchStream implements CallReceiver {
 
     /** A watcher and the key of its group. */
     private record Entry(Watches.Kind kind, Watcher watcher) {}
@@ -81,8 +84,8 @@ final class WatchStream implements CallReceiver, Watcher.Owner {
         for (Entry entry : all) watches.ask(entry.kind, entry.watcher);
     }
 
-    @Override
-    public void reached(Watcher watcher, ResponseHeader header) {
+    /** A watcher that was {@link Watcher#ask asked} for its progress has seen all events up to a revision. */
+    void reached(Watcher watcher, ResponseHeader header) {
         call.loop().execute(() -> {
             if (!unheard.remove(watcher)) return;
             if (slowest == null || header.getRevision() < slowest.getRevision()) slowest = header;
@@ -124,7 +127,7 @@ final class WatchStream implements CallReceiver, Watcher.Owner {
     }
 
     private void send(WatchResponse.Builder response) {
-        outbox.send(Bytes.of(response.build().toByteArray()));
+        outbox.send(Upstream.encoded(response));
     }
 
     @Override
@@ -144,13 +147,13 @@ final class WatchStream implements CallReceiver, Watcher.Owner {
         }
     }
 
-    @Override
-    public void cancelled(Watcher watcher) {
+    /** The cluster cancelled a watcher. The client has already been notified. */
+    void cancelled(Watcher watcher) {
         if (entries.remove(watcher.id()) != null) watches.slots().release();
     }
 
-    @Override
-    public void failed(Status status) {
+    /** Ends the whole stream. */
+    void failed(Status status) {
         outbox.finish(status);
         call.loop().execute(this::release);
     }

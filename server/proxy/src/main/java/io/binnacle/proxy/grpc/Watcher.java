@@ -2,7 +2,6 @@ package io.binnacle.proxy.grpc;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
-import io.binnacle.api.etcdserverpb.ResponseHeader;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.base.Bytes;
@@ -16,22 +15,10 @@ final class Watcher {
     private static final int HEADER_TAG = 1 << 3 | 2;
     private static final int ID_FIELD = 2;
 
-    /** The client stream that owns the watchers. Thread-safe and non-blocking. */
-    interface Owner {
-        /** The cluster cancelled a watcher. The client has already been notified. */
-        void cancelled(Watcher watcher);
-
-        /** A watcher that was {@link Watcher#ask asked} for its progress has seen all events up to a revision. */
-        void reached(Watcher watcher, ResponseHeader header);
-
-        /** The cluster rejected the whole stream. */
-        void failed(Status status);
-    }
-
     private final long id;
     private final boolean progress;
     private final Outbox outbox;
-    private final Owner owner;
+    private final WatchStream owner;
     private long from;
     private boolean confirmed;
     private boolean asked;
@@ -41,10 +28,8 @@ final class Watcher {
      *
      * @param from the start revision; 0 for future events only
      * @param progress whether to send progress notifications when idle
-     * @param outbox the owning stream's outbox
-     * @param owner the owning stream
      */
-    Watcher(long id, long from, boolean progress, Outbox outbox, Owner owner) {
+    Watcher(long id, long from, boolean progress, Outbox outbox, WatchStream owner) {
         this.id = id;
         this.from = from;
         this.progress = progress;
@@ -91,7 +76,7 @@ final class Watcher {
             if (event.getKv().getModRevision() >= from) rest.addEvents(event);
         }
         if (rest.getEventsCount() > 0) {
-            outbox.send(labelled(Bytes.of(rest.build().toByteArray())));
+            outbox.send(labelled(Upstream.encoded(rest)));
         }
     }
 

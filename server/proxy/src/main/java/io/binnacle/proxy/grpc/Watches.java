@@ -54,8 +54,7 @@ final class Watches implements CallHandler {
 
     void add(Kind kind, Watcher watcher) {
         groups.compute(kind, (same, old) -> {
-            WatchGroup group =
-                    old != null ? old : new WatchGroup(upstream, keys, kind.range(), kind.metadata(), () -> tidy(kind));
+            WatchGroup group = old != null ? old : new WatchGroup(upstream, keys, kind, () -> tidy(kind));
             group.add(watcher);
             return group;
         });
@@ -65,7 +64,7 @@ final class Watches implements CallHandler {
         groups.computeIfPresent(kind, (same, group) -> group.isEmpty() ? null : group);
     }
 
-    /** Requests a watcher's progress, which is {@link Watcher.Owner#reached reported} to its stream. */
+    /** Requests a watcher's progress, which is {@link WatchStream#reached reported} to its stream. */
     void ask(Kind kind, Watcher watcher) {
         WatchGroup group = groups.get(kind);
         if (group != null) group.ask(watcher);
@@ -79,11 +78,6 @@ final class Watches implements CallHandler {
 
     /** The number of watchers that need no upstream watcher of their own. */
     int shared() {
-        int shared = 0;
-        for (WatchGroup group : groups.values()) {
-            int[] counts = group.counts();
-            shared += counts[0] - counts[1];
-        }
-        return shared;
+        return groups.values().stream().mapToInt(WatchGroup::shared).sum();
     }
 }

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,15 +90,11 @@ final class FakeMember implements AutoCloseable {
         for (Stream stream : streams) stream.call.loop().execute(() -> stream.end(status));
     }
 
-    private interface Answer {
-        void to(Call call);
-    }
-
-    private static CallHandler unary(Answer answer) {
+    private static CallHandler unary(Consumer<Call> answer) {
         return call -> new CallReceiver() {
             @Override
             public void message(Bytes message) {
-                answer.to(call);
+                answer.accept(call);
             }
 
             @Override
@@ -111,8 +108,7 @@ final class FakeMember implements AutoCloseable {
 
     private void range(Call call) {
         reads.incrementAndGet();
-        call.reply(
-                Bytes.of(RangeResponse.newBuilder().setHeader(header()).build().toByteArray()));
+        call.reply(Upstream.encoded(RangeResponse.newBuilder().setHeader(header())));
     }
 
     /** One watcher on its own stream. Confined to the call's event loop. */
@@ -157,7 +153,7 @@ final class FakeMember implements AutoCloseable {
         }
 
         private void send(WatchResponse.Builder response) {
-            call.send(Bytes.of(response.build().toByteArray()));
+            call.send(Upstream.encoded(response));
         }
 
         void pump() {

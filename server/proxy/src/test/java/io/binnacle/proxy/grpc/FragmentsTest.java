@@ -56,9 +56,8 @@ class FragmentsTest {
     }
 
     private static void send(io.binnacle.rpc.Call call, WatchResponse.Builder response) {
-        call.send(Bytes.of(response.setHeader(ResponseHeader.newBuilder().setRevision(LAST))
-                .build()
-                .toByteArray()));
+        call.send(
+                Upstream.encoded(response.setHeader(ResponseHeader.newBuilder().setRevision(LAST))));
     }
 
     private void watch(io.binnacle.rpc.Call call, long start) {

@@ -3,7 +3,9 @@ package io.binnacle.proxy.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
+import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.etcdserverpb.MemberListResponse;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
@@ -22,21 +24,20 @@ class GrpcProxyTest {
 
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
 
-    private static Call call(ProxyUnderTest proxy, String method, byte[] request, Map<String, String> metadata)
+    private final History history = new History();
+
+    private static Call call(
+            ProxyUnderTest proxy, String method, MessageLite.Builder request, Map<String, String> metadata)
             throws InterruptedException {
         Call call = proxy.client()
                 .start("/etcdserverpb." + method, metadata, System.nanoTime() + TimeUnit.SECONDS.toNanos(20));
-        call.send(request, true);
+        call.send(request.build().toByteArray(), true);
         return call;
     }
 
     private static long read(ProxyUnderTest proxy, boolean serializable, Map<String, String> metadata)
             throws Exception {
-        byte[] request = RangeRequest.newBuilder()
-                .setKey(KEY)
-                .setSerializable(serializable)
-                .build()
-                .toByteArray();
+        var request = RangeRequest.newBuilder().setKey(KEY).setSerializable(serializable);
         byte[] reply = call(proxy, "KV/Range", request, metadata).take();
         assertThat(reply).isNotNull();
         return RangeResponse.parseFrom(reply).getHeader().getRevision();
@@ -44,13 +45,10 @@ class GrpcProxyTest {
 
     @Test
     void refusalsKeepTheirCodeAndText() throws Exception {
-        try (FakeMember member = new FakeMember(new History(), 1);
+        try (FakeMember member = new FakeMember(history, 1);
                 ProxyUnderTest proxy = new ProxyUnderTest(member)) {
             Call refused = call(
-                    proxy,
-                    "KV/DeleteRange",
-                    DeleteRangeRequest.newBuilder().setKey(KEY).build().toByteArray(),
-                    Map.of());
+                    proxy, "KV/DeleteRange", DeleteRangeRequest.newBuilder().setKey(KEY), Map.of());
 
             assertThat(refused.take()).isNull();
             assertThat(refused.status())
@@ -60,7 +58,6 @@ class GrpcProxyTest {
 
     @Test
     void aSerializableReadIsAnsweredFromWhatIsKeptUntilSomethingIsWrittenThroughTheProxy() throws Exception {
-        History history = new History();
         try (FakeMember member = new FakeMember(history, 1);
                 ProxyUnderTest proxy = new ProxyUnderTest(member)) {
             long first = read(proxy, false, Map.of());
@@ -75,11 +72,7 @@ class GrpcProxyTest {
                     .isEqualTo(first);
             assertThat(member.reads()).isEqualTo(2);
 
-            assertThat(call(
-                                    proxy,
-                                    "KV/Put",
-                                    PutRequest.newBuilder().setKey(KEY).build().toByteArray(),
-                                    Map.of())
+            assertThat(call(proxy, "KV/Put", PutRequest.newBuilder().setKey(KEY), Map.of())
                             .take())
                     .isNotNull();
             assertThat(read(proxy, true, Map.of())).isEqualTo(history.revision());
@@ -89,7 +82,6 @@ class GrpcProxyTest {
 
     @Test
     void anotherMemberAnswersForOneThatIsGone() throws Exception {
-        History history = new History();
         try (FakeMember gone = new FakeMember(history, 1);
                 FakeMember left = new FakeMember(history, 2);
                 ProxyUnderTest proxy = new ProxyUnderTest(gone, left)) {
@@ -104,16 +96,12 @@ class GrpcProxyTest {
 
     @Test
     void aMessageThatMembersWouldNotBeSentIsRefused() throws Exception {
-        try (FakeMember member = new FakeMember(new History(), 1);
+        try (FakeMember member = new FakeMember(history, 1);
                 ProxyUnderTest proxy = new ProxyUnderTest(member)) {
             Call refused = call(
                     proxy,
                     "KV/Put",
-                    PutRequest.newBuilder()
-                            .setKey(KEY)
-                            .setValue(ByteString.copyFrom(new byte[1 << 20]))
-                            .build()
-                            .toByteArray(),
+                    PutRequest.newBuilder().setKey(KEY).setValue(ByteString.copyFrom(new byte[1 << 20])),
                     Map.of());
 
             assertThat(refused.take()).isNull();
@@ -126,10 +114,10 @@ class GrpcProxyTest {
     @Test
     void theProxyIsTheOnlyMemberWhereItIsAdvertised() throws Exception {
         ProxySettings settings = new ProxySettings("", "host", "10.0.0.1:23790", "", 0, 0, false, "");
-        try (FakeMember member = new FakeMember(new History(), 1);
+        try (FakeMember member = new FakeMember(history, 1);
                 ProxyUnderTest proxy = new ProxyUnderTest(settings, member)) {
-            byte[] reply =
-                    call(proxy, "Cluster/MemberList", new byte[0], Map.of()).take();
+            byte[] reply = call(proxy, "Cluster/MemberList", MemberListRequest.newBuilder(), Map.of())
+                    .take();
 
             assertThat(reply).isNotNull();
             MemberListResponse members = MemberListResponse.parseFrom(reply);

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -27,6 +28,8 @@ import org.junit.jupiter.api.Timeout;
 class WatchSharingTest {
 
     private static final String WATCH = "/etcdserverpb.Watch/Watch";
+
+    private final History history = new History();
 
     /** A client with one watcher. */
     private record Client(Call call) {
@@ -75,16 +78,13 @@ class WatchSharingTest {
     }
 
     private static List<Long> revisions(long from, long to) {
-        List<Long> all = new ArrayList<>();
-        for (long each = from; each <= to; each++) all.add(each);
-        return all;
+        return LongStream.rangeClosed(from, to).boxed().toList();
     }
 
     @Test
     void watchersFromAnywhereSeeEachEventOnceInOrderWhileStreamsBreak() throws Exception {
         long seed = Seed.value();
         SplittableRandom random = new SplittableRandom(seed);
-        History history = new History();
         for (int at = 0; at < 50; at++) history.put("k", ByteString.EMPTY);
         try (FakeMember one = new FakeMember(history, seed);
                 FakeMember two = new FakeMember(history, seed + 1);
@@ -118,7 +118,6 @@ class WatchSharingTest {
     @Test
     void aClientThatReadsNothingHoldsUpNobodyAndMissesNothing() throws Exception {
         ByteString value = ByteString.copyFrom(new byte[64 << 10]);
-        History history = new History();
         try (FakeMember member = new FakeMember(history, 1);
                 ProxyUnderTest proxy = new ProxyUnderTest(member)) {
             Client slow = Client.watch(proxy.client(), History.FIRST, Map.of());
@@ -134,7 +133,6 @@ class WatchSharingTest {
 
     @Test
     void aClientThatWantsALeaderHearsWhenThereIsNoneAndOthersGoOn() throws Exception {
-        History history = new History();
         try (FakeMember member = new FakeMember(history, 1);
                 ProxyUnderTest proxy = new ProxyUnderTest(member)) {
             Client strict = Client.watch(proxy.client(), 0, Map.of("hasleader", "true"));
@@ -156,7 +154,6 @@ class WatchSharingTest {
 
     @Test
     void aStreamThatAsksHowFarItIsHearsThatWhenAllItsWatchersHaveSeenEverything() throws Exception {
-        History history = new History();
         try (FakeMember member = new FakeMember(history, 1);
                 ProxyUnderTest proxy = new ProxyUnderTest(member)) {
             Client client = Client.watch(proxy.client(), 0, Map.of());
@@ -182,7 +179,6 @@ class WatchSharingTest {
 
     @Test
     void watchersOfDifferentUsersShareNothing() throws Exception {
-        History history = new History();
         try (FakeMember member = new FakeMember(history, 1);
                 ProxyUnderTest proxy = new ProxyUnderTest(member)) {
             Client one = Client.watch(proxy.client(), 0, Map.of("token", "a"));
@@ -200,7 +196,6 @@ class WatchSharingTest {
     /** The member reports a key outside the proxy's namespace, which should be impossible. */
     @Test
     void aStreamEndsSoThatItsClientBeginsAnewWhenItsFeedFailsUnexpectedly() throws Exception {
-        History history = new History();
         ProxySettings settings = new ProxySettings("namespace/", "host", "", "", 0, 0, false, "");
         try (FakeMember member = new FakeMember(history, 1);
                 ProxyUnderTest proxy = new ProxyUnderTest(settings, member)) {

@@ -98,6 +98,11 @@ class GatewayCommandTest {
         return new Endpoint("127.0.0.1", server.getLocalPort(), 0, 0);
     }
 
+    private static TcpProxy proxy(ServerSocket socket, Endpoint... members) {
+        Endpoints endpoints = new Endpoints(List.of(members), new SplittableRandom(1));
+        return new TcpProxy(socket, endpoints, TimeUnit.MINUTES.toNanos(1), 10);
+    }
+
     private static void serve(TcpProxy proxy) {
         Thread.ofVirtual().start(() -> {
             try {
@@ -155,11 +160,7 @@ class GatewayCommandTest {
         try (ServerSocket a = echo("a");
                 ServerSocket b = echo("b");
                 ServerSocket socket = new ServerSocket(0, 10, LOCAL);
-                TcpProxy proxy = new TcpProxy(
-                        socket,
-                        new Endpoints(List.of(absent, at(a), at(b)), new SplittableRandom(1)),
-                        TimeUnit.MINUTES.toNanos(1),
-                        10)) {
+                TcpProxy proxy = proxy(socket, absent, at(a), at(b))) {
             serve(proxy);
             List<String> answers = new ArrayList<>();
             for (int asked = 0; asked < 4; asked++) answers.add(ask(socket, "hello"));
@@ -189,11 +190,7 @@ class GatewayCommandTest {
     void silentConnectionsAreProbedOnBothSides() throws Exception {
         try (ServerSocket member = echo("a");
                 ServerSocket socket = new ServerSocket(0, 10, LOCAL);
-                TcpProxy proxy = new TcpProxy(
-                        socket,
-                        new Endpoints(List.of(at(member)), new SplittableRandom(1)),
-                        TimeUnit.MINUTES.toNanos(1),
-                        10)) {
+                TcpProxy proxy = proxy(socket, at(member))) {
             serve(proxy);
             try (Socket client = new Socket(LOCAL, socket.getLocalPort())) {
                 client.setSoTimeout(20_000);
