@@ -184,7 +184,7 @@ public final class UndoRoutes implements Closeable {
     /** The cluster to write to. It borrows the connection's client, so the caller must not close it. */
     private LiveCluster cluster() throws Problem {
         Connection connection = Check.present(source.connection());
-        return new LiveCluster(connection.client(), connection.config().endpoints(), connection.callNanos());
+        return new LiveCluster(connection.cluster(), connection.client());
     }
 
     private synchronized void keep(String id, Kept plan) throws IOException {

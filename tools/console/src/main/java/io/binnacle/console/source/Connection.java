@@ -3,6 +3,7 @@ package io.binnacle.console.source;
 import com.google.protobuf.MessageLite;
 import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
+import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.Code;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.ClientConfig;
@@ -17,23 +18,46 @@ import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Console;
 import io.binnacle.etcdctl.ConnectionFlags;
 import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.cluster.ClusterConnection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection to a cluster. It stays with one member while that answers, because members are at different revisions
- * and the console reads without a quorum. Thread-safe.
+ * The console's one client of a {@link ClusterConnection}. It stays with one member while that answers, because members
+ * are at different revisions and the console reads without a quorum. Thread-safe.
  */
 public final class Connection implements AutoCloseable {
     private static final int RESPONSE_BYTES_MAX = 32 << 20;
     private static final long SURVEY_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
     private static final long TOKEN_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
 
-    private final ClientConfig config;
+    /** The console takes etcdctl's flags. */
+    private record EtcdctlIdentity(ClientConfig given, Console console) implements ClusterConnection.Identity {
+        @Override
+        public ClientConfig config(List<String> urls, long callNanos) {
+            return given.at(urls);
+        }
+
+        @Override
+        public ChannelSettings transport(ClientConfig config) throws RpcFailure {
+            try {
+                return ConnectionFlags.transport(config, console);
+            } catch (CommandFailure unusable) {
+                throw new RpcFailure(
+                        Code.UNAUTHENTICATED, Log.describe(unusable) + ": check --cert, --key and --cacert");
+            }
+        }
+
+        @Override
+        public String loginAdvice() {
+            return "start the console with --user or --cert of a user with the root role";
+        }
+    }
+
+    private final ClusterConnection cluster;
     private final Surveyor surveyor;
-    private final long callNanos;
     private final ReentrantLock dialing = new ReentrantLock();
     private volatile @Nullable Client client;
     private volatile long loginNanos = System.nanoTime();
@@ -43,7 +67,7 @@ public final class Connection implements AutoCloseable {
 
     /** Checks the TLS files, and does not connect yet. */
     public Connection(ClientConfig given, Console console, long callNanos) throws CommandFailure {
-        config = new ClientConfig(
+        var config = new ClientConfig(
                 given.endpoints(),
                 given.tls(),
                 given.credentials(),
@@ -54,7 +78,7 @@ public final class Connection implements AutoCloseable {
                 given.receiveBytesMax() > 0 ? given.receiveBytesMax() : RESPONSE_BYTES_MAX,
                 given.threads());
         surveyor = new Surveyor(config, ConnectionFlags::transport, console, Math.min(callNanos, SURVEY_NANOS_MAX));
-        this.callNanos = callNanos;
+        cluster = new ClusterConnection(config.endpoints(), new EtcdctlIdentity(config, console), callNanos);
         var _ = ConnectionFlags.transport(config, console);
     }
 
@@ -71,18 +95,8 @@ public final class Connection implements AutoCloseable {
         return surveyor;
     }
 
-    public ClientConfig config() {
-        return config;
-    }
-
-    /** How long a call may take. */
-    public long callNanos() {
-        return callNanos;
-    }
-
-    /** The endpoints, for people. */
-    public String name() {
-        return String.join(",", config.endpoints());
+    public ClusterConnection cluster() {
+        return cluster;
     }
 
     /** Makes a call. One that is safe to repeat is tried once more if its member is lost. */
@@ -100,8 +114,8 @@ public final class Connection implements AutoCloseable {
         for (boolean again = method.repeatable(); ; again = false) {
             Client used = client();
             try {
-                used.reach(callNanos); // a call would wait for the member to return
-                return used.unary(method, request, callNanos);
+                used.reach(cluster.callNanos()); // a call would wait for the member to return
+                return used.unary(method, request, cluster.callNanos());
             } catch (InterruptedException _) {
                 throw ScanThrottle.interrupted();
             } catch (RpcFailure failure) {
@@ -128,8 +142,8 @@ public final class Connection implements AutoCloseable {
         Client current = client;
         if (current != null) return current;
         try {
-            if (!dialing.tryLock(callNanos, TimeUnit.NANOSECONDS)) {
-                throw new Problem(Problem.Kind.UNAVAILABLE, "no member answers at " + name());
+            if (!dialing.tryLock(cluster.callNanos(), TimeUnit.NANOSECONDS)) {
+                throw new Problem(Problem.Kind.UNAVAILABLE, "no member answers at " + cluster.name());
             }
             try {
                 current = client;
@@ -148,8 +162,8 @@ public final class Connection implements AutoCloseable {
     public String token() throws Problem {
         Client current = client();
         try {
-            if (config.credentials().login() && System.nanoTime() - loginNanos > TOKEN_NANOS_MAX) {
-                current.login(callNanos);
+            if (cluster.config().credentials().login() && System.nanoTime() - loginNanos > TOKEN_NANOS_MAX) {
+                current.login(cluster.callNanos());
                 loginNanos = System.nanoTime();
             }
             return current.token();
@@ -159,40 +173,27 @@ public final class Connection implements AutoCloseable {
     }
 
     private Client dialAny() throws Problem, InterruptedException {
-        for (int left = config.endpoints().size(); ; left--) {
+        for (int left = cluster.endpoints().size(); ; left--) {
             int at = endpoint;
-            endpoint = (at + 1) % config.endpoints().size();
+            endpoint = (at + 1) % cluster.endpoints().size();
             try {
-                return dial(config.endpoints().get(at));
+                return dial(at);
             } catch (RpcFailure failure) {
                 if (left == 1) throw problem(failure);
             }
         }
     }
 
-    private Client dial(String url) throws Problem, RpcFailure, InterruptedException {
-        Client dialed;
-        try {
-            dialed = surveyor.open(url);
-        } catch (CommandFailure unusable) {
-            throw new Problem(Problem.Kind.UNAVAILABLE, Log.describe(unusable));
-        }
-        boolean ready = false;
-        try {
-            dialed.reach(config.dialNanos());
-            if (config.credentials().login()) dialed.login(callNanos);
-            ready = true;
-            return dialed;
-        } finally {
-            if (!ready) dialed.close();
-        }
+    private Client dial(int at) throws RpcFailure, InterruptedException {
+        return cluster.at(cluster.endpoints().get(at)).reach();
     }
 
     /** Gives up a member that has no leader, if another one has. */
-    void seekLeader(Client leaderless) throws Problem, InterruptedException {
-        for (int at = 0; at < config.endpoints().size(); at++) {
-            try (Client other = dial(config.endpoints().get(at))) {
-                StatusResponse status = other.unary(Rpc.status(), StatusRequest.getDefaultInstance(), callNanos);
+    void seekLeader(Client leaderless) throws InterruptedException {
+        for (int at = 0; at < cluster.endpoints().size(); at++) {
+            try (Client other = dial(at)) {
+                StatusResponse status =
+                        other.unary(Rpc.status(), StatusRequest.getDefaultInstance(), cluster.callNanos());
                 if (status.getLeader() == 0 || status.getIsLearner()) continue;
             } catch (RpcFailure _) {
                 continue; // it is no better
@@ -222,13 +223,12 @@ public final class Connection implements AutoCloseable {
         }
         if (CallFailures.isDenied(failure)) {
             return new Problem(
-                    Problem.Kind.FORBIDDEN,
-                    said + ": start the console with --user or --cert of a user with the root role");
+                    Problem.Kind.FORBIDDEN, said + ": " + cluster.identity().loginAdvice());
         }
         if (failure.code() == Code.INVALID_ARGUMENT) return Problem.invalid(said);
         String hint = failure.hint();
         if (hint.isEmpty() && failure.code() == Code.DEADLINE_EXCEEDED) hint = "the cluster may have no quorum";
-        return new Problem(Problem.Kind.UNAVAILABLE, CallFailures.explain(config.endpoints(), failure, hint));
+        return new Problem(Problem.Kind.UNAVAILABLE, CallFailures.explain(cluster.endpoints(), failure, hint));
     }
 
     @Override

@@ -99,7 +99,7 @@ final class MirrorFeed {
         }
         boolean withPrevious = catchingUp();
         Client client = connection.client();
-        try (var watch = client.stream(Rpc.watch(), false, connection.callNanos(), Client.FOREVER)) {
+        try (var watch = client.stream(Rpc.watch(), false, connection.cluster().callNanos(), Client.FOREVER)) {
             watch.send(WatchRequest.newBuilder()
                     .setCreateRequest(WatchCreateRequest.newBuilder()
                             .setKey(KeyRanges.ZERO)

@@ -64,7 +64,7 @@ public final class Source implements Closeable {
     /** A running cluster. Takes ownership of the connection, the archive and the directory. */
     public static Source of(
             Connection connection, @Nullable Archive archive, Decoder decoder, Scratch scratch, Log log) {
-        return new Source(new ClusterStore(connection), connection.name(), archive, decoder, scratch, log);
+        return new Source(new ClusterStore(connection), connection.cluster().name(), archive, decoder, scratch, log);
     }
 
     /** A database file. Once it is open, the source owns the archive and the directory. */

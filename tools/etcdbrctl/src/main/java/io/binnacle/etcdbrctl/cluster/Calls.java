@@ -29,7 +29,7 @@ public record Calls(ClusterConnection cluster, List<String> urls, long nanos) {
     /** Makes one call. A failure says where, why and what to do, and has the {@link RpcFailure} as its cause. */
     public <Q extends MessageLite, R extends MessageLite> R call(Method<Q, R> method, Q request)
             throws IOException, InterruptedException {
-        ClusterConnection those = new ClusterConnection(urls, urls, cluster.identity(), nanos, nanos, nanos);
+        ClusterConnection those = new ClusterConnection(urls, cluster.identity(), nanos);
         try (Client client = those.connect()) {
             return client.unary(method, request, nanos);
         } catch (RpcFailure e) {

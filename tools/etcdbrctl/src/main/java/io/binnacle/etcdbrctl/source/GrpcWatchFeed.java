@@ -62,7 +62,7 @@ final class GrpcWatchFeed implements WatchFeed {
     /** Returns once the member has confirmed the watch. */
     static WatchFeed open(ClusterConnection cluster, long revision) throws IOException, InterruptedException {
         try {
-            return new GrpcWatchFeed(cluster, cluster.connect(cluster.endpoints(), GATHER_MILLIS), revision);
+            return new GrpcWatchFeed(cluster, cluster.connect(GATHER_MILLIS), revision);
         } catch (RpcFailure e) {
             throw new IOException(cluster.explain(e), e);
         }

@@ -27,7 +27,7 @@ final class ClusterFlagsTest {
         "--etcd-username=root --etcd-password=c, root, c"
     })
     void aLoginMayBeSpelledAsForEtcdctl(String line, String user, String password) throws Exception {
-        assertThat(read(line).identity().credentials()).isEqualTo(new Credentials("", user, password));
+        assertThat(read(line).config().credentials()).isEqualTo(new Credentials("", user, password));
     }
 
     @Test

@@ -1,7 +1,10 @@
 package io.binnacle.toolkit.cluster;
 
+import io.binnacle.base.Release;
 import io.binnacle.base.TextFile;
+import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.Code;
+import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.client.etcd.Credentials;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.client.etcd.TlsSettings;
@@ -10,10 +13,12 @@ import io.binnacle.command.Console;
 import io.binnacle.command.Invocation;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 
 /** The password and certificates, whose files are read anew for each client so that they can rotate. Thread-safe. */
-public final class ClientIdentity {
+public final class ClientIdentity implements ClusterConnection.Identity {
+    private static final long KEEPALIVE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Console console;
     private final TlsSettings tls;
@@ -55,11 +60,23 @@ public final class ClientIdentity {
         throw CommandFailure.of(1, "--" + flag + " and --" + otherFlag + " differ: give only one");
     }
 
-    TlsSettings tls() {
-        return tls;
+    @Override
+    public ClientConfig config(List<String> urls, long nanos) throws RpcFailure {
+        return new ClientConfig(
+                urls, tls, credentials(), nanos, KEEPALIVE_NANOS, nanos, Integer.MAX_VALUE, 0, ClientConfig::thread);
     }
 
-    SSLContext context() throws RpcFailure {
+    @Override
+    public ChannelSettings transport(ClientConfig config) throws RpcFailure {
+        return config.transport(config.secured() ? context() : null, "etcdbrctl/" + Release.ETCD);
+    }
+
+    @Override
+    public String loginAdvice() {
+        return "log in as a user with the root role (--etcd-username or --cert)";
+    }
+
+    private SSLContext context() throws RpcFailure {
         try {
             // While a rotation is half done, the previous pair serves. Lasting damage fails the next client.
             return tls.context(console, (_, _) -> {});
@@ -72,7 +89,7 @@ public final class ClientIdentity {
         return new RpcFailure(Code.UNAUTHENTICATED, cause.getMessage() + ": check --cert, --key and --cacert");
     }
 
-    public Credentials credentials() throws RpcFailure {
+    private Credentials credentials() throws RpcFailure {
         if (passwordFile.isEmpty()) return new Credentials("", user, password);
         String why = passwordFile + " must hold one line, the password";
         try {

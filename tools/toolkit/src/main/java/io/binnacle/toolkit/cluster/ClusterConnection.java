@@ -1,16 +1,14 @@
 package io.binnacle.toolkit.cluster;
 
-import io.binnacle.base.Release;
 import io.binnacle.client.ChannelSettings;
 import io.binnacle.client.etcd.Client;
 import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.client.status.CallFailures;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
- * The cluster to back up.
+ * How the console and the backup program reach a cluster. It opens clients, which their users close. Thread-safe.
  *
  * @param endpoints the client URLs of its members
  * @param serviceEndpoints the URLs for calls that any member may serve
@@ -22,38 +20,61 @@ import java.util.concurrent.TimeUnit;
 public record ClusterConnection(
         List<String> endpoints,
         List<String> serviceEndpoints,
-        ClientIdentity identity,
+        Identity identity,
         long callNanos,
         long snapshotNanos,
         long defragNanos) {
-    private static final long KEEPALIVE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /** What a program's own flags decide. Each new client asks again, so that files can rotate. */
+    public interface Identity {
+        ClientConfig config(List<String> urls, long callNanos) throws RpcFailure;
 
-    /** Connects to {@link #endpoints}. */
-    public Client connect() throws RpcFailure {
-        return connect(endpoints);
+        ChannelSettings transport(ClientConfig config) throws RpcFailure;
+
+        /** What to tell a user who lacks a right. */
+        String loginAdvice();
+    }
+
+    /** Callers report the last attempt's failure. */
+    private static final Client.Observer SILENT = (_, _, _, _) -> {};
+
+    /** A connection with one timeout for every call. */
+    public ClusterConnection(List<String> endpoints, Identity identity, long nanos) {
+        this(endpoints, endpoints, identity, nanos, nanos, nanos);
+    }
+
+    public ClientConfig config() throws RpcFailure {
+        return identity.config(endpoints, callNanos);
     }
 
     /** Connects lazily, but logs in immediately if a user is configured. */
-    public Client connect(List<String> urls) throws RpcFailure {
-        return connect(urls, 0);
+    public Client connect() throws RpcFailure {
+        return connect(0);
     }
 
     /** Connects for a stream of many small messages; see {@link ChannelSettings#gatherMillis}. */
-    public Client connect(List<String> urls, int gatherMillis) throws RpcFailure {
-        ClientConfig config = new ClientConfig(
-                urls,
-                identity.tls(),
-                identity.credentials(),
-                callNanos,
-                KEEPALIVE_NANOS,
-                callNanos,
-                Integer.MAX_VALUE,
-                0,
-                ClientConfig::thread);
-        ChannelSettings transport =
-                config.transport(config.secured() ? identity.context() : null, "etcdbrctl/" + Release.ETCD);
-        // callers report the last attempt's failure
-        return Client.connect(config, transport.gathering(gatherMillis), (_, _, _, _) -> {});
+    public Client connect(int gatherMillis) throws RpcFailure {
+        ClientConfig config = config();
+        return Client.connect(config, identity.transport(config).gathering(gatherMillis), SILENT);
+    }
+
+    /** Connects now and logs in. Unlike a call, this does not wait for a member that is down to return. */
+    public Client reach() throws RpcFailure, InterruptedException {
+        ClientConfig config = config();
+        Client client = Client.open(config, identity.transport(config), SILENT);
+        boolean ready = false;
+        try {
+            client.reach(config.dialNanos());
+            if (config.credentials().login()) client.login(callNanos);
+            ready = true;
+            return client;
+        } finally {
+            if (!ready) client.close();
+        }
+    }
+
+    /** The endpoints, for people. */
+    public String name() {
+        return String.join(",", endpoints);
     }
 
     /** A copy whose endpoints are one member's URL. */
@@ -63,14 +84,7 @@ public record ClusterConnection(
 
     /** Says where a call failed, why, and what to do. */
     public String explain(RpcFailure failure) {
-        return explain(endpoints, failure);
-    }
-
-    /** The same for a call to any endpoints. */
-    public static String explain(List<String> endpoints, RpcFailure failure) {
-        String hint = CallFailures.isDenied(failure)
-                ? "log in as a user with the root role (--etcd-username or --cert)"
-                : failure.hint();
+        String hint = CallFailures.isDenied(failure) ? identity.loginAdvice() : failure.hint();
         return "etcd at " + CallFailures.explain(endpoints, failure, hint);
     }
 }

@@ -11,18 +11,17 @@ import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.toolkit.cluster.ClusterConnection;
 import java.io.IOException;
-import java.util.List;
 
-/** A connection to the running cluster, whose failures say where they happened and what to do. */
-public final class LiveCluster implements AutoCloseable {
+/** Calls to the running cluster, whose failures say where they happened and what to do. Closes its client. */
+public record LiveCluster(ClusterConnection cluster, Client client) implements AutoCloseable {
     /** A call failed. */
     public static final class Failed extends IOException {
         private static final long serialVersionUID = 1;
 
         private final String description;
 
-        private Failed(List<String> endpoints, RpcFailure cause) {
-            super(ClusterConnection.explain(endpoints, cause), cause);
+        private Failed(ClusterConnection cluster, RpcFailure cause) {
+            super(cluster.explain(cause), cause);
             description = cause.description();
         }
 
@@ -32,34 +31,23 @@ public final class LiveCluster implements AutoCloseable {
         }
     }
 
-    private final Client client;
-    private final List<String> endpoints;
-    private final long callNanos;
-
-    /** Uses a client that is connected. Closing this closes the client. */
-    public LiveCluster(Client client, List<String> endpoints, long callNanos) {
-        this.client = client;
-        this.endpoints = endpoints;
-        this.callNanos = callNanos;
-    }
-
     public LiveCluster(ClusterConnection cluster) throws Failed {
-        this(connect(cluster), cluster.endpoints(), cluster.callNanos());
+        this(cluster, connect(cluster));
     }
 
     private static Client connect(ClusterConnection cluster) throws Failed {
         try {
             return cluster.connect();
         } catch (RpcFailure e) {
-            throw new Failed(cluster.endpoints(), e);
+            throw new Failed(cluster, e);
         }
     }
 
     <Q extends MessageLite, R extends MessageLite> R call(Method<Q, R> method, Q request) throws Failed {
         try {
-            return client.unary(method, request, callNanos);
+            return client.unary(method, request, cluster.callNanos());
         } catch (RpcFailure e) {
-            throw new Failed(endpoints, e);
+            throw new Failed(cluster, e);
         }
     }
 
@@ -73,7 +61,7 @@ public final class LiveCluster implements AutoCloseable {
     }
 
     public String endpoints() {
-        return String.join(",", endpoints);
+        return cluster.name();
     }
 
     /** A copy for a request. */

@@ -1,0 +1,20 @@
+package io.binnacle.console.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.client.Code;
+import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Console;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class ConnectionTest {
+    @Test
+    void aDeniedWriteOfAnUndoNamesTheConsolesOwnFlags() throws CommandFailure {
+        try (Connection connection = Connection.plain(List.of("127.0.0.1:1"), Console.ofProcess(), 1)) {
+            var denied = new RpcFailure(Code.PERMISSION_DENIED, "etcdserver: permission denied");
+            assertThat(connection.cluster().explain(denied)).contains("start the console with --user");
+        }
+    }
+}
