@@ -84,9 +84,9 @@ final class LocalCluster implements ClusterControl, AutoCloseable {
             case KILL -> done(node::kill);
             case PAUSE -> done(node::pause);
             case RESUME -> done(node::resume);
-            case CUT_OFF -> done(node::cutOff);
-            case RECONNECT -> done(node::reconnect);
-            case SLOW_DISK -> done(() -> node.slowDisk(span));
+            case CUT_OFF -> done(() -> node.faults().cutOff(true));
+            case RECONNECT -> done(() -> node.faults().cutOff(false));
+            case SLOW_DISK -> done(() -> node.faults().delaySyncs(span));
             case JUMP_CLOCK -> done(() -> node.jumpClock(span));
             case MAKE_LEADER -> done(node::makeLeader);
         };

@@ -98,16 +98,8 @@ final class LocalNode {
         run().machine().thaw();
     }
 
-    void cutOff() {
-        faults.cutOff(true);
-    }
-
-    void reconnect() {
-        faults.cutOff(false);
-    }
-
-    void slowDisk(Duration delay) {
-        faults.delaySyncs(delay);
+    Faults faults() {
+        return faults;
     }
 
     void jumpClock(Duration by) {

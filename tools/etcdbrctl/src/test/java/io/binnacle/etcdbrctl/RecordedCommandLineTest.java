@@ -6,11 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.base.SharedFolder;
 import io.binnacle.command.Console;
-import io.binnacle.command.Output;
 import io.binnacle.etcdbrctl.cli.Invocations;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,8 +69,7 @@ class RecordedCommandLineTest {
                 }
             }
         };
-        Console console = new Console(
-                environment, directory, InputStream.nullInputStream(), new Output(out), new Output(err), false);
+        Console console = Invocations.console(environment, directory, out, err);
         FutureTask<Integer> exit = new FutureTask<>(() -> Etcdbrctl.run(arguments, console));
         Thread.ofPlatform().daemon().start(exit);
         return new Outcome(exit.get(2, TimeUnit.MINUTES), out.toString(UTF_8), err.toString(UTF_8));

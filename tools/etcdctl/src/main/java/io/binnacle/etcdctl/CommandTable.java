@@ -1,6 +1,7 @@
 package io.binnacle.etcdctl;
 
 import io.binnacle.command.Command;
+import io.binnacle.command.Flag;
 import io.binnacle.command.ProgramStyle;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ final class CommandTable {
     static Command root() {
         return new Command("etcdctl", "A simple command line client for etcd3.")
                 .knowingHelp()
-                .persistentFlags(GlobalFlags.all())
+                .persistentFlags(ConnectionFlags.all().toArray(new Flag[0]))
                 .children(
                         KeyValueGroup.get(),
                         KeyValueGroup.put(),

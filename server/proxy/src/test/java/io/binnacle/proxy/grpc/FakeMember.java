@@ -9,7 +9,6 @@ import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Call;
-import io.binnacle.rpc.CallHandler;
 import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.Code;
@@ -44,16 +43,12 @@ final class FakeMember implements AutoCloseable {
         this.history = history;
         this.loops = RpcLoops.start(1, "member", Throwable::printStackTrace);
         SplittableRandom random = new SplittableRandom(seed);
+        Status denied = new Status(Code.PERMISSION_DENIED, "etcdserver: permission denied ü");
         this.server = RpcServer.builder(loops)
                 .methods(List.of(
-                        new RpcMethod("etcdserverpb.KV", "Range", CallKind.UNARY, unary(this::range)),
-                        new RpcMethod("etcdserverpb.KV", "Put", CallKind.UNARY, unary(call -> call.reply(Bytes.EMPTY))),
-                        new RpcMethod(
-                                "etcdserverpb.KV",
-                                "DeleteRange",
-                                CallKind.UNARY,
-                                unary(call -> call.finish(
-                                        new Status(Code.PERMISSION_DENIED, "etcdserver: permission denied ü")))),
+                        kv("Range", this::range),
+                        kv("Put", call -> call.reply(Bytes.EMPTY)),
+                        kv("DeleteRange", call -> call.finish(denied)),
                         new RpcMethod(
                                 "etcdserverpb.Watch",
                                 "Watch",
@@ -90,8 +85,8 @@ final class FakeMember implements AutoCloseable {
         for (Stream stream : streams) stream.call.loop().execute(() -> stream.end(status));
     }
 
-    private static CallHandler unary(Consumer<Call> answer) {
-        return call -> new CallReceiver() {
+    private static RpcMethod kv(String name, Consumer<Call> answer) {
+        return new RpcMethod("etcdserverpb.KV", name, CallKind.UNARY, call -> new CallReceiver() {
             @Override
             public void message(Bytes message) {
                 answer.accept(call);
@@ -99,7 +94,7 @@ final class FakeMember implements AutoCloseable {
 
             @Override
             public void cancelled(Status why) {}
-        };
+        });
     }
 
     private ResponseHeader.Builder header() {

@@ -78,12 +78,8 @@ final class KubernetesLease {
 
     private Response patch(String holder, Instant at, JsonObject metadata) throws IOException, InterruptedException {
         JsonObject spec = new JsonObject().put("holderIdentity", holder).put("renewTime", MICRO_TIME.format(at));
-        return send(
-                "PATCH",
-                Bytes.utf8(new JsonObject()
-                        .put("metadata", metadata)
-                        .put("spec", spec)
-                        .toString()));
+        JsonObject patch = new JsonObject().put("metadata", metadata).put("spec", spec);
+        return send("PATCH", patch.toBytes());
     }
 
     private Response send(String method, Bytes patch) throws IOException, InterruptedException {

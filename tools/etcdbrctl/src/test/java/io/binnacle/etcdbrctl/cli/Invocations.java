@@ -28,8 +28,12 @@ public final class Invocations {
 
     /** A console without input and output. */
     public static Console console(Map<String, String> environment) {
-        Output nowhere = new Output(OutputStream.nullOutputStream());
-        return new Console(environment, Path.of(""), InputStream.nullInputStream(), nowhere, nowhere, false);
+        return console(environment, Path.of(""), OutputStream.nullOutputStream(), OutputStream.nullOutputStream());
+    }
+
+    public static Console console(Map<String, String> environment, Path directory, OutputStream out, OutputStream err) {
+        return new Console(
+                environment, directory, InputStream.nullInputStream(), new Output(out), new Output(err), false);
     }
 
     /** Parses words for a command with these flags. */

@@ -9,14 +9,11 @@ import io.binnacle.archive.History;
 import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Check;
-import io.binnacle.command.Console;
-import io.binnacle.command.Output;
 import io.binnacle.etcdbrctl.Etcdbrctl;
+import io.binnacle.etcdbrctl.cli.Invocations;
 import io.binnacle.objects.FolderStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,23 +51,13 @@ class InspectTest {
         last = history.delta(archive, 4, 5);
     }
 
-    private Console console(OutputStream out, OutputStream err) {
-        return new Console(
-                Map.of("PATH", System.getenv("PATH")),
-                home,
-                InputStream.nullInputStream(),
-                new Output(out),
-                new Output(err),
-                false);
-    }
-
     private Outcome run(int exit, String line, String... more) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         List<String> words =
                 Stream.concat(Stream.of(line.split(" ", -1)), Stream.of(more)).toList();
         Outcome outcome = new Outcome(
-                Etcdbrctl.run(words, console(out, err)),
+                Etcdbrctl.run(words, Invocations.console(Map.of("PATH", System.getenv("PATH")), home, out, err)),
                 out.toString(StandardCharsets.UTF_8),
                 err.toString(StandardCharsets.UTF_8));
         assertThat(outcome.exit).as("%s", outcome).isEqualTo(exit);

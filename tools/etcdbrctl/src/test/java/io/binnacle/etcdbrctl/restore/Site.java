@@ -7,15 +7,13 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.binnacle.archive.Archive;
 import io.binnacle.base.Check;
 import io.binnacle.base.SharedFolder;
-import io.binnacle.command.Console;
-import io.binnacle.command.Output;
 import io.binnacle.etcdbrctl.Etcdbrctl;
+import io.binnacle.etcdbrctl.cli.Invocations;
 import io.binnacle.objects.FolderStore;
 import io.binnacle.objects.ObjectStore;
 import io.binnacle.restore.Database;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,9 +85,7 @@ final class Site {
                         "--snapstore-temp-directory=" + root.resolve("temp"),
                         "--output=json"));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        int exit = Etcdbrctl.run(
-                words,
-                new Console(Map.of(), root, InputStream.nullInputStream(), new Output(out), new Output(err), false));
+        int exit = Etcdbrctl.run(words, Invocations.console(Map.of(), root, out, err));
         return new Run(exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 
