@@ -86,7 +86,6 @@ final class JsonRoutes {
         }
     }
 
-    /** The full names of all methods, by path. */
     static Map<String, String> methodsByPath() {
         Map<String, String> all = new TreeMap<>();
         for (int at = 0; at < TABLE.length; at += 2) all.put(JsonApi.PREFIX + TABLE[at], TABLE[at + 1]);

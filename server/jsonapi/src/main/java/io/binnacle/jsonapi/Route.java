@@ -12,7 +12,6 @@ import java.util.Map;
 /**
  * The target of a path.
  *
- * @param method the service method
  * @param observers one per event loop
  */
 record Route(RpcMethod method, List<RpcObserver.MethodObserver> observers) {

@@ -29,7 +29,6 @@ final class WebSocketFrames implements HttpBody {
     /** An event other than a data message. */
     sealed interface Control {}
 
-    /** A ping from the client. */
     record Ping(Bytes payload) implements Control {}
 
     /** The client is closing the connection or has violated the protocol. Holds the frame to send in response. */

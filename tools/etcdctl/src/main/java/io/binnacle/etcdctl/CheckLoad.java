@@ -62,7 +62,6 @@ final class CheckLoad implements AutoCloseable {
         }
     }
 
-    /** Stops the load early. */
     void stop() {
         stopped = true;
     }

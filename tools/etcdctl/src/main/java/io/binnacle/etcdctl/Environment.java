@@ -74,7 +74,6 @@ final class Environment {
         }
     }
 
-    /** The environment variable name for a flag. */
     static String name(Flag flag) {
         return PREFIX + flag.name().toUpperCase(Locale.ROOT).replace('-', '_');
     }

@@ -55,7 +55,6 @@ final class JsonForm {
         out.line(json.close('}').toString());
     }
 
-    /** Encodes a message as JSON. */
     static String of(Message message) {
         return of(message, false);
     }

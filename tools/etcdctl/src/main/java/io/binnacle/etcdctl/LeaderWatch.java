@@ -26,7 +26,6 @@ final class LeaderWatch {
     private final Client client;
     private final ByteString prefix;
     private final Listener listener;
-    /** The last value reported to the listener. */
     private KeyValue lastReported = KeyValue.getDefaultInstance();
 
     LeaderWatch(Client client, String name, Listener listener) {

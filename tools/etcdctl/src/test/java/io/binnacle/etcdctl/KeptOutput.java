@@ -63,7 +63,6 @@ final class KeptOutput implements AutoCloseable {
         }
     }
 
-    /** The standard output or standard error stream. */
     OutputStream stream(boolean error) {
         return new OutputStream() {
             @Override

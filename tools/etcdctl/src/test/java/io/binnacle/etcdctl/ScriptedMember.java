@@ -39,7 +39,6 @@ final class ScriptedMember implements AutoCloseable {
     private final RpcServer server;
     final Client client;
 
-    /** Responds to a message. */
     interface Answer {
         void to(Call call, Bytes message) throws IOException;
     }

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Beside implements AutoCloseable {
 
-    /** A background task. */
     @FunctionalInterface
     interface Work {
         void run() throws IOException;
@@ -28,7 +27,6 @@ final class Beside implements AutoCloseable {
                 Thread.ofPlatform().name(name).daemon().factory());
     }
 
-    /** Whether a task is still running. */
     boolean isBusy() {
         return last != null && !last.isDone();
     }

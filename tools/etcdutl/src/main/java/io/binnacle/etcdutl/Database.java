@@ -34,7 +34,6 @@ final class Database {
         return open(new SystemDisk(), call, path, name, readOnly, log);
     }
 
-    /** Opens the database in the same way on the given disk. */
     static BoltFile open(Disk disk, Invocation call, Path path, String name, boolean readOnly, UtlLog log)
             throws CommandFailure, InterruptedException {
         long nanos = call.flags().nanos("timeout");

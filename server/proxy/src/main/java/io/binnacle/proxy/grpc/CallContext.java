@@ -14,7 +14,6 @@ final class CallContext {
 
     private static final Logger LOG = LoggerFactory.getLogger(CallContext.class);
 
-    /** No deadline. */
     static final long FOREVER = Long.MAX_VALUE;
     /** The metadata keys that members read. */
     private static final String[] FIELDS = {"token", "authorization", "hasleader", "client-api-version"};
@@ -37,7 +36,6 @@ final class CallContext {
         return new CallContext(Map.of(), System.nanoTime() + TimeUnit.SECONDS.toNanos(secondsMax));
     }
 
-    /** The context of a client's call. */
     static CallContext of(Call call) {
         return new CallContext(metadataOf(call), call.deadlineNanos());
     }

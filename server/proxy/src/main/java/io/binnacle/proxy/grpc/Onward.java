@@ -36,7 +36,6 @@ final class Onward {
         }
     }
 
-    /** Signals that no more messages will be sent. */
     void halfClose() {
         call.halfClose();
     }

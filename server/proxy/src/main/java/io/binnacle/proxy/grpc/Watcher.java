@@ -106,7 +106,6 @@ final class Watcher {
         owner.cancelled(this);
     }
 
-    /** Fails the owning stream. */
     void fail(Status status) {
         owner.failed(status);
     }

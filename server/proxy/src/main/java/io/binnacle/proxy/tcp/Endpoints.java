@@ -60,12 +60,10 @@ final class Endpoints {
         return weighted.getLast();
     }
 
-    /** Marks an endpoint as unreachable. */
     synchronized void deactivate(Endpoint endpoint) {
         inactive.add(endpoint);
     }
 
-    /** Marks an endpoint as reachable again. */
     synchronized void activate(Endpoint endpoint) {
         inactive.remove(endpoint);
     }

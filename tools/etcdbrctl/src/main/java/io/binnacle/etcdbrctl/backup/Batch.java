@@ -27,7 +27,6 @@ record Batch(
      * @param revision covers all that was acknowledged before {@code asOf}, and the effects of everything noted here
      * @param asOf when the member was asked
      * @param leases the leases that came and went
-     * @param compactRevision the cluster's compact revision
      * @param clusterId the cluster that was asked
      * @param voters the number of voting members
      * @param hash a hash to verify against, or null

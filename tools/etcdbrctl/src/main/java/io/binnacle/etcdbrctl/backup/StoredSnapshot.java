@@ -9,7 +9,6 @@ import java.time.Instant;
  * @param name its path below the store's prefix
  * @param full whether it is a base
  * @param startRevision its first revision; 0 for a base
- * @param lastRevision its last revision
  * @param created when it was stored
  * @param rawBytes its size before compression
  * @param storedBytes its size in the store

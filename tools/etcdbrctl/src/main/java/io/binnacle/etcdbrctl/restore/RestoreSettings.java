@@ -7,9 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where and how to restore.
  *
- * @param dataDir the member's data directory
  * @param walDir the member's log directory, or null for the usual one
- * @param name the member's name
  * @param initialCluster the new cluster, as {@code name=url,name=url}
  * @param token the new cluster's token
  * @param peerUrls the member's peer URLs, separated by commas

@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where the sidecar listens and how often it looks at its member.
  *
- * @param address where to listen
  * @param tls the server's certificate and the authorities of its clients; null for plain HTTP
  * @param outgoing how to call etcd-wrapper and the other sidecars
  * @param profiling whether to serve {@code /debug/pprof/}

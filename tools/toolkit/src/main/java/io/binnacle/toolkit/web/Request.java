@@ -15,7 +15,6 @@ import java.util.Objects;
  *
  * @param method such as GET
  * @param target the path and query
- * @param headers the header fields
  * @param body the content, often empty
  * @param from the caller's address
  * @param to the address and port that it called

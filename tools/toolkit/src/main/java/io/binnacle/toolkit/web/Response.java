@@ -7,9 +7,7 @@ import java.util.Map;
 /**
  * A whole response.
  *
- * @param status the status code
  * @param headers the header fields, without those that describe the connection or the length
- * @param body the content
  */
 public record Response(int status, Map<String, String> headers, Bytes body) {
     public Response {
