@@ -11,7 +11,6 @@ import io.binnacle.command.ProgressBar;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.restore.InitialCluster;
-import io.binnacle.wal.WalException;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.FileSystemException;
