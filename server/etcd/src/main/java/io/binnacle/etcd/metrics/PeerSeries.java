@@ -122,7 +122,8 @@ public final class PeerSeries implements PeerEvents, Series.Family {
         of(whole ? snapshotsReceived : snapshotsUnreceived, from).increment();
         if (!whole) return;
         databaseSaves.observeNanos(nanos);
-        snapshotReceipts.computeIfAbsent(from, id -> snapshotDurations()).observeNanos(nanos);
+        if (snapshotReceipts.size() < LABELS_MAX || snapshotReceipts.containsKey(from))
+            snapshotReceipts.computeIfAbsent(from, id -> snapshotDurations()).observeNanos(nanos);
     }
 
     @Override

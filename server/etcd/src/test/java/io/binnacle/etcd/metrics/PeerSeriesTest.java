@@ -86,4 +86,11 @@ class PeerSeriesTest {
         assertThat(text(series).lines().count()).isLessThan(1100);
         assertThat(text(new PeerSeries())).isEmpty();
     }
+
+    @Test
+    void sendersOfSnapshotsCannotFillItEither() {
+        PeerSeries series = new PeerSeries();
+        for (int id = 0; id < 1500; id++) series.snapshotReceived("m" + id, true, 1);
+        assertThat(text(series)).contains("m999").doesNotContain("m1000");
+    }
 }
