@@ -7,7 +7,7 @@ import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
 import io.binnacle.command.FlagValues;
 import io.binnacle.command.Invocation;
-import io.binnacle.console.source.Connection;
+import io.binnacle.console.source.FailoverClient;
 import io.binnacle.console.source.Source;
 import io.binnacle.etcdctl.ConnectionFlags;
 import io.binnacle.io.DataLayout;
@@ -51,7 +51,7 @@ final class SourceFlags {
         FlagValues flags = call.flags();
         Decoder decoder = DecoderFlags.read(flags);
         Path file = flags.given("snapshot") ? file(call) : null;
-        Connection connection = file == null ? connection(call) : null;
+        FailoverClient connection = file == null ? connection(call) : null;
         StoreSettings store = StoreFlags.PRIMARY.read(flags, call.console());
         Archive archive = store.isConfigured() ? ArchiveFlags.openExisting(call) : null;
         try {
@@ -71,11 +71,11 @@ final class SourceFlags {
         }
     }
 
-    private static Connection connection(Invocation call) throws CommandFailure {
+    private static FailoverClient connection(Invocation call) throws CommandFailure {
         ClientConfig config = ConnectionFlags.read(call);
         long nanos = call.flags().nanos("command-timeout");
         if (nanos <= 0) throw CommandFailure.of(1, "--command-timeout must be positive");
-        return new Connection(config, call.console(), nanos);
+        return new FailoverClient(config, call.console(), nanos);
     }
 
     private static Path file(Invocation call) throws CommandFailure {

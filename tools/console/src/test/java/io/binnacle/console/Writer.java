@@ -14,7 +14,7 @@ import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.command.CommandFailure;
-import io.binnacle.console.source.Connection;
+import io.binnacle.console.source.FailoverClient;
 import io.binnacle.console.source.Problem;
 import io.binnacle.toolkit.restore.LiveCluster;
 import java.io.ByteArrayOutputStream;
@@ -30,12 +30,12 @@ public final class Writer implements AutoCloseable {
     private static final long NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int TXN_KEYS = 128;
 
-    private final Connection connection;
+    private final FailoverClient connection;
 
     /** Connects as nobody. */
     public Writer(String endpoint) {
         try {
-            connection = Connection.plain(
+            connection = FailoverClient.plain(
                     List.of(endpoint),
                     RunningConsole.console(new ByteArrayOutputStream(), new ByteArrayOutputStream()),
                     NANOS);
@@ -45,7 +45,7 @@ public final class Writer implements AutoCloseable {
     }
 
     /** Its connection, which stays this object's. */
-    public Connection connection() {
+    public FailoverClient connection() {
         return connection;
     }
 

@@ -7,8 +7,8 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.base.text.RawText;
 import io.binnacle.console.contract.Contract;
-import io.binnacle.console.source.Connection;
 import io.binnacle.console.source.Edit;
+import io.binnacle.console.source.FailoverClient;
 import io.binnacle.console.source.Keys;
 import io.binnacle.console.source.Origin;
 import io.binnacle.console.source.Problem;
@@ -183,7 +183,7 @@ public final class UndoRoutes implements Closeable {
 
     /** The cluster to write to. It borrows the connection's client, so the caller must not close it. */
     private LiveCluster cluster() throws Problem {
-        Connection connection = Check.present(source.connection());
+        FailoverClient connection = Check.present(source.connection());
         return new LiveCluster(connection.cluster(), connection.client());
     }
 

@@ -8,7 +8,7 @@ import io.binnacle.client.diagnosis.MemberStatus;
 import io.binnacle.client.status.Scrape;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.console.contract.Contract;
-import io.binnacle.console.source.Connection;
+import io.binnacle.console.source.FailoverClient;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.Source;
 import io.binnacle.toolkit.cli.Log;
@@ -38,7 +38,7 @@ public final class ClusterMonitor implements AutoCloseable {
     record Statuses(ClusterStatus latest, @Nullable ClusterStatus earlier) {}
 
     private interface Poll {
-        void run(Connection connection) throws InterruptedException;
+        void run(FailoverClient connection) throws InterruptedException;
     }
 
     private final Source source;
@@ -55,14 +55,14 @@ public final class ClusterMonitor implements AutoCloseable {
         this.log = log;
     }
 
-    Connection connection() throws Problem {
-        Connection connection = source.connection();
+    FailoverClient connection() throws Problem {
+        FailoverClient connection = source.connection();
         if (connection == null) throw new Problem(Problem.Kind.UNSUPPORTED, "a snapshot has no running members");
         return connection;
     }
 
     private synchronized void noteInterest() throws Problem {
-        Connection connection = connection();
+        FailoverClient connection = connection();
         if (!isWanted()) statuses.clear(); // they are out of date
         askedNanos = System.nanoTime();
         notifyAll();
@@ -75,7 +75,7 @@ public final class ClusterMonitor implements AutoCloseable {
         return System.nanoTime() - askedNanos < INTEREST_NANOS;
     }
 
-    private void start(String name, Duration period, Connection connection, Poll poll) {
+    private void start(String name, Duration period, FailoverClient connection, Poll poll) {
         threads.add(Threads.platform(name, this::failed).daemon().start(() -> {
             try {
                 while (true) {
@@ -120,7 +120,7 @@ public final class ClusterMonitor implements AutoCloseable {
         return rates.series();
     }
 
-    private void survey(Connection connection) throws InterruptedException {
+    private void survey(FailoverClient connection) throws InterruptedException {
         ClusterStatus status = null;
         String unusable = null;
         try {
@@ -136,7 +136,7 @@ public final class ClusterMonitor implements AutoCloseable {
         }
     }
 
-    private void scrape(Connection connection) throws InterruptedException {
+    private void scrape(FailoverClient connection) throws InterruptedException {
         List<MemberStatus> members;
         synchronized (this) {
             while (statuses.isEmpty()) wait();
@@ -150,7 +150,8 @@ public final class ClusterMonitor implements AutoCloseable {
         rates.add(Instant.now(), pages);
     }
 
-    private static @Nullable Scrape metrics(Connection connection, MemberStatus member) throws InterruptedException {
+    private static @Nullable Scrape metrics(FailoverClient connection, MemberStatus member)
+            throws InterruptedException {
         try {
             ChannelSettings transport = connection.surveyor().transport(member.endpoint());
             return Scrape.of(HttpPage.get(transport, "/metrics", METRICS_PERIOD.toNanos() / 2));

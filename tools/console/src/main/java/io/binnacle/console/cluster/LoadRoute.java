@@ -8,7 +8,7 @@ import io.binnacle.client.diagnosis.MemberReport;
 import io.binnacle.client.diagnosis.MemberStatus;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.console.contract.Contract;
-import io.binnacle.console.source.Connection;
+import io.binnacle.console.source.FailoverClient;
 import io.binnacle.console.web.Query;
 import io.binnacle.console.web.Route;
 import io.binnacle.toolkit.cli.Log;
@@ -21,7 +21,7 @@ import java.util.List;
 public record LoadRoute(ClusterMonitor monitor) implements Route.Answer {
     @Override
     public Contract.Load answer(Query query) throws IOException {
-        Connection connection = monitor.connection();
+        FailoverClient connection = monitor.connection();
         List<Contract.MemberLoad> members = new ArrayList<>();
         for (MemberStatus member : monitor.statuses().latest().members()) {
             try {
@@ -36,7 +36,7 @@ public record LoadRoute(ClusterMonitor monitor) implements Route.Answer {
         return new Contract.Load(members);
     }
 
-    private static String traffic(Connection connection, MemberStatus member)
+    private static String traffic(FailoverClient connection, MemberStatus member)
             throws IOException, CommandFailure, InterruptedException {
         MemberReport sample = member.sample();
         if (sample == null) throw new IOException("it does not answer");

@@ -7,7 +7,7 @@ import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Console;
 import io.binnacle.command.Invocation;
 import io.binnacle.command.Output;
-import io.binnacle.console.source.Connection;
+import io.binnacle.console.source.FailoverClient;
 import io.binnacle.console.source.Source;
 import io.binnacle.embedded.EtcdCluster;
 import io.binnacle.etcdbrctl.Etcdbrctl;
@@ -63,7 +63,7 @@ public final class Demo implements Closeable {
                 .withAdditionalArgs("--auto-compaction-retention=5m", "--quota-backend-bytes=" + (8L << 30))
                 .start();
         Demo demo = new Demo(scratch, cluster, log);
-        Connection connection = demo.connect();
+        FailoverClient connection = demo.connect();
         demo.threads.add(Threads.platform("demo-backups", log::error).daemon().start(demo::backUp));
         demo.threads.add(Threads.platform("demo-data", log::error).daemon().start(() -> demo.live(connection)));
         return demo;
@@ -73,8 +73,8 @@ public final class Demo implements Closeable {
         return cluster.clientEndpoints().stream().map(URI::toString).toList();
     }
 
-    private Connection connect() throws CommandFailure {
-        return Connection.plain(endpoints(), console, CALL_NANOS);
+    private FailoverClient connect() throws CommandFailure {
+        return FailoverClient.plain(endpoints(), console, CALL_NANOS);
     }
 
     /** The cluster and its backups, for the caller to close. */
@@ -99,7 +99,7 @@ public final class Demo implements Closeable {
     }
 
     /** Writes the invented data until the thread is interrupted. */
-    private void live(Connection connection) {
+    private void live(FailoverClient connection) {
         try (connection) {
             DemoCluster story = new DemoCluster(connection);
             story.seed();

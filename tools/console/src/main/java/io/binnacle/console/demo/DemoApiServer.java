@@ -9,7 +9,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.client.etcd.Method;
 import io.binnacle.client.etcd.Rpc;
-import io.binnacle.console.source.Connection;
+import io.binnacle.console.source.FailoverClient;
 import io.binnacle.console.source.Problem;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.Encoder;
@@ -36,12 +36,12 @@ final class DemoApiServer {
     private static final long EVENT_LEASE_REUSE_SECONDS = 60;
     private static final int ATTEMPTS_MAX = 5;
 
-    private final Connection connection;
+    private final FailoverClient connection;
     private final Map<String, Node.Mapping> objects = new TreeMap<>();
     private long eventLease;
     private Instant eventLeaseEnd = Instant.MIN;
 
-    DemoApiServer(Connection connection) {
+    DemoApiServer(FailoverClient connection) {
         this.connection = connection;
     }
 

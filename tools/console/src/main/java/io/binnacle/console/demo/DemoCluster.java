@@ -3,7 +3,7 @@ package io.binnacle.console.demo;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.console.source.Connection;
+import io.binnacle.console.source.FailoverClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +34,7 @@ final class DemoCluster {
     private long steps;
     private int version;
 
-    DemoCluster(Connection connection) {
+    DemoCluster(FailoverClient connection) {
         registry = new DemoApiServer(connection);
     }
 

@@ -35,15 +35,15 @@ import org.jspecify.annotations.Nullable;
 
 /** A running cluster, as one member has it. All reads of keys are serializable, so they need no quorum. */
 final class ClusterStore implements Store {
-    private final Connection connection;
+    private final FailoverClient connection;
     private final ScanThrottle pace = new ScanThrottle();
     private volatile long knownOldest = 1;
 
-    ClusterStore(Connection connection) {
+    ClusterStore(FailoverClient connection) {
         this.connection = connection;
     }
 
-    Connection connection() {
+    FailoverClient connection() {
         return connection;
     }
 

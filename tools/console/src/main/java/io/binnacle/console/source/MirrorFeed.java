@@ -43,7 +43,7 @@ final class MirrorFeed {
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final ClusterStore store;
-    private final Connection connection;
+    private final FailoverClient connection;
     private final IndexMirror mirror;
     private final ChangeClassifier changes;
     private final Runnable restarted;

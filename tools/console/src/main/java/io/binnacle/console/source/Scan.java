@@ -29,7 +29,7 @@ final class Scan {
     private static final int VALUES_FIRST = 8;
     private static final long PAGE_BYTES = 1 << 20;
 
-    private final Connection connection;
+    private final FailoverClient connection;
     private final ScanThrottle pace;
     private final @Nullable Bytes end;
     private final Predicate<Bytes> keys;
@@ -44,7 +44,7 @@ final class Scan {
     private long keysRead;
     private long keysTotal;
 
-    Scan(Connection connection, ScanThrottle pace, KeyRange range, Predicate<Bytes> keys) {
+    Scan(FailoverClient connection, ScanThrottle pace, KeyRange range, Predicate<Bytes> keys) {
         this.connection = connection;
         this.pace = pace;
         this.keys = keys;

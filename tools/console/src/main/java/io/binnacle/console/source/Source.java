@@ -63,7 +63,7 @@ public final class Source implements Closeable {
 
     /** A running cluster. Takes ownership of the connection, the archive and the directory. */
     public static Source of(
-            Connection connection, @Nullable Archive archive, Decoder decoder, Scratch scratch, Log log) {
+            FailoverClient connection, @Nullable Archive archive, Decoder decoder, Scratch scratch, Log log) {
         return new Source(new ClusterStore(connection), connection.cluster().name(), archive, decoder, scratch, log);
     }
 
@@ -135,7 +135,7 @@ public final class Source implements Closeable {
     }
 
     /** Null for a file. */
-    public @Nullable Connection connection() {
+    public @Nullable FailoverClient connection() {
         return store instanceof ClusterStore cluster ? cluster.connection() : null;
     }
 

@@ -9,10 +9,10 @@ import io.binnacle.command.Console;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-final class ConnectionTest {
+final class FailoverClientTest {
     @Test
     void aDeniedWriteOfAnUndoNamesTheConsolesOwnFlags() throws CommandFailure {
-        try (Connection connection = Connection.plain(List.of("127.0.0.1:1"), Console.ofProcess(), 1)) {
+        try (FailoverClient connection = FailoverClient.plain(List.of("127.0.0.1:1"), Console.ofProcess(), 1)) {
             var denied = new RpcFailure(Code.PERMISSION_DENIED, "etcdserver: permission denied");
             assertThat(connection.cluster().explain(denied)).contains("start the console with --user");
         }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * The console's one client of a {@link ClusterConnection}. It stays with one member while that answers, because members
  * are at different revisions and the console reads without a quorum. Thread-safe.
  */
-public final class Connection implements AutoCloseable {
+public final class FailoverClient implements AutoCloseable {
     private static final int RESPONSE_BYTES_MAX = 32 << 20;
     private static final long SURVEY_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
     private static final long TOKEN_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
@@ -66,7 +66,7 @@ public final class Connection implements AutoCloseable {
     private volatile int endpoint;
 
     /** Checks the TLS files, and does not connect yet. */
-    public Connection(ClientConfig given, Console console, long callNanos) throws CommandFailure {
+    public FailoverClient(ClientConfig given, Console console, long callNanos) throws CommandFailure {
         var config = new ClientConfig(
                 given.endpoints(),
                 given.tls(),
@@ -83,11 +83,11 @@ public final class Connection implements AutoCloseable {
     }
 
     /** A connection without TLS or a login, with one timeout for everything. */
-    public static Connection plain(List<String> endpoints, Console console, long nanos) throws CommandFailure {
+    public static FailoverClient plain(List<String> endpoints, Console console, long nanos) throws CommandFailure {
         TlsSettings none = new TlsSettings(false, "", "", "", false);
         var config =
                 new ClientConfig(endpoints, none, Credentials.NOBODY, nanos, nanos, nanos, 0, 0, ClientConfig::thread);
-        return new Connection(config, console, nanos);
+        return new FailoverClient(config, console, nanos);
     }
 
     /** Reaches single members. It follows the user's timeout, so that a slow cluster does not look like a lost one. */
