@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 class LenientCertificate extends X509Certificate {
     private static final long serialVersionUID = 1L;
 
-    private static final int BYTES_MAX = 60_000; // Der writes lengths of up to two bytes
+    private static final int BYTES_MAX = 60_000; // far above any real certificate
     private static final int EXTENSIONS = 0xa3;
     static final X500Principal PLACEHOLDER = new X500Principal("O=none");
     private static final byte[] ALTERNATIVES = Der.oid(HostNames.ALTERNATIVES);

@@ -139,7 +139,7 @@ public final class GatewayCommand {
             }
             endpoints.add(new Endpoint(hostOf(text, colon), portOf(text, colon), 0, 0));
         }
-        return endpoints;
+        return List.copyOf(endpoints);
     }
 
     /** The index of the colon before the port; -1 if there is none or an unbracketed host contains a colon. */
