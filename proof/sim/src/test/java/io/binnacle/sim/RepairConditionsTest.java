@@ -40,6 +40,19 @@ class RepairConditionsTest {
         cluster.awaitRepair(victim);
     }
 
+    @Test
+    void aLargeStoreThatDoesNotChangeIsScannedSeldom() {
+        for (int key = 0; key < 30; key++) script.put(script.leader(), "large" + key, "y".repeat(200_000));
+        script.run(MANY_ROUNDS);
+        Host victim = script.follower();
+        cluster.flipValues(victim, 0);
+
+        script.run(MANY_ROUNDS);
+        cluster.assertUntouched(script.hosts);
+
+        cluster.awaitRepair(victim);
+    }
+
     /** Restarts a follower without our own file, as on a directory that etcd has left. */
     private Host takeOver() throws Exception {
         Host host = script.follower();

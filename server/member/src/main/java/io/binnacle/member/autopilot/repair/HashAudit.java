@@ -53,6 +53,8 @@ final class HashAudit extends Duty {
      * Every member's round makes all members scan their keys. Rounds are spaced so that scans take 1/SHARE of the time.
      */
     private static final int SHARE = 20;
+    /** A store that was found sound and has not changed is scanned at 100 KB a second: 250 MB once in 42 minutes. */
+    private static final long UNCHANGED_NANOS_PER_BYTE = 10_000;
 
     /** One comparison. Any thread fills it; the core thread reads it once it has ended. */
     private static final class Round {
@@ -82,6 +84,7 @@ final class HashAudit extends Duty {
 
     private boolean blamed;
     private int outvoted;
+    private long restsUntilNanos;
     private String obstacle = "";
     private volatile long comparedMillis;
     private volatile long keptBytes;
@@ -159,7 +162,15 @@ final class HashAudit extends Duty {
     protected boolean isNeeded() {
         return member.health().isReady()
                 && member.raft().leadership().leader() != 0
-                && (member.membership().members().size() > 1 || isFenced());
+                && (member.membership().members().size() > 1 || isFenced())
+                && !rests();
+    }
+
+    private boolean rests() {
+        return verdict.isSound()
+                && verdict.revision() == member.published().kv().revision()
+                && !member.health().isSuspect()
+                && member.clock().nanoTime() - restsUntilNanos < 0;
     }
 
     @Override
@@ -239,6 +250,8 @@ final class HashAudit extends Duty {
             comparedMillis = member.clock().wallMillis();
         }
         if (ended.unanimous) file.agreed();
+        long restNanos = member.database().backend().sizeInUseBytes() * UNCHANGED_NANOS_PER_BYTE;
+        restsUntilNanos = member.clock().nanoTime() + (ended.unanimous ? restNanos : 0);
         if (found.kind() == Kind.OUTVOTED) obstacle = obstacle(ended);
         if (!found.dissenters().isEmpty()) log(found);
         repeatIn(waitNanos(found, ended));
