@@ -147,7 +147,7 @@ public final class WriteTxn implements ReadState {
         Bytes record = new KeyValue(key, 0, 0, 0, Bytes.EMPTY, 0).encoded();
         backend.put(Bucket.KEY, RevisionKey.tombstone(main, sub), record);
         index.add(key, cell.tombstone(main, sub));
-        events.add(new Event(false, key, record, false));
+        events.add(new Event(false, record.slice(record.length() - key.length(), record.length()), record, false));
 
         if (oldLease != 0) leases.detach(oldLease, key);
         return true;

@@ -8,10 +8,17 @@ public final class IndexView {
 
     private final Node root;
     private final int keys;
+    private final long heapBytes;
 
-    IndexView(Node root, int keys) {
+    IndexView(Node root, int keys, long heapBytes) {
         this.root = root;
         this.keys = keys;
+        this.heapBytes = heapBytes;
+    }
+
+    /** About the heap that the keys take, with their histories and their attachments to leases. */
+    public long heapBytes() {
+        return heapBytes;
     }
 
     /** The number of keys in the index, including deleted keys not yet compacted. */

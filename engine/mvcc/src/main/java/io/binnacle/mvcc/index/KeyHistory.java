@@ -17,6 +17,8 @@ final class KeyHistory {
 
     private static final int FIRST_CAPACITY = 2;
     private static final int CAPACITY_MAX = 128;
+    /** A chunk, its array's header, and the history that points to it. */
+    private static final int CHUNK_BYTES = 56;
 
     /** The last chunk. */
     private final Chunk tail;
@@ -57,9 +59,25 @@ final class KeyHistory {
             return revisions.length / KeyRevision.LONGS;
         }
 
+        int heapBytes() {
+            return CHUNK_BYTES + revisions.length * Long.BYTES;
+        }
+
         long firstMain() {
             return revisions[0];
         }
+    }
+
+    /** The heap that this history takes. */
+    long heapBytes() {
+        long bytes = 0;
+        for (Chunk chunk = tail; chunk != null; chunk = chunk.previous) bytes += chunk.heapBytes();
+        return bytes;
+    }
+
+    /** What {@link #append} has added to {@link #heapBytes} when it made this history. */
+    int appendedBytes() {
+        return used == 1 ? tail.heapBytes() : 0;
     }
 
     /** Appends one revision, copied from a slot of a packed array. */

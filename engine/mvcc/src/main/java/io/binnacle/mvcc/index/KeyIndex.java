@@ -31,6 +31,8 @@ public final class KeyIndex {
      * {@link #trim} subtracts those left without a revision.
      */
     private int keys;
+    /** The sum of {@link Leaf#heapBytes()} over all leaves. */
+    private long heapBytes;
     /** Scratch state for a descent: the smallest key to the right of the leaf reached, or null if there is none. */
     private byte @Nullable [] rightBound;
 
@@ -46,14 +48,14 @@ public final class KeyIndex {
     /** Takes a snapshot of the index in constant time. The next write to a node copies it. */
     public IndexView view() {
         batch++;
-        return new IndexView(root, keys);
+        return new IndexView(root, keys, heapBytes);
     }
 
     /**
      * A view for the writer's own use, valid only until the next write. It causes no copying and must not be retained.
      */
     public IndexView peek() {
-        return new IndexView(root, keys);
+        return new IndexView(root, keys, heapBytes);
     }
 
     /** The number of keys in the index, including deleted keys not yet compacted. */
@@ -86,12 +88,13 @@ public final class KeyIndex {
             case Leaf leaf -> {
                 int slot = leaf.lowerBound(key);
                 if (leaf.holds(slot, key)) {
-                    leaf.replace(slot, revision);
+                    heapBytes += leaf.replace(slot, revision);
                     return null;
                 }
                 atEnd = rightmost && slot == leaf.count;
                 leaf.insert(slot, key, revision, leafKeys);
                 keys++;
+                heapBytes += leaf.heapBytes(slot);
             }
             case Inner inner -> {
                 int at = inner.childFor(key);
@@ -144,6 +147,7 @@ public final class KeyIndex {
                 if (!leaf.trimmable(compactRevision)) return leaf;
                 Leaf kept = leaf.trimmed(batch, compactRevision);
                 keys -= leaf.count - kept.count;
+                heapBytes -= leaf.heapBytes() - kept.heapBytes();
                 return kept.count == 0 ? null : kept;
             }
             case Inner inner -> {

@@ -91,6 +91,10 @@ public final class KeyRevision {
         return revisions[slot * LONGS + 3] < 0;
     }
 
+    static boolean leased(long[] revisions, int slot) {
+        return (int) revisions[slot * LONGS + 3] < 0;
+    }
+
     /** The main revision of a packed entry. */
     static long main(long[] revisions, int slot) {
         return revisions[slot * LONGS];

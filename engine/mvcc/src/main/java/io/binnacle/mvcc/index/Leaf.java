@@ -15,6 +15,10 @@ final class Leaf extends Node {
 
     /** Leaves of long keys split sooner, so that a put does not copy megabytes of neighbours. */
     private static final int KEY_BYTES_MAX = 8192;
+    /** A key's place in the arrays, and its share of the nodes. */
+    private static final int SLOT_BYTES = 52;
+    /** A lease keeps a copy of each of its keys in a sorted set. */
+    private static final int LEASED_BYTES = 76;
 
     private static final byte[] NO_KEYS = new byte[0];
     private static final int[] NO_ENDS = new int[0];
@@ -114,13 +118,32 @@ final class Leaf extends Node {
         return history != null && history.read(at, into);
     }
 
-    /** Adds a newer revision to an existing key. */
-    void replace(int slot, KeyRevision revision) {
+    /** About the heap that these keys take, with their histories. */
+    long heapBytes() {
+        long bytes = 0;
+        for (int slot = 0; slot < count; slot++) {
+            KeyHistory history = older == null ? null : older[slot];
+            bytes += heapBytes(slot) + (history == null ? 0 : history.heapBytes());
+        }
+        return bytes;
+    }
+
+    /** The same for one key, without its history. */
+    int heapBytes(int slot) {
+        int length = ends[slot] - start(slot);
+        return SLOT_BYTES + length + (KeyRevision.leased(newest, slot) ? LEASED_BYTES + length : 0);
+    }
+
+    /** Adds a newer revision to an existing key, and returns the change in {@link #heapBytes()}. */
+    int replace(int slot, KeyRevision revision) {
+        int before = heapBytes(slot);
         if (older == null) older = new KeyHistory[newest.length / KeyRevision.LONGS];
-        older[slot] = KeyHistory.append(older[slot], newest, slot);
+        KeyHistory history = KeyHistory.append(older[slot], newest, slot);
+        older[slot] = history;
         if (live(slot)) live--;
         revision.write(newest, slot);
         if (!revision.tombstone()) live++;
+        return heapBytes(slot) - before + history.appendedBytes();
     }
 
     /** Inserts a new key. */
