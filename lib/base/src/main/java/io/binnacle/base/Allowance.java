@@ -3,6 +3,7 @@ package io.binnacle.base;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /**
  * How much of a resource its users may hold together, such as connections or bytes. Thread-safe. Listeners run on the
@@ -11,28 +12,42 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class Allowance {
 
     private final long max;
+    private final LongSupplier heldElsewhere;
     private final AtomicLong used = new AtomicLong();
     private final List<Runnable> reached = new CopyOnWriteArrayList<>();
     private final List<Runnable> freed = new CopyOnWriteArrayList<>();
 
     /** An unused allowance of this positive size. */
     public Allowance(long max) {
+        this(max, () -> 0);
+    }
+
+    /**
+     * An allowance of which a part is held by someone who neither takes nor gives. Only {@link #tryTake} may be used.
+     */
+    public Allowance(long max, LongSupplier heldElsewhere) {
+        this.heldElsewhere = heldElsewhere;
         Check.that(max > 0, "an allowance must be positive");
         this.max = max;
     }
 
     /** Takes the amount if it fits. */
     public boolean tryTake(long amount) {
-        for (long before = used.get(); amount <= max - before; before = used.get()) {
+        for (long before = used.get(); amount <= max - before - heldElsewhere.getAsLong(); before = used.get()) {
             if (used.compareAndSet(before, before + amount)) return true;
         }
-        reached.forEach(Runnable::run);
+        reach();
         return false;
+    }
+
+    /** Tells the listeners that someone was turned away. */
+    public void reach() {
+        reached.forEach(Runnable::run);
     }
 
     /** Takes an amount that is in use already, even beyond the limit. */
     public void take(long amount) {
-        if (used.addAndGet(amount) >= max) reached.forEach(Runnable::run);
+        if (used.addAndGet(amount) >= max) reach();
     }
 
     /** Gives back an amount that was taken. */
@@ -42,11 +57,11 @@ public final class Allowance {
     }
 
     public boolean hasRoom() {
-        return used.get() < max;
+        return used() < max;
     }
 
     public long used() {
-        return used.get();
+        return used.get() + heldElsewhere.getAsLong();
     }
 
     public long max() {

@@ -40,11 +40,11 @@ public record HeapShares(long heapBytes) {
 
     /** For unfinished requests and unread responses, including those of connections that are being closed. */
     public long bufferBytes() {
-        return clientBytes() / 2;
+        return clientBytes() / 5 * 2;
     }
 
     public long connectionBytes() {
-        return clientBytes() / 5;
+        return clientBytes() / 10 * 3;
     }
 
     public long callBytes() {
@@ -53,6 +53,19 @@ public record HeapShares(long heapBytes) {
 
     public long watcherBytes() {
         return clientBytes() / 20 * 3;
+    }
+
+    /** For responses that sockets have not taken yet. This is direct memory, and comes on top of the heap. */
+    public long socketBytes() {
+        return Math.min(heapBytes / 16, 64 * MIB);
+    }
+
+    /**
+     * The most that the key index and the deletions under way may take. This overlaps the other shares, since a store
+     * would otherwise be full with most of the heap unused.
+     */
+    public long indexBytes() {
+        return Math.max((heapBytes - IDLE_BYTES - uncommittedBytes()) / 5 * 4, heapBytes / 4);
     }
 
     /** For the messages that a proxy relays. A proxy has no write path or watcher store, so it takes their shares. */

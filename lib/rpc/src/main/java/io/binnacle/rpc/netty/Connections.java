@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A server's open connections: builds their pipelines and counts, drains and stops them. Thread-safe. */
@@ -38,10 +40,12 @@ final class Connections {
     private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final long SWEEP_NANOS = GRACE_NANOS / 5;
+    private static final long PROBE_NANOS_MAX = 4 * GRACE_NANOS;
 
     private final RpcLoops loops;
     private final RpcConfig config;
     private final ServerLimits limits;
+    private final SpareConnections spare;
     private final List<MethodTable> tables;
     private final @Nullable HttpHandler http;
     private final RpcServer.@Nullable Encryption encryption;
@@ -65,6 +69,7 @@ final class Connections {
         this.loops = loops;
         this.config = config;
         this.limits = limits;
+        this.spare = new SpareConnections(limits);
         this.tables = List.copyOf(tables);
         this.http = http;
         this.encryption = encryption;
@@ -91,8 +96,8 @@ final class Connections {
     private synchronized void admit() {
         if (!serving || draining) return;
         boolean room = limits.connections().hasRoom();
-        for (Channel listener : listeners) listener.config().setAutoRead(room);
-        if (room || sweeps || !limits.closesIdle()) return;
+        for (Channel listener : listeners) listener.config().setAutoRead(room || spare.hasRoom());
+        if (room || sweeps || (!limits.closesIdle() && limits.probes().isEmpty())) return;
         sweeps = true;
         loops.at(0).schedule(this::sweep, SWEEP_NANOS);
     }
@@ -100,13 +105,15 @@ final class Connections {
     private synchronized void sweep() {
         sweeps = false;
         long now = System.nanoTime();
-        open.forEach((channel, acceptedNanos) -> {
-            if (now - acceptedNanos < GRACE_NANOS) return;
+        for (Channel channel : limits.closesIdle() ? open.keySet() : spare.sweep()) {
+            long ageNanos = now - open.getOrDefault(channel, now);
+            if (ageNanos < GRACE_NANOS) continue;
+            boolean overdue = !limits.closesIdle() && ageNanos > PROBE_NANOS_MAX;
             channel.eventLoop().execute(() -> {
                 ServedConnection served = served(channel);
-                if (served == null || served.isIdle()) cut(channel);
+                if (served == null || served.isIdle() || overdue) cut(channel);
             });
-        });
+        }
         admit();
     }
 
@@ -115,6 +122,7 @@ final class Connections {
         return new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext ctx, Object connection) {
+                spare.accepted((Channel) connection);
                 limits.connections().take(1);
                 ctx.fireChannelRead(connection);
             }
@@ -123,7 +131,10 @@ final class Connections {
 
     /** Builds the pipeline for a new connection. Runs on the connection's loop. */
     void accepted(Channel channel) {
-        channel.closeFuture().addListener(unused -> limits.connections().give(1));
+        channel.closeFuture().addListener(unused -> {
+            spare.closed(channel);
+            limits.connections().give(1);
+        });
         if (draining) {
             channel.close();
             return;
@@ -156,7 +167,7 @@ final class Connections {
     }
 
     private void http2(ChannelHandlerContext ctx, NettyLoop loop, WriteGate writes) {
-        Peer peer = Peer.of(ctx.channel());
+        Peer peer = Peer.of(ctx.channel(), spare.mayAsk(ctx.channel()));
         HttpHandler handler = http;
         if (!peer.secure()
                 && (shedding || (handler != null && tables.get(loop.index()).isEmpty()))) {
@@ -182,7 +193,13 @@ final class Connections {
         ctx.pipeline().addLast(codec);
         ctx.pipeline()
                 .addLast(new HttpConnection(
-                        loop, handler, Peer.of(ctx.channel()), gate, writes, codec, config.bodySilenceNanos()));
+                        loop,
+                        handler,
+                        Peer.of(ctx.channel(), spare.mayAsk(ctx.channel())),
+                        gate,
+                        writes,
+                        codec,
+                        config.bodySilenceNanos()));
     }
 
     /**
@@ -200,16 +217,7 @@ final class Connections {
     /** Drains every connection; the future completes when none is left. */
     CompletableFuture<Void> drain() {
         draining = true;
-        for (Channel channel : open.keySet()) {
-            channel.eventLoop().execute(() -> {
-                ServedConnection served = served(channel);
-                if (served == null) {
-                    channel.close();
-                } else {
-                    served.drain();
-                }
-            });
-        }
+        forEachServed(ServedConnection::drain);
         if (open.isEmpty()) gone.complete(null);
         return gone;
     }
@@ -240,13 +248,23 @@ final class Connections {
 
     /** Closes every connection immediately. */
     void stop() {
+        forEachServed(ServedConnection::stop);
+    }
+
+    /** Fails the open requests on these paths. Call after {@link #drain}. */
+    void end(Predicate<String> paths) {
+        forEachServed(served -> served.end(paths));
+    }
+
+    /** Runs on each connection's loop. Connections that speak no protocol yet are closed instead. */
+    private void forEachServed(Consumer<ServedConnection> action) {
         for (Channel channel : open.keySet()) {
             channel.eventLoop().execute(() -> {
                 ServedConnection served = served(channel);
                 if (served == null) {
                     channel.close();
                 } else {
-                    served.stop();
+                    action.accept(served);
                 }
             });
         }

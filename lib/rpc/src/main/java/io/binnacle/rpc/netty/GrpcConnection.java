@@ -23,6 +23,7 @@ import io.netty.util.AsciiString;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -195,17 +196,23 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
 
     @Override
     public void stop() {
+        end(path -> true);
+        context().close();
+    }
+
+    @Override
+    public void end(Predicate<String> paths) {
         try {
             connection().forEachActiveStream(stream -> {
                 ServedStream call = call(stream);
-                if (call != null) call.fail(new Status(Code.UNAVAILABLE, "transport is closing"));
+                if (call != null && paths.test(call.path()))
+                    call.fail(new Status(Code.UNAVAILABLE, "transport is closing"));
                 return true;
             });
         } catch (Http2Exception impossible) {
             throw new Check.BrokenInvariant(String.valueOf(impossible.getMessage())); // the visitor never throws
         }
         flush(context());
-        context().close();
     }
 
     void pingAcknowledged(long data) {
@@ -283,6 +290,11 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         RequestHead request = new RequestHead(headers);
         if (request.breaksProtocol()) {
             throw Http2Exception.streamError(stream.id(), Http2Error.PROTOCOL_ERROR, "connection header in a request");
+        }
+        if (!peer.mayAsk().test(request.path())) {
+            reset(stream, Http2Error.REFUSED_STREAM);
+            drain();
+            return;
         }
         HttpHandler other = http;
         boolean calls = request.isGrpc() && !methods.isEmpty();

@@ -197,6 +197,11 @@ final class Http2Exchange implements HttpExchange, CallLoop.Owner, ServedStream 
     }
 
     @Override
+    public String path() {
+        return HttpExchange.super.path();
+    }
+
+    @Override
     public String target() {
         return target;
     }

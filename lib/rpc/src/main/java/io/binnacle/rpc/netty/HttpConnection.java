@@ -31,6 +31,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
 
     private static final long LINGER_MILLIS = 500; // for a client still sending after its response is complete
     private static final int IGNORED_BYTES_MAX = 256 * 1024; // unwanted body bytes discarded before closing
+
+    private static final RequestCheck.Refusal CROWDED =
+            new RequestCheck.Refusal(503, "Service Unavailable", "too many connections\n");
 
     private final NettyLoop loop;
     private final HttpHandler handler;
@@ -180,6 +184,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
     private boolean head(HttpRequest request) {
         if (exchange != null || !bodyEnded) return false;
         RequestCheck.Refusal refusal = RequestCheck.refusal(request);
+        if (refusal == null && !peer.mayAsk().test(request.uri())) refusal = CROWDED;
         if (refusal != null) {
             refuse(refusal);
             return true;
@@ -398,6 +403,11 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Netty
     public void drain() {
         draining = true;
         if (exchange == null) closeAfterWrite();
+    }
+
+    @Override
+    public void end(Predicate<String> paths) {
+        if (exchange != null && paths.test(exchange.path())) stop();
     }
 
     @Override

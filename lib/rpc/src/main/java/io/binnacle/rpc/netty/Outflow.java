@@ -40,7 +40,7 @@ final class Outflow {
     /** Creates the accounting for one of the process's loops. */
     static Outflow ofLoop(int loops) {
         return new Outflow(
-                PlatformDependent.maxDirectMemory() / SHARE / loops,
+                Math.min(PlatformDependent.maxDirectMemory() / SHARE, HeapShares.PROCESS.socketBytes()) / loops,
                 HeapShares.PROCESS.bufferBytes() / (MARGIN + 1) * MARGIN / loops);
     }
 

@@ -12,15 +12,24 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
-/** Information about the remote end of a connection. */
-record Peer(String address, boolean secure, List<X509Certificate> certificates) {
+/**
+ * Information about the remote end of a connection.
+ *
+ * @param mayAsk whether a request with this target is served; see {@link SpareConnections}
+ */
+record Peer(String address, boolean secure, List<X509Certificate> certificates, Predicate<CharSequence> mayAsk) {
 
     static Peer of(Channel channel) {
+        return of(channel, target -> true);
+    }
+
+    static Peer of(Channel channel, Predicate<CharSequence> mayAsk) {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
-        return new Peer(text(channel.remoteAddress()), tls != null, tls == null ? List.of() : chain(tls));
+        return new Peer(text(channel.remoteAddress()), tls != null, tls == null ? List.of() : chain(tls), mayAsk);
     }
 
     /** Formats an address as Go does. */

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class RpcServer implements AutoCloseable {
 
     private static final int BACKLOG = 4096;
+    private static final long NOTICE_MILLIS = 100;
 
     private final RpcLoops loops;
     private final List<Channel> listeners = new ArrayList<>();
@@ -209,10 +211,24 @@ public final class RpcServer implements AutoCloseable {
      * fail with UNAVAILABLE. The future completes once all connections are closed.
      */
     public CompletableFuture<Void> shutdownGracefully(long deadlineNanos) {
+        return shutdownGracefully(deadlineNanos, path -> false);
+    }
+
+    /**
+     * The same, but calls on these paths would never finish. They fail once their clients had time to hear of the
+     * shutdown.
+     */
+    public CompletableFuture<Void> shutdownGracefully(long deadlineNanos, Predicate<String> endless) {
         closeListeners();
         CompletableFuture<Void> gone = connections.drain();
-        var timer = loops.at(0).eventLoop().schedule(connections::stop, deadlineNanos, TimeUnit.NANOSECONDS);
-        return gone.whenComplete((result, failure) -> timer.cancel(false));
+        var loop = loops.at(0).eventLoop();
+        var ending = loop.scheduleWithFixedDelay(
+                () -> connections.end(endless), NOTICE_MILLIS, NOTICE_MILLIS, TimeUnit.MILLISECONDS);
+        var stopping = loop.schedule(connections::stop, deadlineNanos, TimeUnit.NANOSECONDS);
+        return gone.whenComplete((result, failure) -> {
+            ending.cancel(false);
+            stopping.cancel(false);
+        });
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.binnacle.rpc.netty;
 
+import java.util.function.Predicate;
+
 /** The shutdown operations of a connection of either protocol. Call on the connection's loop. */
 interface ServedConnection {
 
@@ -11,4 +13,7 @@ interface ServedConnection {
 
     /** Whether no request is in progress. */
     boolean isIdle();
+
+    /** Fails the open requests on these paths. */
+    void end(Predicate<String> paths);
 }

@@ -19,6 +19,8 @@ interface ServedStream {
     /** The value of {@link RequestHead#heapBytes} for this stream. */
     int heapBytes();
 
+    String path();
+
     void streamClosed();
 
     /** Whether the server had time to respond: the response has started, or a second has passed. */

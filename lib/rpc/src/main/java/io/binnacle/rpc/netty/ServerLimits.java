@@ -1,6 +1,7 @@
 package io.binnacle.rpc.netty;
 
 import io.binnacle.base.Allowance;
+import java.util.List;
 
 /**
  * What the clients of a server may hold. Servers that share an allowance are limited together.
@@ -9,8 +10,14 @@ import io.binnacle.base.Allowance;
  *     may each let one more in
  * @param closesIdle whether connections without a request are closed while that limit is reached
  * @param callBytes the heap that open HTTP/2 streams take; further ones are refused, except a few per connection
+ * @param probes the beginnings of the paths that are served even beyond the limit on connections
  */
-public record ServerLimits(Allowance connections, boolean closesIdle, Allowance callBytes) {
+public record ServerLimits(Allowance connections, boolean closesIdle, Allowance callBytes, List<String> probes) {
+
+    /** Limits with no exception for probes. */
+    public ServerLimits(Allowance connections, boolean closesIdle, Allowance callBytes) {
+        this(connections, closesIdle, callBytes, List.of());
+    }
 
     public static ServerLimits none() {
         return new ServerLimits(new Allowance(Long.MAX_VALUE), false, new Allowance(Long.MAX_VALUE));

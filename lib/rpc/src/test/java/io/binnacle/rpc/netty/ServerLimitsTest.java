@@ -47,9 +47,9 @@ class ServerLimitsTest {
         assertThat(failures).isEmpty();
     }
 
-    private int serve(boolean closesIdle) throws IOException {
+    private int serve(boolean closesIdle, String... probes) throws IOException {
         RpcServer server = TestServer.serve(RpcServer.builder(loops)
-                .limits(new ServerLimits(connections, closesIdle, callBytes))
+                .limits(new ServerLimits(connections, closesIdle, callBytes, List.of(probes)))
                 .methods(List.of(ECHO))
                 .http(ServerLimitsTest::handle));
         opened.add(server);
@@ -112,6 +112,44 @@ class ServerLimitsTest {
         expectAnswer(late);
         await(() -> connections.used() == 2);
         assertThat(most).hasValueBetween(connections.max(), connections.max() + 1); // one for the second listener
+    }
+
+    @Test
+    void aProbeIsAnsweredBehindClientsThatHaveNoRoom() throws IOException {
+        int port = serve(false, "/livez");
+        List<Socket> established = new ArrayList<>();
+        while (established.size() < connections.max()) {
+            established.add(connect(port, GET));
+            expectAnswer(established.getLast());
+        }
+        List<Socket> silent = new ArrayList<>();
+        while (silent.size() < 20) silent.add(connect(port, ""));
+        Socket client = connect(port, GET);
+        Socket probe = connect(port, GET.replace("GET /", "GET /livez?verbose"));
+
+        expectAnswer(probe);
+        assertThat(client.getInputStream().readAllBytes()).asString().startsWith("HTTP/1.1 503");
+        try (RawClient caller = RawClient.open(port)) {
+            caller.send(RawClient.HEADERS, RawClient.END_HEADERS, 1, RawClient.grpcHeaders("/test.Test/Echo"));
+            caller.flush();
+            assertThat(caller.next(RawClient.RST_STREAM).payload()[3]).isEqualTo((byte) REFUSED_STREAM);
+        }
+        for (Socket each : established) {
+            send(each, GET);
+            expectAnswer(each);
+        }
+    }
+
+    @Test
+    void aProbesConnectionServesEverythingOnceThereIsRoom() throws IOException {
+        int port = serve(false, "/livez");
+        connections.take(connections.max());
+        Socket probe = connect(port, GET.replace("GET /", "GET /livez"));
+        expectAnswer(probe);
+
+        connections.give(1);
+        send(probe, GET);
+        expectAnswer(probe);
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.binnacle.base.Allowance;
 import io.binnacle.base.HeapShares;
 import io.binnacle.base.metrics.Descriptors;
 import io.binnacle.rpc.netty.ServerLimits;
+import java.util.List;
 
 /**
  * Divides the process's file descriptors and heap among the kinds of listeners, so that none can take what another
@@ -21,6 +22,16 @@ public record HostShares(ServerLimits clients, ServerLimits peers, ServerLimits 
 
     private static final int SPARE_MIN = 64;
 
+    /** What a kubelet asks, and what {@code etcdctl endpoint health} does. */
+    private static final List<String> PROBES = List.of(
+            "/livez",
+            "/readyz",
+            "/health",
+            "/grpc.health.v1.Health/Check",
+            "/etcdserverpb.Auth/Authenticate",
+            "/etcdserverpb.KV/Range",
+            "/etcdserverpb.Maintenance/Alarm");
+
     /** The shares of what this process has to spare now. */
     public static HostShares ofProcess(int loops) {
         return of(Descriptors.spare(), HeapShares.PROCESS, loops);
@@ -37,7 +48,7 @@ public record HostShares(ServerLimits clients, ServerLimits peers, ServerLimits 
         long clients = Math.min(spare - own - peers - metrics, Math.max(byHeap - peers - metrics, byHeap / 2));
         Allowance callBytes = new Allowance(heap.callBytes());
         return new HostShares(
-                new ServerLimits(new Allowance(clients), false, callBytes),
+                new ServerLimits(new Allowance(clients), false, callBytes, PROBES),
                 new ServerLimits(new Allowance(peers), true, callBytes),
                 new ServerLimits(new Allowance(metrics), true, callBytes),
                 forwards);
