@@ -4,6 +4,7 @@ import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.consensus.Leadership;
 import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.raft.NodeId;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -65,6 +66,23 @@ public final class LeadershipHandover {
                 .addKeyValue(
                         "took", TimeUnit.NANOSECONDS.toMillis(member.clock().nanoTime() - began) + "ms")
                 .log("leadership transfer finished");
+        forwardLateProposals();
+    }
+
+    /**
+     * Followers sent their writes here until they heard of the election. No log has taken those, so the core forwards
+     * them to the new leader. They arrive within a heartbeat interval, and a read that follows them confirms that they
+     * have left.
+     */
+    private void forwardLateProposals() {
+        MemberSetup.Timing timing = member.setup().timing();
+        CompletableFuture<Boolean> forwarded = new CompletableFuture<>();
+        CompletableFuture.delayedExecutor(timing.tickNanos(), TimeUnit.NANOSECONDS, Runnable::run)
+                .execute(() ->
+                        member.raft().readBarrier(() -> forwarded.complete(true), why -> forwarded.complete(false)));
+        forwarded
+                .completeOnTimeout(false, timing.electionNanos(), TimeUnit.NANOSECONDS)
+                .join();
     }
 
     private void log(String what, long leader) {

@@ -158,8 +158,9 @@ public final class Admission {
         if (raft.step(message) == StepResult.LOG_LOST) policy.get().logLost(message.from(), message.commit());
     }
 
+    /** This member's own proposal comes back to it if the leader has handed over to it meanwhile. */
     boolean admitsProposal(Message forwarded) {
-        return policy.get().admitsProposals(forwarded.from());
+        return forwarded.from() == raft.id() || policy.get().admitsProposals(forwarded.from());
     }
 
     /** Nobody joins a sole voter's cluster without its consent, so a sender that it does not know is no member. */
