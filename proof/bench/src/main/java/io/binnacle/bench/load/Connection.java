@@ -11,6 +11,7 @@ import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -53,14 +54,27 @@ public final class Connection implements AutoCloseable {
         return new Connection(builder(port, PACED).build(), token);
     }
 
+    /** A client that knows all members, as etcd's does: each call goes to the next one that it is connected to. */
+    static Connection balanced(List<Integer> ports) {
+        String target = KnownMembers.target(ports);
+        return new Connection(
+                configured(NettyChannelBuilder.forTarget(target), PACED)
+                        .defaultLoadBalancingPolicy("round_robin")
+                        .build(),
+                "");
+    }
+
     /** A connection whose flow-control window limits the server to 64 KiB in flight. */
     public static Connection withSmallWindow(int port) {
         return new Connection(builder(port, LOOP).flowControlWindow(64 << 10).build(), "");
     }
 
     private static NettyChannelBuilder builder(int port, EventLoopGroup loop) {
-        return NettyChannelBuilder.forAddress("127.0.0.1", port)
-                .usePlaintext()
+        return configured(NettyChannelBuilder.forAddress("127.0.0.1", port), loop);
+    }
+
+    private static NettyChannelBuilder configured(NettyChannelBuilder builder, EventLoopGroup loop) {
+        return builder.usePlaintext()
                 .directExecutor()
                 .eventLoopGroup(loop)
                 .channelType(EpollSocketChannel.class)

@@ -29,6 +29,11 @@ public final class Connections implements AutoCloseable {
                 ports.stream().map(port -> Connection.paced(port, "")).toList());
     }
 
+    /** One client of a whole cluster. */
+    static Connections balanced(List<Integer> ports) {
+        return of(1, () -> Connection.balanced(ports));
+    }
+
     private static Connections of(int count, Supplier<Connection> next) {
         return new Connections(Stream.generate(next).limit(count).toList());
     }

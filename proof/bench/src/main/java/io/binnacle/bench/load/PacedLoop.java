@@ -42,6 +42,11 @@ public final class PacedLoop implements AutoCloseable {
         this(Connections.paced(ports), request, 1, perSecond);
     }
 
+    /** Starts immediately, as one client that leaves out the members which are down. It repeats no failed request. */
+    public static PacedLoop balanced(List<Integer> ports, Request request, long keys, int perSecond) {
+        return new PacedLoop(Connections.balanced(ports), request, keys, perSecond);
+    }
+
     private PacedLoop(Connections connections, Request request, long keys, int perSecond) {
         this.connections = connections;
         this.request = request;

@@ -141,6 +141,7 @@ public final class Scenarios {
                 new ClusterStart(),
                 new LeaderKilled(),
                 new Disks(),
+                new Everyday(),
                 new Ceiling(),
                 new CatchUp());
     }

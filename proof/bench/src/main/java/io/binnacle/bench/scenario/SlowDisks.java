@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -27,8 +28,8 @@ final class SlowDisks implements AutoCloseable {
                 .toList();
         delayAll(0);
         ServerCommand server = new ServerCommand("measured", "", bed.command());
-        members = bed.cluster(
-                MEMBERS, false, member -> delays.get(member).wrap(server).command());
+        members = new ArrayList<>(bed.cluster(
+                MEMBERS, false, member -> delays.get(member).wrap(server).command()));
     }
 
     List<MeasuredServer> members() {
@@ -37,6 +38,15 @@ final class SlowDisks implements AutoCloseable {
 
     List<Integer> ports() {
         return members.stream().map(MeasuredServer::clientPort).toList();
+    }
+
+    /** Stops a member and starts it again. Returns how long the stop took, in nanoseconds. */
+    long restart(int member) throws IOException {
+        long began = System.nanoTime();
+        members.get(member).close();
+        long nanos = System.nanoTime() - began;
+        members.set(member, members.get(member).again());
+        return nanos;
     }
 
     void delayAll(long millis) throws IOException {
