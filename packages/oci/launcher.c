@@ -40,7 +40,7 @@ int main(int count, char **arguments) {
         return CANNOT_RUN;
     }
     char **next = line;
-    *next++ = JAVA;
+    *next++ = arguments[0];
     *next++ = "@" OPTIONS;
     *next++ = strcmp(variable("BINNACLE_AOT"), "off") == 0 ? "-XX:AOTMode=off" : "-XX:AOTMode=auto";
     *next++ = "-XX:AOTCache=" CACHE;

@@ -19,6 +19,8 @@ import io.binnacle.etcd.log.LogError;
 import io.binnacle.etcd.log.LogSettings;
 import io.binnacle.etcd.log.Logs;
 import io.binnacle.etcd.log.Markers;
+import io.binnacle.etcd.memory.HeapSizer;
+import io.binnacle.etcd.memory.MemoryLimit;
 import io.binnacle.etcd.proxy.ProxyCommand;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Signal;
@@ -29,6 +31,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,7 +59,18 @@ public final class Etcd {
     /** Runs until terminated by a signal. */
     public static void main(String[] arguments) throws LogError {
         Thread.setDefaultUncaughtExceptionHandler(Threads.handler(LOG::error)); // for the threads of libraries
+        nameProcess();
+        HeapSizer.start();
         launch(Arrays.asList(arguments), System.getenv());
+    }
+
+    /** Scripts and monitors look for a process with etcd's name. */
+    private static void nameProcess() {
+        try {
+            Files.writeString(Path.of("/proc/self/comm"), "etcd", StandardOpenOption.WRITE);
+        } catch (IOException notLinux) {
+            // The launcher has still put that name on the command line.
+        }
     }
 
     /** Takes over the process. Returns once the member serves, and exits if there is none to run. */
@@ -286,6 +302,7 @@ public final class Etcd {
     }
 
     private static int serve(ServerConfig config, List<String> arguments, Ending ending, Runnable ready) {
+        if (!MemoryLimit.ofProcess().check()) return 1;
         List<String> commandLine = commandLine(arguments);
         if (config.directories().dataDirDefaulted()) {
             LOG.atWarn()

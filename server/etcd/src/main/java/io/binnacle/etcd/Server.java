@@ -40,8 +40,10 @@ import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +56,8 @@ import org.slf4j.spi.LoggingEventBuilder;
 public final class Server implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Server.class);
+    /** The streams that never end by themselves, in gRPC and JSON. Clients resume them on another member. */
+    private static final Pattern ENDLESS_PATHS = Pattern.compile("(?i).*(/watch|keepalive|/observe)");
 
     private final ServerConfig config;
     private final MeteredDisk disk;
@@ -182,7 +186,7 @@ public final class Server implements AutoCloseable {
 
     private Metrics metrics(PeerSeries peerSeries) {
         var limits = new LimitSeries(shares, new SystemClock())
-                .ofMember(shares.peers().connections(), wired.watches().watcherBytes());
+                .ofMember(shares.peers().connections(), wired.watches().watcherBytes(), wired.indexBytes());
         return new Metrics(config, wired, disk, peerSeries, List.of(unexpected, certificates, limits));
     }
 
@@ -222,7 +226,7 @@ public final class Server implements AutoCloseable {
         return member;
     }
 
-    /** Shuts down calls, agents and files in etcd's order. Clients get up to the request timeout to disconnect. */
+    /** Shuts down calls, agents and files in etcd's order. Requests get up to their timeout to finish. */
     @Override
     public void close() {
         close(config.raft().requestTimeoutNanos(), true);
@@ -231,12 +235,13 @@ public final class Server implements AutoCloseable {
     /** Shuts down after open calls have had this long to finish. A leader may hand over to another member first. */
     void close(long graceNanos, boolean handsOver) {
         logClose("closing etcd server");
-        for (RpcServer listener : listeners) {
-            if (peers.contains(listener)) continue; // peers are needed until the end
-            listener.shutdownGracefully(graceNanos)
-                    .completeOnTimeout(null, 2 * graceNanos, TimeUnit.NANOSECONDS)
-                    .join();
-        }
+        CompletableFuture<?>[] drained = listeners.stream()
+                .filter(listener -> !peers.contains(listener)) // peers are needed until the end
+                .map(listener -> listener.shutdownGracefully(graceNanos, ENDLESS_PATHS.asMatchPredicate()))
+                .toArray(CompletableFuture<?>[]::new);
+        CompletableFuture.allOf(drained)
+                .completeOnTimeout(null, 2 * graceNanos, TimeUnit.NANOSECONDS)
+                .join();
         if (handsOver) new LeadershipHandover(member).run();
         logPeers("stopping serving peer traffic");
         release();

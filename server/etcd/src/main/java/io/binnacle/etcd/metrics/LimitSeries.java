@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /**
  * Exports the limits on what clients may hold, and logs when one is reached, at most once a minute each. Thread-safe.
@@ -19,7 +20,7 @@ public final class LimitSeries implements Series.Family {
 
     private static final Logger LOG = LoggerFactory.getLogger(LimitSeries.class);
     private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
-    private static final String MORE_HEAP = "the heap (-Xmx in BINNACLE_JAVA_OPTS)";
+    private static final String MORE_HEAP = "the memory limit (or -Xmx in BINNACLE_JAVA_OPTS)";
     private static final String MORE_OF_BOTH = "the limit on open files (ulimit -n) or " + MORE_HEAP;
 
     private final Clock clock;
@@ -56,7 +57,7 @@ public final class LimitSeries implements Series.Family {
         add(
                 "client_connections",
                 shares.clients().connections(),
-                "too many client connections; further ones wait",
+                "too many client connections; further ones may only probe",
                 MORE_OF_BOTH);
         add(
                 "metrics_connections",
@@ -67,9 +68,13 @@ public final class LimitSeries implements Series.Family {
     }
 
     /** Also follows the limits that only a member has. */
-    public LimitSeries ofMember(Allowance peerConnections, Allowance watcherBytes) {
+    public LimitSeries ofMember(Allowance peerConnections, Allowance watcherBytes, Allowance indexBytes) {
+        add("index_bytes", indexBytes, "the key index has no room; refusing writes that need it", MORE_HEAP);
         add("peer_connections", peerConnections, "too many peer connections; closing idle ones", MORE_OF_BOTH);
         add("watcher_bytes", watcherBytes, "too many watchers; refusing further ones", MORE_HEAP);
+        LoggingEventBuilder line = LOG.atInfo();
+        for (Limit limit : limits) line = line.addKeyValue(limit.name, limit.allowance.max());
+        line.log("limits on what clients may hold");
         return this;
     }
 

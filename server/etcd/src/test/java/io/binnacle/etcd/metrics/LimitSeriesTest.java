@@ -19,7 +19,8 @@ class LimitSeriesTest {
     void aLimitThatIsReachedIsCountedEachTimeAndLoggedOnceAMinute() {
         Allowance peers = new Allowance(1);
         Allowance watchers = new Allowance(10);
-        LimitSeries series = new LimitSeries(HostShares.ofProcess(1), new SimClock(time, 0)).ofMember(peers, watchers);
+        LimitSeries series = new LimitSeries(HostShares.ofProcess(1), new SimClock(time, 0))
+                .ofMember(peers, watchers, new Allowance(1));
         CapturedLog lines = new CapturedLog(LimitSeries.class.getName(), Level.INFO);
         try (lines) {
             for (int second = 0; second <= 61; second++) {

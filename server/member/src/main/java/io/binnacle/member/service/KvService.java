@@ -7,6 +7,7 @@ import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.kv.Compaction;
 import io.binnacle.api.kv.DeleteRange;
+import io.binnacle.api.kv.Op;
 import io.binnacle.api.kv.Put;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.kv.Range;
@@ -32,7 +33,7 @@ import io.binnacle.rpc.CallKind;
 import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.RpcMethod;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -173,14 +174,14 @@ public final class KvService {
         long cost = Quota.costOf(request);
         writes.inTurn(call, request, cost, () -> {
             if (!writes.fits(call, request, cost) || refused(call, RequestCheck.put(request))) return;
-            log(call, Kind.PUT, request::encoded);
+            log(call, Kind.PUT, request);
         });
     }
 
     private void deleteRange(UnaryCall call, Bytes message) {
         DeleteRange request = DeleteRange.decode(message);
         if (refused(call, RequestCheck.deleteRange(request))) return;
-        writes.inTurn(call, request, 0, () -> log(call, Kind.DELETE_RANGE, request::encoded));
+        writes.inTurn(call, request, 0, () -> log(call, Kind.DELETE_RANGE, request));
     }
 
     private void txn(UnaryCall call, Bytes message) {
@@ -217,7 +218,7 @@ public final class KvService {
         if (TxnGuard.isNeeded(services.member().membership().clusterVersion(), request)) {
             logGuarded(call, request);
         } else {
-            log(call, Kind.TXN, request::encoded);
+            log(call, Kind.TXN, request);
         }
     }
 
@@ -250,7 +251,8 @@ public final class KvService {
 
     private void compact(UnaryCall call, Bytes message) {
         Compaction request = Compaction.decode(message);
-        if (services.administers(call)) log(call, Kind.COMPACTION, request::encoded);
+        Identity who = services.administers(call) ? services.identify(call) : null;
+        if (who != null) services.propose(call, Kind.COMPACTION, call.loggable(request::encoded), who);
     }
 
     private static boolean refused(Call call, @Nullable KvRefusal why) {
@@ -260,15 +262,12 @@ public final class KvService {
     }
 
     /** Proposes the request's original bytes, or a re-encoding if some member would decode them differently. */
-    private void log(UnaryCall call, Kind kind, Supplier<Bytes> anew) {
-        Identity who = services.identify(call);
-        if (who != null) services.propose(call, kind, call.loggable(anew), who);
+    private void log(UnaryCall call, Kind kind, Op write) {
+        writes.propose(call, write, kind, call.loggable(write::encoded), UnaryOperator.identity());
     }
 
     private void logGuarded(UnaryCall call, Txn request) {
-        Identity who = services.identify(call);
-        if (who == null) return;
         Bytes guarded = TxnGuard.guarded(call.loggable(request::encoded), request);
-        services.propose(call, Kind.TXN, guarded, who, outcome -> TxnGuard.unguarded(outcome, request));
+        writes.propose(call, request, Kind.TXN, guarded, outcome -> TxnGuard.unguarded(outcome, request));
     }
 }

@@ -8,7 +8,9 @@ import io.binnacle.api.kv.ResponseHeader;
 import io.binnacle.api.kv.ResponseWriter;
 import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.api.wire.StrictWalk;
+import io.binnacle.base.Allowance;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.HeapShares;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
@@ -48,6 +50,7 @@ public final class Services {
     private final AnonymousCalls anonymous;
     private final CallEnds ends;
     private final SpaceGuard space;
+    private final IndexMemory memory;
     private final TrafficCounters traffic;
     private final ClientRequests clients = new ClientRequests();
     /** The cached result of {@link #isLearner}, valid until the membership changes. */
@@ -64,6 +67,7 @@ public final class Services {
         this.lastCheck = new LearnerCheck(null, false);
         this.anonymous = new AnonymousCalls(member);
         this.space = new SpaceGuard(member);
+        this.memory = new IndexMemory(member, space, HeapShares.PROCESS.indexBytes());
         this.ends = new CallEnds(member.clock(), slowNanos);
         this.traffic = new TrafficCounters(identities);
     }
@@ -84,6 +88,15 @@ public final class Services {
     /** What judges writes by their prefix. */
     public SpaceGuard space() {
         return space;
+    }
+
+    IndexMemory memory() {
+        return memory;
+    }
+
+    /** The heap that the key index may take. */
+    public Allowance indexBytes() {
+        return memory.bytes();
     }
 
     LocalMember member() {

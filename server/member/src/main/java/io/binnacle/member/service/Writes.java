@@ -1,9 +1,13 @@
 package io.binnacle.member.service;
 
+import io.binnacle.api.kv.DeleteRange;
 import io.binnacle.api.kv.Op;
 import io.binnacle.api.kv.Put;
+import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.kv.Txn;
+import io.binnacle.base.Bytes;
 import io.binnacle.member.apply.Identity;
+import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Permissions;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.consensus.LocalMember;
@@ -14,6 +18,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Decides when a client's write is proposed, and whether there is space for it. Runs on the call's event loop. */
 final class Writes {
@@ -45,7 +51,9 @@ final class Writes {
 
     /** Rejects the call unless its prefix and the database have space. A full prefix raises no alarm. */
     boolean fits(UnaryCall call, Op write, long costBytes) {
-        if (costBytes > 0 && services.space().mayRefuse() && isPermitted(call, write)) {
+        if (costBytes > 0
+                && services.space().mayRefuse()
+                && isPermitted(services.identities().of(call), write)) {
             String prefix = services.space().refusal(write);
             if (prefix != null) {
                 refuse(call, prefix);
@@ -55,12 +63,32 @@ final class Writes {
         return services.hasRoom(call, costBytes);
     }
 
+    /** Proposes a write, unless the heap could not hold it. */
+    void propose(UnaryCall call, Op write, Kind kind, Bytes request, UnaryOperator<Outcome> mapper) {
+        Identity who = services.identify(call);
+        if (who == null) return;
+        IndexMemory memory = services.memory();
+        long reserved = memory.mayRefuse() && isPermitted(who, write) ? memory.reserve(call, write) : 0;
+        if (reserved < 0) return;
+        services.propose(
+                call,
+                kind,
+                request,
+                who,
+                reserved == 0
+                        ? mapper
+                        : outcome -> {
+                            memory.bytes().give(reserved);
+                            return mapper.apply(outcome);
+                        });
+    }
+
     /** A write that apply will deny must neither use up a limit nor learn of one. */
-    private boolean isPermitted(UnaryCall call, Op write) {
-        Identity who = services.identities().of(call);
+    private boolean isPermitted(@Nullable Identity who, Op write) {
         if (who == null) return false;
         Permissions permissions =
                 new Permissions(member.published().auth(), member.published().leases());
+        if (write instanceof DeleteRange delete) return permissions.deleteRange(who, delete) == null;
         return (write instanceof Put put ? permissions.put(who, put) : permissions.txn(who, (Txn) write)) == null;
     }
 

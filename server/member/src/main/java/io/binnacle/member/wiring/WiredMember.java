@@ -1,5 +1,6 @@
 package io.binnacle.member.wiring;
 
+import io.binnacle.base.Allowance;
 import io.binnacle.io.Agent;
 import io.binnacle.io.AgentGroup;
 import io.binnacle.io.Offload;
@@ -244,6 +245,11 @@ public final class WiredMember {
 
     public WatchHub watches() {
         return watches.hub();
+    }
+
+    /** The heap that the key index may take. */
+    public Allowance indexBytes() {
+        return services.indexBytes();
     }
 
     /** Request counts by client version. */

@@ -1,0 +1,172 @@
+package io.binnacle.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.api.etcdserverpb.DeleteRangeResponse;
+import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.api.etcdserverpb.TxnResponse;
+import io.binnacle.api.etcdserverpb.WatchCreateRequest;
+import io.binnacle.api.etcdserverpb.WatchRequest;
+import io.binnacle.base.LongTest;
+import io.binnacle.prove.RawRequests.Read;
+import io.binnacle.prove.client.CallResult;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.ServerSetup;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A member under a container's memory limit, which the JVM is told by {@code MaxRAM}. */
+@LongTest
+final class MemoryLimitIT {
+
+    private static final int KEYS_PER_TXN = 2_000;
+    private static final String NO_MEMORY = "etcdserver: not enough memory";
+
+    private final ServerSetup setup;
+    private final EtcdClient client;
+    private final List<Socket> watches = new ArrayList<>();
+
+    MemoryLimitIT(@TempDir Path temp) {
+        setup = ServerSetup.recorded(temp, List.of("--max-txn-ops=" + KEYS_PER_TXN, "--compaction-batch-limit=20000"));
+        client = new EtcdClient(setup.clientAddress(), "");
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        client.close();
+        for (Socket watch : watches) watch.close();
+    }
+
+    @Test
+    void aLimitThatCannotWorkIsRefusedWithTheSmallestThatCan() {
+        try (ServerProcess member = ServerProcess.launch(within(64), setup)) {
+            assertThat(member.awaitExit(Duration.ofMinutes(1))).isEqualTo(1);
+            assertThat(member.log().tail(1)).contains("limit of 64 MiB is too small: a member needs 96 MiB");
+        }
+    }
+
+    @Test
+    void aMillionKeysAndTwoThousandWatchesFitAndSoDoesTheLargestDeletionThatIsTaken() throws Exception {
+        int keys = 1_000_000;
+        int deleted = keys;
+        try (ServerProcess member = ServerProcess.start(within(512), setup)) {
+            client.awaitReads();
+            while (watches.size() < 2_000) watch(watches.isEmpty() ? key(keys) : "");
+            assertThat(fill(keys, 0)).isEqualTo(keys);
+            assertThat(RawRequests.get(setup.clientPort(), "/metrics")).contains("mvcc_watcher_total 2000");
+            assertThat(delete(keys).toString()).contains(NO_MEMORY, "Delete fewer keys at a time");
+            while (delete(deleted).toString().contains(NO_MEMORY)) deleted -= 10_000;
+            assertThat(deleted).isGreaterThan(keys / 4);
+            assertThat(anonymousMiB(member)).isLessThan(512 - 32);
+            member.kill(); // the deletion is most likely not in the database yet
+        }
+        try (ServerProcess member = ServerProcess.start(within(512), setup)) {
+            assertThat(count()).isEqualTo(keys - deleted);
+            client.defragment().orThrow();
+            assertThat(anonymousMiB(member)).isLessThan(512 - 32);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {128, 256})
+    void aFullIndexRefusesPutsOpensAgainAndIsEmptiedAsItsErrorSays(int limitMiB) throws Exception {
+        int keys;
+        try (ServerProcess member = ServerProcess.start(within(limitMiB), setup)) {
+            client.awaitReads();
+            keys = fill(5_000_000, 0);
+            assertThat(keys).isGreaterThan(limitMiB * 2_000);
+            assertThat(anonymousMiB(member)).isLessThan(limitMiB);
+            assertThat(member.log().lines()).anyMatch(line -> line.contains("the key index has no room"));
+            member.kill();
+        }
+        try (ServerProcess _ = ServerProcess.start(within(limitMiB), setup)) {
+            assertThat(count()).isEqualTo(keys);
+            assertThat(client.put("more", "").toString()).contains(NO_MEMORY, "Delete keys and compact");
+            delete(2 * KEYS_PER_TXN).orThrow();
+            client.compact(delete(2 * KEYS_PER_TXN + 1).orThrow().getHeader().getRevision(), true)
+                    .orThrow();
+            client.put("more", "").orThrow();
+        }
+    }
+
+    @Test
+    void aLeaseTakesNoMoreKeysThanCanEndWithIt() throws Exception {
+        try (ServerProcess _ = ServerProcess.start(within(128), setup)) {
+            client.awaitReads();
+            client.grant(7, 3600).orThrow();
+            assertThat(fill(5_000_000, 7)).isGreaterThan(30_000);
+            client.put("unleased", "").orThrow();
+            client.revoke(7).orThrow();
+            client.defragment().orThrow();
+            assertThat(count()).isZero();
+        }
+    }
+
+    private static ServerCommand within(int limitMiB) {
+        return Needs.ourServer().under("env", "JAVA_TOOL_OPTIONS=-XX:MaxRAM=" + limitMiB + "m");
+    }
+
+    private static String key(int number) {
+        return "/registry/small/" + (100_000_000 + number);
+    }
+
+    /** Puts keys until there are this many or the member has no memory for more, and returns how many it took. */
+    private int fill(int keys, long lease) {
+        for (int first = 0; first < keys; first += KEYS_PER_TXN) {
+            TxnRequest.Builder puts = Kv.txn();
+            for (int at = 0; at < KEYS_PER_TXN; at++)
+                puts.addSuccess(Kv.op(Kv.put(key(first + at), "v").setLease(lease)));
+            CallResult<TxnResponse> result = client.txn(puts.build());
+            if (result instanceof CallResult.Failed<TxnResponse> failed
+                    && failed.message().startsWith(NO_MEMORY)) return first;
+            result.orThrow();
+        }
+        return keys;
+    }
+
+    private CallResult<DeleteRangeResponse> delete(int keys) {
+        return client.delete(Kv.delete(key(0)).setRangeEnd(Kv.bytes(key(keys))).build());
+    }
+
+    private long count() {
+        client.awaitReads();
+        return client.range(Kv.get("/")
+                        .setRangeEnd(Kv.bytes("0"))
+                        .setCountOnly(true)
+                        .build())
+                .orThrow()
+                .getCount();
+    }
+
+    /** Opens a watch on a connection of its own, and reads only its first answer. */
+    private void watch(String end) throws IOException {
+        WatchRequest.Builder create = WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder()
+                        .setKey(Kv.bytes(key(watches.size())))
+                        .setRangeEnd(Kv.bytes(end)));
+        watches.add(RawRequests.connect(setup.clientPort()));
+        watches.getLast().getOutputStream().write(RawRequests.http2(Read.grpc("watch", "Watch/Watch", create), 1));
+        RawRequests.awaitHeaders(new DataInputStream(watches.getLast().getInputStream()), 1);
+    }
+
+    private static long anonymousMiB(ServerProcess member) throws IOException {
+        String status = Files.readString(Path.of("/proc/" + member.pid() + "/status"));
+        long mib = Long.parseLong(status.replaceAll("(?s).*RssAnon:\\s*(\\d+).*", "$1")) >> 10;
+        System.out.println("the member holds " + mib + " MiB");
+        return mib;
+    }
+}

@@ -1,0 +1,79 @@
+package io.binnacle.etcd.memory;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.ThreadMXBean;
+import com.sun.management.VMOption;
+import io.binnacle.base.Threads;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives memory back after a burst (ADR 0005). G1 grows the heap by itself. It shrinks it only in a marking cycle, by
+ * two ratios that can be set while it runs. This thread sets them, and starts a cycle if the heap is much too large.
+ */
+public final class HeapSizer {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HeapSizer.class);
+    private static final String FREE_MIN = "MinHeapFreeRatio";
+    private static final String FREE_MAX = "MaxHeapFreeRatio";
+    private static final int FREE_PERCENT_MIN = 40;
+
+    private final HotSpotDiagnosticMXBean jvm = MemoryLimit.jvm();
+    private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    private final List<MemoryPoolMXBean> kept = ManagementFactory.getMemoryPoolMXBeans().stream()
+            .filter(pool ->
+                    pool.getName().equals("G1 Old Gen") || pool.getName().equals("G1 Survivor Space"))
+            .toList();
+    private long freePercent;
+
+    private HeapSizer() {}
+
+    /** Starts the thread. It ends at once if the operator has chosen another collector, or set the ratios. */
+    public static void start() {
+        Threads.platform("heap", LOG::error).daemon().start(() -> {
+            try {
+                HeapSizer sizer = new HeapSizer();
+                if (sizer.isInCharge()) sizer.run();
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+            }
+        });
+    }
+
+    private boolean isInCharge() {
+        return !kept.isEmpty()
+                && jvm.getVMOption("ExplicitGCInvokesConcurrent").getValue().equals("true")
+                && jvm.getVMOption(FREE_MIN).getOrigin() == VMOption.Origin.DEFAULT
+                && jvm.getVMOption(FREE_MAX).getOrigin() == VMOption.Origin.DEFAULT;
+    }
+
+    private void run() throws InterruptedException {
+        long heapBytesMin = Long.parseLong(jvm.getVMOption("MinHeapSize").getValue());
+        HeapTarget target = new HeapTarget(MemoryLimit.ofProcess().heapBytes());
+        long allocated = 0;
+        while (true) {
+            TimeUnit.SECONDS.sleep(1);
+            long before = allocated;
+            allocated = threads.getTotalThreadAllocatedBytes();
+            target.allocated(allocated - before);
+            long keptBytes =
+                    kept.stream().mapToLong(pool -> pool.getUsage().getUsed()).sum();
+            long freeBytes = target.freeBytes(keptBytes);
+            keepFree(100 * freeBytes / (keptBytes + freeBytes));
+            long heapBytes = Runtime.getRuntime().totalMemory();
+            if (heapBytes > heapBytesMin && target.shrinks(keptBytes, heapBytes)) System.gc();
+        }
+    }
+
+    private void keepFree(long percent) {
+        if (percent == freePercent) return;
+        freePercent = percent;
+        jvm.setVMOption(FREE_MIN, "0"); // it must never exceed the maximum
+        jvm.setVMOption(FREE_MAX, Long.toString(percent));
+        jvm.setVMOption(FREE_MIN, Long.toString(Math.min(percent, FREE_PERCENT_MIN)));
+    }
+}

@@ -1,0 +1,41 @@
+package io.binnacle.etcd.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class HeapTargetTest {
+
+    private static final long MIB = 1 << 20;
+
+    @Test
+    void freeSpaceFollowsABurstAtOnceAndGoesBackAfterTwentySeconds() {
+        HeapTarget target = new HeapTarget(1024 * MIB);
+        for (int second = 0; second < 20; second++) target.allocated(MIB);
+        assertThat(target.freeBytes(20 * MIB)).isEqualTo(8 * MIB);
+
+        target.allocated(500 * MIB);
+        for (int second = 0; second < 20; second++) {
+            assertThat(target.freeBytes(20 * MIB)).isEqualTo(148 * MIB);
+            target.allocated(MIB);
+        }
+        assertThat(target.freeBytes(20 * MIB)).isEqualTo(8 * MIB);
+    }
+
+    @Test
+    void onlyKeptObjectsTakeTheHeapBeyondWhatTheLimitLeaves() {
+        HeapTarget target = new HeapTarget(40 * MIB);
+        assertThat(target.freeBytes(15 * MIB)).isEqualTo(25 * MIB);
+        assertThat(target.freeBytes(48 * MIB)).isEqualTo(12 * MIB);
+    }
+
+    @Test
+    void aLargeHeapShrinksSeldomUnlessItIsBeyondTheLimit() {
+        HeapTarget target = new HeapTarget(100 * MIB);
+        for (int second = 0; second < 20; second++) target.allocated(0);
+        assertThat(target.shrinks(10 * MIB, 21 * MIB)).isFalse();
+        assertThat(target.shrinks(10 * MIB, 64 * MIB)).isTrue();
+        assertThat(target.shrinks(10 * MIB, 64 * MIB)).isFalse();
+        assertThat(target.shrinks(10 * MIB, 101 * MIB)).isTrue();
+    }
+}

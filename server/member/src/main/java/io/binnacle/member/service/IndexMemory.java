@@ -1,0 +1,117 @@
+package io.binnacle.member.service;
+
+import io.binnacle.api.kv.DeleteRange;
+import io.binnacle.api.kv.Op;
+import io.binnacle.api.kv.Put;
+import io.binnacle.api.kv.Txn;
+import io.binnacle.base.Allowance;
+import io.binnacle.base.text.HumanBytes;
+import io.binnacle.member.apply.Lease;
+import io.binnacle.member.autopilot.space.SpaceGuard;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.mvcc.index.IndexCursor;
+import io.binnacle.mvcc.index.IndexView;
+import io.binnacle.mvcc.index.KeyRange;
+import io.binnacle.rpc.Code;
+import io.binnacle.rpc.Status;
+import java.util.ArrayDeque;
+
+/**
+ * Refuses the writes that the heap could not hold. That must happen before they are proposed: once in the log, a write
+ * would end every member, and end it again at each start. Thread-safe.
+ */
+final class IndexMemory {
+
+    /** What a deleted key takes beside its bytes, in the index, its event, the write buffer and the file's commit. */
+    private static final int DELETION_BYTES = 400;
+    /** Deleting all keys takes less than this many times their index. */
+    private static final int DELETION_FACTOR = 8;
+    /** Puts leave this part of the limit to deletions and to vital keys, so that there is a way out. */
+    private static final int RESERVE_PARTS = 8;
+
+    private static final int SAMPLED_KEYS = 64;
+    private static final String OR_RAISE = ", or raise the members' memory limit";
+
+    private final LocalMember member;
+    private final SpaceGuard space;
+    private final Allowance bytes;
+
+    IndexMemory(LocalMember member, SpaceGuard space, long bytesMax) {
+        this.member = member;
+        this.space = space;
+        this.bytes =
+                new Allowance(bytesMax, () -> member.published().kv().index().heapBytes());
+    }
+
+    /** The index, and the deletions that are proposed but not yet applied. */
+    Allowance bytes() {
+        return bytes;
+    }
+
+    /** Whether any write can be refused at present. */
+    boolean mayRefuse() {
+        return bytes.used() * (1 + DELETION_FACTOR) >= bytes.max();
+    }
+
+    /**
+     * Reserves the memory for a write's deletions, or rejects the call. All branches count, since nobody knows yet
+     * which will run.
+     *
+     * @return what to {@link Allowance#give} back when the write has ended; negative if it was rejected
+     */
+    long reserve(UnaryCall call, Op write) {
+        IndexView index = member.published().kv().index();
+        long free = bytes.max() - index.heapBytes();
+        long wanted = 0;
+        ArrayDeque<Op> open = new ArrayDeque<>(0);
+        for (Op op = write; op != null; op = open.poll()) {
+            if (op instanceof Txn txn) {
+                open.addAll(txn.success());
+                open.addAll(txn.failure());
+            } else if (op instanceof DeleteRange delete) {
+                wanted += deletionBytes(index, KeyRange.of(delete.key(), delete.rangeEnd()));
+            } else if (op instanceof Put put) {
+                String lack = lack(put, free);
+                if (lack.isEmpty()) continue;
+                bytes.reach();
+                return refuse(call, lack);
+            }
+        }
+        if (wanted == 0 || bytes.tryTake(wanted)) return wanted;
+        return refuse(
+                call,
+                "this deletion needs " + HumanBytes.format(wanted) + ", and "
+                        + HumanBytes.format(Math.max(0, bytes.max() - bytes.used()))
+                        + " is free." + " Delete fewer keys at a time and compact in between");
+    }
+
+    /**
+     * Why a put does not fit; empty if it does. Nobody can refuse a lease's expiry, so its keys must stay deletable.
+     */
+    private String lack(Put put, long freeBytes) {
+        if (freeBytes < bytes.max() / RESERVE_PARTS && !space.keys().isVital(put.key()))
+            return "the key index is full. Delete keys and compact the history";
+        Lease lease = put.lease() == 0 ? null : member.published().leases().find(put.lease());
+        long expiryBytes = lease == null
+                ? 0
+                : (long) lease.keys().size() * (DELETION_BYTES + put.key().length());
+        return expiryBytes > Math.max(freeBytes, bytes.max() / RESERVE_PARTS)
+                ? "the lease has too many keys to expire at once. Use more leases"
+                : "";
+    }
+
+    private static long deletionBytes(IndexView index, KeyRange range) {
+        long keys = index.countLive(range);
+        IndexCursor cursor = index.cursorWithTombstones(range, Long.MAX_VALUE);
+        long sampledBytes = 0;
+        int sampled = 0;
+        for (; sampled < SAMPLED_KEYS && cursor.next(); sampled++)
+            sampledBytes += cursor.key().length();
+        return keys * (DELETION_BYTES + sampledBytes / Math.max(1, sampled));
+    }
+
+    private static long refuse(UnaryCall call, String why) {
+        call.finish(new Status(Code.RESOURCE_EXHAUSTED, "etcdserver: not enough memory: " + why + OR_RAISE));
+        return -1;
+    }
+}
