@@ -129,11 +129,17 @@ final class CredentialSearch {
 
     private Credentials amazon() throws IOException {
         Optional<Credentials> files = inFiles("AWS", AWS_FILES);
-        Credentials found = new AwsSettings(settings).complete(files.orElseGet(() -> inVariables(AWS)));
+        Credentials found = new AwsSettings(settings).complete(files.orElseGet(this::amazonVariables));
         if (files.isPresent()) return found;
         if (!AwsSettings.hasLogin(found) && !settings.machineLogin()) throw none("AWS", OR_MACHINE);
         boolean ownServer = found.has("endpoint") || !settings.endpoint().isEmpty();
         return ownServer ? found.withDefault("region", "us-east-1") : found;
+    }
+
+    private Credentials amazonVariables() {
+        return inVariables(AWS)
+                .withDefault("accessKeyID", environment.variable("AWS_ACCESS_KEY"))
+                .withDefault("secretAccessKey", environment.variable("AWS_SECRET_KEY"));
     }
 
     private Credentials azure() throws IOException {
@@ -161,6 +167,7 @@ final class CredentialSearch {
     private Credentials openStack() throws IOException {
         return anywhere("OPENSTACK", OPENSTACK)
                 .withDefault("tenantName", environment.variable("OS_TENANT_NAME"))
+                .withDefault("tenantID", environment.variable("OS_TENANT_ID"))
                 .withDefault("caBundle", environment.variable("OS_CACERT"));
     }
 
