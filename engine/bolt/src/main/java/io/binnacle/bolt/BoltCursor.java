@@ -98,7 +98,7 @@ public final class BoltCursor {
     private @Nullable LeafImage image(Page page) {
         if (copies != Copies.SINGLE && imaged != page) {
             imaged = page;
-            image = LeafImage.of(page, copies == Copies.PASSING ? image : null);
+            image = copies == Copies.PASSING ? LeafImage.over(image, page) : LeafImage.of(page);
         }
         return image;
     }

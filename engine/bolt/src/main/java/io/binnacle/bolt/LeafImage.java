@@ -6,25 +6,33 @@ import org.jspecify.annotations.Nullable;
 /** A bulk copy of a leaf page, whose keys and values are slices of one array. */
 final class LeafImage {
 
+    private static final int REUSED_BYTES_MAX = 256 << 10;
+
     private final long id;
     private final byte[] bytes;
+    private final int pageBytes;
 
-    private LeafImage(long id, byte[] bytes) {
-        this.id = id;
+    private LeafImage(Page page, byte[] bytes) {
+        this.id = page.id;
         this.bytes = bytes;
+        this.pageBytes = lengthOf(page);
+        page.memory.get(page.base, bytes, 0, pageBytes);
     }
 
-    /**
-     * Copies a page. Returns null for a page with overflow, which usually holds one large value.
-     *
-     * @param used an image whose array may be overwritten, or null for a long-lived image
-     */
-    static @Nullable LeafImage of(Page page, @Nullable LeafImage used) {
-        if (page.span != 1) return null;
-        int length = page.memory.capacity() - page.base;
-        byte[] bytes = used != null && used.bytes.length == length ? used.bytes : new byte[length];
-        page.memory.get(page.base, bytes);
-        return new LeafImage(page.id, bytes);
+    /** Copies a page for good. Returns null for a page with overflow, which a kept key would hold on to. */
+    static @Nullable LeafImage of(Page page) {
+        return page.span == 1 ? new LeafImage(page, new byte[lengthOf(page)]) : null;
+    }
+
+    /** Copies a page over an earlier image, if that is long enough. Returns null for a very long page. */
+    static @Nullable LeafImage over(@Nullable LeafImage used, Page page) {
+        int length = lengthOf(page);
+        if (length > REUSED_BYTES_MAX) return null;
+        return new LeafImage(page, used != null && used.bytes.length >= length ? used.bytes : new byte[length]);
+    }
+
+    private static int lengthOf(Page page) {
+        return page.memory.capacity() - page.base;
     }
 
     Bytes key(int index) {
@@ -38,7 +46,7 @@ final class LeafImage {
     }
 
     private Bytes slice(int index, int at, int length) {
-        if (at < 0 || length < 0 || length > bytes.length - at) {
+        if (at < 0 || length < 0 || length > pageBytes - at) {
             throw BoltException.corrupt(id, "element " + index + " lies outside");
         }
         return Bytes.of(bytes, at, length);
