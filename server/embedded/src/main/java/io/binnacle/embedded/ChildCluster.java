@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster in the child JVM. Thread-safe. */
-final class ChildCluster implements ClusterControl {
+final class ChildCluster implements Control {
 
     private static final Cleaner CLEANER = Cleaner.create();
 

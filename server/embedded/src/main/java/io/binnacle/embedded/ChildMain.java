@@ -1,7 +1,7 @@
 package io.binnacle.embedded;
 
-import io.binnacle.embedded.ClusterControl.Address;
-import io.binnacle.embedded.ClusterControl.Operation;
+import io.binnacle.embedded.Control.Address;
+import io.binnacle.embedded.Control.Operation;
 import io.binnacle.embedded.log.LogLine;
 import io.binnacle.embedded.log.LogSink;
 import io.binnacle.embedded.log.QuietLoggers;

@@ -1,6 +1,6 @@
 package io.binnacle.embedded;
 
-import io.binnacle.embedded.ClusterControl.Operation;
+import io.binnacle.embedded.Control.Operation;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
 public final class EtcdCluster implements AutoCloseable {
 
     private final String name;
-    private final ClusterControl control;
+    private final Control control;
     private final List<EtcdMember> members;
 
-    private EtcdCluster(String name, int nodes, ClusterControl control) {
+    private EtcdCluster(String name, int nodes, Control control) {
         this.name = name;
         this.control = control;
         this.members = IntStream.range(0, nodes)
@@ -250,7 +250,7 @@ public final class EtcdCluster implements AutoCloseable {
          */
         public EtcdCluster start() {
             ClusterSpec spec = new ClusterSpec(name, debug, ssl, directory, flagsByMember());
-            ClusterControl control = Jdks.isChildNeeded() ? ChildCluster.start(spec) : LocalCluster.start(spec);
+            Control control = Jdks.isChildNeeded() ? ChildCluster.start(spec) : LocalCluster.start(spec);
             return new EtcdCluster(name, nodes, control);
         }
 

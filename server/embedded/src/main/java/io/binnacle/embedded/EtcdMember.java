@@ -1,6 +1,6 @@
 package io.binnacle.embedded;
 
-import io.binnacle.embedded.ClusterControl.Operation;
+import io.binnacle.embedded.Control.Operation;
 import java.net.URI;
 import java.time.Duration;
 
@@ -10,10 +10,10 @@ import java.time.Duration;
  */
 public final class EtcdMember {
 
-    private final ClusterControl control;
+    private final Control control;
     private final int index;
 
-    EtcdMember(ClusterControl control, int index) {
+    EtcdMember(Control control, int index) {
         this.control = control;
         this.index = index;
     }
@@ -134,7 +134,7 @@ public final class EtcdMember {
         return control.perform(operation, index, Duration.ZERO);
     }
 
-    ClusterControl control() {
+    Control control() {
         return control;
     }
 }

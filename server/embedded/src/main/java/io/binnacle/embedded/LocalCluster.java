@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster in this JVM, which must be Java 21 or newer. Thread-safe. */
-final class LocalCluster implements ClusterControl, AutoCloseable {
+final class LocalCluster implements Control, AutoCloseable {
 
     private final Members members = new Members();
     private final Ports ports = new Ports();

@@ -46,8 +46,8 @@ final class LocalNode {
         return local().id();
     }
 
-    ClusterControl.Address address() {
-        return new ClusterControl.Address(
+    Control.Address address() {
+        return new Control.Address(
                 name(),
                 URI.create(plan.config().network().advertiseClientUrls().get(0)),
                 URI.create(plan.config().network().advertisePeerUrls().get(0)));

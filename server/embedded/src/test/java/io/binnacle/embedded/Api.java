@@ -25,7 +25,7 @@ final class Api {
     static LocalMember local(EtcdMember member) {
         LocalCluster cluster = (LocalCluster) member.control();
         return cluster.node(cluster.addresses().stream()
-                        .map(ClusterControl.Address::name)
+                        .map(Control.Address::name)
                         .toList()
                         .indexOf(member.name()))
                 .local();

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A started cluster, in this JVM or in a child. The public classes pass all their calls on to it. Thread-safe. */
-interface ClusterControl {
+interface Control {
 
     /** What the methods of the same names in {@link EtcdCluster} and {@link EtcdMember} do. */
     enum Operation {
