@@ -32,6 +32,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -289,7 +290,7 @@ public final class Archive implements Closeable {
             if (timeline.id() > ledger.timeline()) facts.add(timeline.origin());
         }
         facts.addAll(items);
-        return facts;
+        return Collections.unmodifiableList(facts);
     }
 
     /** Reads the new records and returns the end of the newest recorded timeline, if there is one. */

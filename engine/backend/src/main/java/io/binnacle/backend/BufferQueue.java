@@ -6,6 +6,7 @@ import io.binnacle.io.Clock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
@@ -195,7 +196,7 @@ final class BufferQueue {
             if (!next.checkpoints().isEmpty()) break;
         }
         busy = !batch.isEmpty();
-        return batch;
+        return Collections.unmodifiableList(batch);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.binnacle.bolt;
 import io.binnacle.base.Bytes;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -72,7 +73,7 @@ final class Relocation {
             chosen.add(move);
             moved += move.span();
         }
-        return chosen;
+        return Collections.unmodifiableList(chosen);
     }
 
     /**

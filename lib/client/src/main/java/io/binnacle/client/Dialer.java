@@ -75,7 +75,7 @@ final class Dialer {
         if (!(socket instanceof SSLSocket secured)) return List.of();
         List<X509Certificate> chain = new ArrayList<>();
         for (Certificate each : secured.getSession().getPeerCertificates()) chain.add((X509Certificate) each);
-        return chain;
+        return Collections.unmodifiableList(chain);
     }
 
     private static Socket secured(

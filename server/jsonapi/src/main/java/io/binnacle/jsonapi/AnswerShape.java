@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.binnacle.base.Check;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +82,7 @@ final class AnswerShape {
         for (EnumValueDescriptor value : field.getEnumType().getValues()) {
             names.putIfAbsent(value.getNumber(), value.getName());
         }
-        return names;
+        return Collections.unmodifiableMap(names);
     }
 
     /** The field with this number; null if unknown. */

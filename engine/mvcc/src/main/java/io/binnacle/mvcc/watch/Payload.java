@@ -5,6 +5,7 @@ import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.api.wire.Wire;
 import io.binnacle.base.Bytes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -78,7 +79,7 @@ final class Payload {
             pieces.add(piece(watchId, from, to, bytes, to < events.size()));
             from = to;
         }
-        return pieces;
+        return Collections.unmodifiableList(pieces);
     }
 
     /** The fields that precede the events in a response. */

@@ -9,6 +9,7 @@ import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -93,7 +94,7 @@ final class PrefixScan {
             long bytes = meanBytes(read(firstLeaf, ByteString.EMPTY, 1, false)) * leafKeys;
             parts.add(new Folder(folder.prefix(), SEGMENTS_MAX, leafKeys, bytes));
         }
-        return parts;
+        return Collections.unmodifiableList(parts);
     }
 
     private boolean spent() {

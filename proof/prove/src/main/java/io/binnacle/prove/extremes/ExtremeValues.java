@@ -9,6 +9,7 @@ import com.google.protobuf.DynamicMessage;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -286,7 +287,7 @@ final class ExtremeValues {
                     for (@Nullable Step back = next; back != null && back.from != null; back = back.from) {
                         way.addFirst(back.field);
                     }
-                    return way;
+                    return Collections.unmodifiableList(way);
                 }
                 if (seen.putIfAbsent(next.at, true) == null) open.add(next);
             }

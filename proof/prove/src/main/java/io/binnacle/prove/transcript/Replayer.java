@@ -87,7 +87,7 @@ public final class Replayer implements AutoCloseable {
             }
             return rpc.step(step);
         } catch (IOException | IllegalArgumentException e) {
-            return new ArrayList<>(List.of(e.toString()));
+            return List.of(e.toString());
         }
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.binnacle.api.etcdserverpb.SnapshotResponse;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -49,6 +50,6 @@ final class SnapshotCheck {
         if (sum.length != DIGEST_BYTES || !HexFormat.of().formatHex(sum).equals(Comparison.sha256(all.toByteArray()))) {
             differences.add("the last message is not the digest of the blobs");
         }
-        return differences;
+        return Collections.unmodifiableList(differences);
     }
 }

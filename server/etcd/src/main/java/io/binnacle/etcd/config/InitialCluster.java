@@ -2,6 +2,7 @@ package io.binnacle.etcd.config;
 
 import io.binnacle.etcd.flags.FlagValue;
 import io.binnacle.member.start.StartError;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,7 @@ public final class InitialCluster {
         }
         Map<String, List<String>> sorted = new LinkedHashMap<>();
         members.forEach((name, urls) -> sorted.put(name, List.copyOf(urls)));
-        return sorted;
+        return Collections.unmodifiableMap(sorted);
     }
 
     /** The initial cluster when only a name is given: this member with its advertised URLs. */

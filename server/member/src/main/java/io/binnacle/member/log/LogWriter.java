@@ -17,6 +17,7 @@ import io.binnacle.wal.SnapFiles;
 import io.binnacle.wal.Wal;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
@@ -259,7 +260,7 @@ public final class LogWriter {
             io.binnacle.raft.Entry entry = entries.get(at);
             records.add(new Entry(entry.type().number(), entry.typeSet(), entry.term(), entry.index(), entry.data()));
         }
-        return records;
+        return Collections.unmodifiableList(records);
     }
 
     /** Converts WAL records to Raft entries. */

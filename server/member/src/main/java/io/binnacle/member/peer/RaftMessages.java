@@ -13,6 +13,7 @@ import io.binnacle.raft.EntryType;
 import io.binnacle.raft.MessageType;
 import io.binnacle.raft.SnapshotMeta;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -120,7 +121,7 @@ final class RaftMessages {
         if (entries.isEmpty()) return List.of();
         List<Entry> wire = new ArrayList<>(entries.size());
         for (int at = 0; at < entries.size(); at++) wire.add(toWire(entries.get(at)));
-        return wire;
+        return Collections.unmodifiableList(wire);
     }
 
     static Entry toWire(io.binnacle.raft.Entry entry) {
