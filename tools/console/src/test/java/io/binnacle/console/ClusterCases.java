@@ -282,4 +282,16 @@ abstract class ClusterCases {
             assertThat(stopped.tree().get("keys").asInt()).isOne();
         }
     }
+
+    @Test
+    void changesThatFitNoResponseArePassedOverAndTheTimelineSaysSo() {
+        writer.fill(500, at -> "/k/" + at, "v".repeat(1000));
+        writer.delete("/k/");
+        writer.put("/last", "1");
+        try (RunningConsole console = console("--max-recv-bytes=100000")) {
+            assertThat(console.get("/api/changes").ok().findValuesAsText("key")).containsExactly("/last");
+            assertThat(console.tree().get("keys").asInt()).isOne();
+            assertThat(console.get("/api/timeline").text()).contains("are not listed");
+        }
+    }
 }

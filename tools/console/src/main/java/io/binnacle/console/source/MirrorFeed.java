@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>Once the scan is done and the watch has caught up, watch without previous values. Check every few seconds that
  *       the member has a leader.
  * </ol>
+ *
+ * <p>The watch never asks for fragments, whose cost to etcd is quadratic in their events. If a response is too large,
+ * the feed starts over without the older half of the revisions that it has yet to see.
  */
 final class MirrorFeed {
     /** Bounds the watch's start in the past: for each thousand revisions that etcd sends, it reads all later ones. */
@@ -56,6 +59,9 @@ final class MirrorFeed {
 
     /** Whether the mirror has only a part of a revision, or nothing yet. */
     private boolean torn = true;
+
+    /** The revision after which the changes did not fit into a response, or 0. */
+    private long overflowed;
 
     /** {@code restarted} is run whenever the history that was seen may no longer be the cluster's. */
     MirrorFeed(ClusterStore store, IndexMirror mirror, ChangeClassifier changes, Runnable restarted) {
@@ -105,17 +111,21 @@ final class MirrorFeed {
                             .setKey(KeyRanges.ZERO)
                             .setRangeEnd(KeyRanges.ZERO)
                             .setStartRevision(mirror.journal().last() + 1)
-                            .setPrevKv(withPrevious)
-                            .setFragment(true))
+                            .setPrevKv(withPrevious))
                     .build());
             mirror.stall(null);
-            for (long checked = System.nanoTime(); torn || catchingUp() == withPrevious; ) {
+            for (long checked = System.nanoTime(); catchingUp() == withPrevious; ) {
                 turn(watch, withPrevious);
                 if (withPrevious || System.nanoTime() - checked < CHECK_NANOS) continue;
                 checkLeader(client);
                 checked = System.nanoTime();
             }
         } catch (RpcFailure failure) {
+            if (Scan.isTooLarge(failure)) {
+                overflowed = mirror.journal().last();
+                torn = true;
+                return;
+            }
             connection.leave(client);
             throw connection.problem(failure);
         }
@@ -128,7 +138,10 @@ final class MirrorFeed {
         clusterId = header.getClusterId();
         began = header.getRevision();
         scan = store.scan(KeyRange.ALL, _ -> true);
-        mirror.restart(began, began - Math.min(PAST_REVISIONS_MAX, (long) (retained * share)));
+        long past = Math.min(PAST_REVISIONS_MAX, (long) (retained * share));
+        if (overflowed > 0) past = Math.clamp((began - overflowed) / 2, 0, past);
+        overflowed = 0;
+        mirror.restart(began, began - past);
         torn = false;
         restarted.run();
     }
@@ -157,7 +170,7 @@ final class MirrorFeed {
 
     private void turn(Client.Stream<WatchRequest, WatchResponse> watch, boolean withPrevious)
             throws IOException, RpcFailure, InterruptedException {
-        long waitNanos = scan.done() || torn ? RETRY.toNanos() : 0;
+        long waitNanos = scan.done() ? RETRY.toNanos() : 0;
         for (int count = 0; count < RESPONSES_PER_TURN_MAX && watch.await(count == 0 ? waitNanos : 0); count++) {
             WatchResponse response = watch.next();
             if (response == null || response.getCanceled()) {
@@ -166,7 +179,7 @@ final class MirrorFeed {
             }
             take(response, withPrevious);
         }
-        if (scan.done() || torn) return;
+        if (scan.done()) return;
         List<KeyValue> page = scan.next(mirror.revision());
         torn = true;
         mirror.load(page);
@@ -189,8 +202,7 @@ final class MirrorFeed {
             Change change = present ? changes.ofPresent(delete, pair) : changes.ofPast(delete, pair);
             mirror.add(change.edit(before), present && scan.passed(pair.key()));
         }
-        torn = response.getFragment();
-        long last = response.getEventsList().getLast().getKv().getModRevision();
-        mirror.reached(torn ? last - 1 : last);
+        torn = false;
+        mirror.reached(response.getEventsList().getLast().getKv().getModRevision());
     }
 }

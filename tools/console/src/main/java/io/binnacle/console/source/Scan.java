@@ -110,12 +110,16 @@ final class Scan {
                     try {
                         return Optional.of(connection.attempt(Rpc.range(), request.build()));
                     } catch (RpcFailure failure) {
-                        if (request.getLimit() > 1 && failure.description().contains("larger than max")) {
+                        if (request.getLimit() > 1 && isTooLarge(failure)) {
                             return Optional.<RangeResponse>empty();
                         }
                         throw connection.problem(failure);
                     }
                 })
                 .orElse(null);
+    }
+
+    static boolean isTooLarge(RpcFailure failure) {
+        return failure.description().contains("larger than max");
     }
 }
