@@ -21,6 +21,13 @@ export const UNDO: Claims = {
     await shows(card(page, "Plan"), "Back to revision 953");
     await link(card(page, "Keys that differ"), /deployments\/\s*staging/).click();
     await shows(page.locator(".diff .added"), "kind: Deployment");
+    await page.getByLabel("that had a lease").check();
+    for (const name of [/^deployments/, /^Include .registry.deployments/]) {
+      await page.getByRole("checkbox", { name }).click();
+      await button(page, "Put back 15 keys").waitFor();
+      await page.getByRole("checkbox", { name }).click();
+      await button(page, "Put back 16 keys").waitFor();
+    }
     await button(page, "Put back 16 keys").click();
     assert.equal((await keysOf(member, "staging")).size, 0);
     await button(page.getByRole("dialog"), "Put back").click();

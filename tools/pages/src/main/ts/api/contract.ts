@@ -61,6 +61,13 @@ export type Child = {
   bytes: number | null;
   revision?: number;
 };
+export type Choices = {
+  held: number;
+  leased: number;
+  kinds: Record<string, number>;
+  omitted: number;
+  omittedKeys: PlannedKey[];
+};
 export type Cluster = {
   verdict: "healthy" | "degraded" | "unknown" | "critical";
   sentence: string;
@@ -359,6 +366,7 @@ export type UndoPlan = {
   unchanged: number;
   newerKept: number;
   keys: PlannedKey[];
+  choices: Choices;
   id: string | null;
   warnings: string[];
   danger: string | null;

@@ -85,6 +85,17 @@ export interface Traffic {
   watchers: { address: string; key: string; rangeEnd: string; behind: number; cause: "client" | "history" }[];
 }
 
+/** Which of the differing keys an undo writes. */
+export interface UndoChoice {
+  /** Also those that have a lease now. */
+  withHeld?: boolean;
+  /** Also those that had a lease only then. */
+  withLeased?: boolean;
+  /** One on each line, as are the kinds. */
+  withoutKeys?: string;
+  withoutKinds?: string;
+}
+
 interface At {
   at?: Moment;
 }
@@ -123,7 +134,10 @@ export interface Routes {
    * Give one of key, prefix and namespace. Without a moment, a key or namespace returns as it was just before its last
    * deletion began. Writes nothing, so it needs no --allow-writes. May answer 202.
    */
-  "POST /api/undo/plan": [At & { key?: Key; prefix?: Key; namespace?: string; deleteNewer?: boolean }, api.UndoPlan];
+  "POST /api/undo/plan": [
+    At & UndoChoice & { key?: Key; prefix?: Key; namespace?: string; deleteNewer?: boolean },
+    api.UndoPlan,
+  ];
   "POST /api/undo/apply": [{ id: string; force?: boolean }, api.UndoResult];
   /** 409 unless the key still has this mod revision; 0 creates it. A lease stays. Refuses Kubernetes' keys. */
   "POST /api/put": [{ key: Key; value: string; modRevision: number }, api.Written];

@@ -15,12 +15,14 @@ interface Props {
   more: boolean;
   from: number;
   to: number;
+  /** What stands before each key. */
+  control?: (key: Key) => ComponentChildren;
   /** Buttons above the list. */
   children?: ComponentChildren;
 }
 
 /** Keys that differ between two revisions, and the diff of the chosen one. */
-export function Differences({ keys, more, from, to, children }: Props) {
+export function Differences({ keys, more, from, to, control, children }: Props) {
   const chosen = (keys.find(({ key }) => key === param("diff")) ?? keys[0])?.key;
   if (chosen === undefined) return null;
   return (
@@ -34,6 +36,7 @@ export function Differences({ keys, more, from, to, children }: Props) {
           <ul class="list">
             {keys.map(({ key, change }) => (
               <li key={key} ref={key === chosen ? intoView : undefined}>
+                {control?.(key)}
                 <a class="row" href={changed({ diff: key })} aria-current={key === chosen}>
                   <ChangeBadge kind={change} />
                   <KeyName name={key} />

@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import { call, type Takes } from "../api/client";
 import type { UndoPlan, UndoResult } from "../api/contract";
+import type { UndoChoice } from "../api/routes";
 import { useAction } from "../api/useAction";
 import { useApi } from "../api/useApi";
 import { useAbout } from "../app/about";
@@ -12,6 +13,7 @@ import { Card } from "../ui/Card";
 import { Confirm } from "../ui/Dialog";
 import { clock, count, plural, sentence } from "../ui/format";
 import { Notice } from "../ui/Notice";
+import { Choices, KeyChoice } from "./Choices";
 import { Outcome } from "./Outcome";
 
 type Subject = Takes<"POST /api/undo/plan">;
@@ -21,7 +23,8 @@ const sizeOf = (plan: UndoPlan) => plan.added + plan.changed + plan.removed;
 /** What putting back would write, and the button that does it. */
 export function Plan({ subject }: { subject: Subject }) {
   const { writable } = useAbout();
-  const plan = useApi("POST /api/undo/plan", subject);
+  const [choice, setChoice] = useState<UndoChoice>({});
+  const plan = useApi("POST /api/undo/plan", { ...subject, ...choice });
   const [confirming, setConfirming] = useState(false);
   const [result, setResult] = useState<UndoResult>();
   const { data } = plan;
@@ -29,7 +32,7 @@ export function Plan({ subject }: { subject: Subject }) {
   const actions = data?.id && (
     <>
       <Button onClick={plan.retry}>Plan again</Button>
-      <Button icon="undo" look="primary" disabled={!writable} onClick={() => setConfirming(true)}>
+      <Button icon="undo" look="primary" disabled={!writable || plan.loading} onClick={() => setConfirming(true)}>
         Put back {plural(sizeOf(data), "key")}
       </Button>
     </>
@@ -40,6 +43,7 @@ export function Plan({ subject }: { subject: Subject }) {
     <>
       <Card title="Plan" hint={hint} actions={actions}>
         <Await for={plan}>{(one) => <Summary plan={one} deleteNewer={subject.deleteNewer} />}</Await>
+        {data && <Choices plan={data} choice={choice} onChange={setChoice} />}
         {data?.id && !writable && (
           <Notice>
             This console is read-only. To carry out the plan, start it with <code>--allow-writes</code>.
@@ -48,8 +52,9 @@ export function Plan({ subject }: { subject: Subject }) {
       </Card>
       {data && (
         <Differences
-          keys={data.keys}
-          more={sizeOf(data) > data.keys.length}
+          keys={[...data.keys, ...data.choices.omittedKeys].sort((one, other) => (one.key < other.key ? -1 : 1))}
+          control={(key) => <KeyChoice name={key} plan={data} choice={choice} onChange={setChoice} />}
+          more={sizeOf(data) > data.keys.length || data.choices.omitted > data.choices.omittedKeys.length}
           from={data.liveRevision}
           to={data.shown.revision}
         />
@@ -75,6 +80,8 @@ function Summary({ plan, deleteNewer }: { plan: UndoPlan; deleteNewer?: boolean 
         <dd>{count(plan.unchanged)}</dd>
         <dt>Newer, and kept</dt>
         <dd>{count(plan.newerKept)}</dd>
+        <dt>Left out</dt>
+        <dd>{count(plan.choices.omitted)}</dd>
       </dl>
       {(plan.newerKept > 0 || deleteNewer) && (
         <label class="toolbar">
@@ -86,7 +93,9 @@ function Summary({ plan, deleteNewer }: { plan: UndoPlan; deleteNewer?: boolean 
           Also delete the keys that did not exist then
         </label>
       )}
-      {plan.id === null && <Notice tone="good">There is nothing to put back. The cluster has what it had then.</Notice>}
+      {plan.id === null && plan.choices.omitted === 0 && (
+        <Notice tone="good">There is nothing to put back. The cluster has what it had then.</Notice>
+      )}
       {plan.danger && <Notice tone="bad">{sentence(plan.danger)}</Notice>}
       {plan.warnings.map((warning) => (
         <Notice key={warning} tone="warn">

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -292,6 +293,29 @@ abstract class ClusterCases {
             assertThat(console.get("/api/changes").ok().findValuesAsText("key")).containsExactly("/last");
             assertThat(console.tree().get("keys").asInt()).isOne();
             assertThat(console.get("/api/timeline").text()).contains("are not listed");
+        }
+    }
+
+    @Test
+    void anUndoWritesLeasedKeysOnlyOnRequestAndLeavesOutWhatIsNamed() {
+        long lease = writer.call(
+                        Rpc.leaseGrant(),
+                        LeaseGrantRequest.newBuilder().setTTL(600).build())
+                .getID();
+        writer.call(Rpc.put(), Writer.request("/leased", "old").setLease(lease).build());
+        String pod = "/registry/pods/a/b";
+        long at = writer.put(pod, "old");
+        writer.delete("/");
+        writer.call(Rpc.put(), Writer.request("/held", "new").setLease(lease).build());
+        try (RunningConsole console = console()) {
+            BiFunction<String, Object, List<String>> planned = (name, value) -> {
+                var body = Map.of("prefix", "/", "at", at, "deleteNewer", true, name, value);
+                return console.post("/api/undo/plan", body).ok().get("keys").findValuesAsText("key");
+            };
+            assertThat(planned.apply("withLeased", true)).containsExactly("/leased", pod);
+            assertThat(planned.apply("withHeld", true)).containsExactly("/held", pod);
+            assertThat(planned.apply("withoutKeys", "/other\n" + pod)).isEmpty();
+            assertThat(planned.apply("withoutKinds", "pods")).isEmpty();
         }
     }
 }

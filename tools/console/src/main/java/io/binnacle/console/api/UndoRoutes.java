@@ -47,7 +47,7 @@ import java.util.stream.Stream;
  */
 public final class UndoRoutes implements Closeable {
     private static final int PLANS_MAX = 4;
-    private static final int KEYS_MAX = 1_000;
+    static final int KEYS_MAX = 1_000;
     private static final long PLAN_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
     private static final int LEASES_MAX = 10_000;
 
@@ -92,7 +92,8 @@ public final class UndoRoutes implements Closeable {
         boolean kept = false;
         try {
             RevisionView live = source.at("");
-            List<Contract.PlannedKey> rows = compare(keys, live, past, plan, warnings);
+            UndoFilter filter = new UndoFilter(source.decoder(), query);
+            List<Contract.PlannedKey> rows = compare(keys, filter, live, past, plan, warnings);
             String danger = writes.danger(cluster());
             String id = writes.changes() == 0 ? null : UUID.randomUUID().toString();
             if (id != null) keep(id, new Kept(plan, danger, System.nanoTime()));
@@ -104,6 +105,7 @@ public final class UndoRoutes implements Closeable {
                     writes.count(Difference.Kind.UNCHANGED),
                     writes.newerKept(),
                     rows,
+                    filter.choices(),
                     id,
                     warnings,
                     danger.isEmpty() ? null : danger);
@@ -145,13 +147,18 @@ public final class UndoRoutes implements Closeable {
     }
 
     private List<Contract.PlannedKey> compare(
-            KeySelection keys, RevisionView live, RevisionView past, Plan plan, List<String> warnings)
+            KeySelection keys,
+            UndoFilter filter,
+            RevisionView live,
+            RevisionView past,
+            Plan plan,
+            List<String> warnings)
             throws IOException {
         List<Contract.PlannedKey> rows = new ArrayList<>();
         PutBack writes = plan.writes;
         try (OrderedPairs now = live.pairs(keys.range(), keys.filter());
                 OrderedPairs then = past.pairs(keys.range(), keys.filter())) {
-            writes.compare(now, then, difference -> {
+            writes.compare(now, then, filter::admit, difference -> {
                 KeyValue old = difference.to();
                 if (old != null && old.lease() != 0) noteLease(old.lease(), past, plan.ttls);
                 if (rows.size() == KEYS_MAX) return;

@@ -418,9 +418,13 @@ public interface Contract {
             long unchanged,
             long newerKept,
             List<PlannedKey> keys,
+            Choices choices,
             @Nullable String id,
             List<String> warnings,
             @Nullable String danger) {}
+
+    /** How many differing keys have a lease now, had one only then, are of each kind, and are left out. */
+    record Choices(long held, long leased, Map<String, Long> kinds, long omitted, List<PlannedKey> omittedKeys) {}
 
     /** A key that an undo would write. */
     record PlannedKey(Bytes key, @TypeScript("keyof Counts") Difference.Kind change) {}

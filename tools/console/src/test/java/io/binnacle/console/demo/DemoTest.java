@@ -27,7 +27,7 @@ final class DemoTest {
             long whole = history.get(1).get("revision").asLong() - 1;
             assertThat(staging(console, whole)).contains(STAGING, "/registry/secrets/staging/database");
 
-            JsonNode plan = console.post("/api/undo/plan", Map.of("namespace", "staging"))
+            JsonNode plan = console.post("/api/undo/plan", Map.of("namespace", "staging", "withLeased", true))
                     .ok();
             console.post("/api/undo/apply", Map.of("id", plan.get("id").asText()))
                     .ok();

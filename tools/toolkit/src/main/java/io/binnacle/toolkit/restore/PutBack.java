@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,7 @@ public final class PutBack implements Closeable {
     private final Difference.Counts counts = new Difference.Counts();
     private long newerKept;
     private long leasedOmitted;
+    private long declined;
     private long terminating;
 
     /**
@@ -72,6 +74,12 @@ public final class PutBack implements Closeable {
 
     /** Compares the scope's keys now and then, and shows each difference that is to be written. */
     public void compare(OrderedPairs live, OrderedPairs past, Difference.Visitor planned) throws IOException {
+        compare(live, past, _ -> true, planned);
+    }
+
+    /** The same, but {@code wanted} is asked once for each write, and may decline it. */
+    public void compare(OrderedPairs live, OrderedPairs past, Predicate<Difference> wanted, Difference.Visitor planned)
+            throws IOException {
         Difference.each(live, past, difference -> {
             checkMarks(difference);
             KeyValue old = difference.to();
@@ -82,6 +90,8 @@ public final class PutBack implements Closeable {
                 newerKept++;
             } else if (old != null && old.lease() != 0 && dropLeased) {
                 leasedOmitted++;
+            } else if (!wanted.test(difference)) {
+                declined++;
             } else {
                 counts.count(kind);
                 if (old != null) encryption.need(old);
@@ -120,7 +130,7 @@ public final class PutBack implements Closeable {
 
     /** Whether there is nothing to write because none of the keys existed then. */
     public boolean foundNothing() {
-        return counts.changes() + counts.remaining() + leasedOmitted == 0;
+        return counts.changes() + counts.remaining() + leasedOmitted + declined == 0;
     }
 
     public long count(Difference.Kind kind) {

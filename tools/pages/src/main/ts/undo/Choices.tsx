@@ -1,0 +1,67 @@
+import type { Key, UndoPlan } from "../api/contract";
+import type { UndoChoice } from "../api/routes";
+import { count, plural } from "../ui/format";
+
+interface Props {
+  plan: UndoPlan;
+  choice: UndoChoice;
+  onChange: (choice: UndoChoice) => void;
+}
+
+const linesOf = (text?: string) => (text ? text.split("\n") : []);
+
+function toggled(text: string | undefined, line: string): string {
+  const lines = linesOf(text);
+  return (lines.includes(line) ? lines.filter((one) => one !== line) : [...lines, line]).join("\n");
+}
+
+/** The groups of keys that a plan can take in or leave out. */
+export function Choices({ plan, choice, onChange }: Props) {
+  const { held, leased, kinds } = plan.choices;
+  const option = (name: "withHeld" | "withLeased", text: string) => (
+    <label class="toolbar">
+      <input type="checkbox" checked={choice[name]} onChange={() => onChange({ ...choice, [name]: !choice[name] })} />
+      {text}
+    </label>
+  );
+  return (
+    <>
+      {Object.keys(kinds).length > 1 && (
+        <div class="toolbar">
+          {Object.entries(kinds).map(([kind, keys]) => (
+            <label key={kind} class="row">
+              <input
+                type="checkbox"
+                checked={!linesOf(choice.withoutKinds).includes(kind)}
+                onChange={() => onChange({ ...choice, withoutKinds: toggled(choice.withoutKinds, kind) })}
+              />
+              {kind} <span class="muted">{count(keys)}</span>
+            </label>
+          ))}
+        </div>
+      )}
+      {leased > 0 &&
+        option("withLeased", `Also put back ${plural(leased, "key")} that had a lease, whose holder may be gone`)}
+      {held > 0 &&
+        option(
+          "withHeld",
+          `Also change ${plural(held, "key")} on a living lease, which may take a lock from its holder`,
+        )}
+    </>
+  );
+}
+
+/** A key that is left out with its group cannot be taken in alone. */
+export function KeyChoice({ name, plan, choice, onChange }: Props & { name: Key }) {
+  const unticked = linesOf(choice.withoutKeys).includes(name);
+  const omitted = plan.choices.omittedKeys.some(({ key }) => key === name);
+  return (
+    <input
+      type="checkbox"
+      aria-label={`Include ${name}`}
+      checked={!unticked && !omitted}
+      disabled={omitted && !unticked}
+      onChange={() => onChange({ ...choice, withoutKeys: toggled(choice.withoutKeys, name) })}
+    />
+  );
+}
