@@ -51,6 +51,7 @@ export type Changes = {
   revision: number;
   changes: Change[];
   more: boolean;
+  unlisted: number;
   stalled: string | null;
 };
 export type Child = {

@@ -1,10 +1,10 @@
 import { useApi } from "../api/useApi";
 import { useLive } from "../app/about";
-import { changed, choice, go, moment, param } from "../app/router";
+import { changed, choice, go, link, moment, param } from "../app/router";
 import { Await } from "../ui/Await";
 import { Button } from "../ui/Button";
 import { Field, Form } from "../ui/Form";
-import { sentence } from "../ui/format";
+import { plural, sentence } from "../ui/format";
 import { Notice } from "../ui/Notice";
 import { Page } from "../ui/Page";
 import { Tabs } from "../ui/Tabs";
@@ -41,6 +41,11 @@ export function AllChanges() {
         </div>
         {changes.data?.stalled && (
           <Notice tone="warn">Changes do not arrive just now. {sentence(changes.data.stalled)}</Notice>
+        )}
+        {changes.data && changes.data.unlisted > 0 && (
+          <Notice>
+            This list lacks {plural(changes.data.unlisted, "key")} of <a href={link("/undo")}>large deletions</a>.
+          </Notice>
         )}
         <Await for={changes}>
           {(data) => (

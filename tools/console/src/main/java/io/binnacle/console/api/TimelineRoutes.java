@@ -12,6 +12,7 @@ import io.binnacle.base.text.RawText;
 import io.binnacle.base.text.ReportText;
 import io.binnacle.console.contract.Contract;
 import io.binnacle.console.source.Backups;
+import io.binnacle.console.source.Deletion;
 import io.binnacle.console.source.Edit;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.ProgressMeter.Progress;
@@ -24,6 +25,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What changed when: the list of changes, and all that a slider over them needs. */
@@ -52,16 +54,21 @@ public record TimelineRoutes(Source source) {
         long limit = query.number("limit", TreeRoute.PAGE, TreeRoute.PAGE_MAX);
         Bytes prefix = query.prefix("prefix");
         String kind = query.word("kind", "", "created", "updated", "terminating", "deleted");
-        List<Edit> found = source.edits(query.number("after", 0, Long.MAX_VALUE - 1) + 1, last).reversed().stream()
+        long first = query.number("after", 0, Long.MAX_VALUE - 1) + 1;
+        List<Edit> found = source.listed(first, last).reversed().stream()
                 .filter(edit -> edit.key().startsWith(prefix))
                 .filter(edit -> kind.isEmpty() || kind.equals(ReportText.of(edit.kind())))
                 .limit(limit + 1)
                 .toList();
+        long unlisted = source.dropped(first, last).stream()
+                .mapToLong(one -> one.count() - one.sample().size())
+                .sum();
         Problem stall = source.stalled();
         return new Contract.Changes(
                 Math.min(last, source.lastEdited()),
                 found.stream().limit(limit).map(Contract.Change::new).toList(),
                 found.size() > limit,
+                unlisted,
                 stall == null ? null : stall.getMessage());
     }
 
@@ -72,7 +79,10 @@ public record TimelineRoutes(Source source) {
         long last = spans.getLast().last();
         Progress reading = source.reading(last);
         List<Edit> edits = source.editsSoFar(first + 1, last);
-        List<Contract.Burst> bursts = bursts(edits).stream().map(this::describe).toList();
+        List<Contract.Burst> bursts = Stream.concat(
+                        source.dropped(first + 1, last).stream().map(TimelineRoutes::burst),
+                        bursts(edits).stream().map(this::describe))
+                .toList();
         return new Contract.Timeline(
                 first, last, spans, buckets(first, last, edits), bursts, reading, notes(first, reading != null));
     }
@@ -132,6 +142,17 @@ public record TimelineRoutes(Source source) {
                 burst.last().revision(),
                 source.time(burst.first().revision()),
                 burst.count());
+    }
+
+    private static Contract.Burst burst(Deletion deletion) {
+        return new Contract.Burst(
+                ChangeLogEntry.Kind.DELETED,
+                deletion.folder().isEmpty() ? Burst.Type.ALL : Burst.Type.PREFIX,
+                deletion.folder(),
+                deletion.revision(),
+                deletion.revision(),
+                deletion.sample().getFirst().time(),
+                deletion.count());
     }
 
     private List<String> notes(long first, boolean reading) {

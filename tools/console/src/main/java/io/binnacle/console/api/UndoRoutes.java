@@ -132,7 +132,7 @@ public final class UndoRoutes implements Closeable {
                 : Keys.parse(
                         Keys.text(Bytes.utf8(source.decoder().prefix())) + "namespaces/" + query.text("namespace"));
         long began = 0;
-        for (Edit edit : source.edits(1, source.revision("")).reversed()) {
+        for (Edit edit : source.listed(1, source.revision("")).reversed()) {
             if (!edit.key().equals(key)) continue;
             boolean ending = edit.kind() == ChangeLogEntry.Kind.TERMINATING
                     || (edit.kind() == ChangeLogEntry.Kind.DELETED && began == 0);

@@ -230,12 +230,14 @@ public interface Contract {
      *
      * @param revision the newest that was looked at; a page passes it as {@code after} to follow the present
      * @param more whether older ones were left out for the limit
+     * @param unlisted how many keys of large deletions are only counted, under any prefix
      * @param stalled why the console does not follow the cluster just now
      */
     record Changes(
             long revision,
             List<Change> changes,
             boolean more,
+            long unlisted,
             @Nullable String stalled) {}
 
     /** One change of a key. The size is that of key and value, and 0 for a deletion. */

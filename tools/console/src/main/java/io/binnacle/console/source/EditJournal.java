@@ -2,6 +2,8 @@ package io.binnacle.console.source;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,11 +13,13 @@ final class EditJournal {
 
     private static final long HEAP_BYTES_MAX = 32 << 20;
     private static final int EDIT_BYTES = 200;
+    private static final int DELETIONS_MAX = 40;
 
     /** A change without a time is shown with that of an earlier one, if that is this near. */
     private static final int UNDATED_MAX = 100;
 
     private final List<Edit> edits = new ArrayList<>();
+    private final List<Deletion> deletions = new ArrayList<>();
     private long heapBytes;
     private long start;
     private long last;
@@ -23,20 +27,42 @@ final class EditJournal {
     /** Forgets everything, and goes on after a revision. */
     synchronized void restart(long revision) {
         edits.clear();
+        deletions.clear();
         heapBytes = 0;
         start = revision;
         last = revision;
     }
 
     synchronized void add(Edit edit) {
-        if (edit.revision() <= start) return;
+        if (edit.revision() <= start) {
+            summarize(edit);
+            return;
+        }
         edits.add(edit);
         heapBytes += heapBytes(edit);
         if (edits.size() <= EDITS_MAX && heapBytes <= HEAP_BYTES_MAX) return;
         start = edits.get(edits.size() / 8).revision();
         List<Edit> dropped = edits.subList(0, indexAfter(start));
         for (Edit old : dropped) heapBytes -= heapBytes(old);
+        dropped.forEach(this::summarize);
         dropped.clear();
+    }
+
+    private void summarize(Edit dropped) {
+        if (dropped.after().exists()) return;
+        if (!deletions.isEmpty() && deletions.getLast().revision() == dropped.revision()) {
+            deletions.add(deletions.removeLast().and(dropped));
+            return;
+        }
+        if (deletions.size() > DELETIONS_MAX) {
+            deletions.remove(Collections.min(deletions, Comparator.comparingLong(Deletion::count)));
+        }
+        deletions.add(Deletion.of(dropped));
+    }
+
+    /** The largest deletions up to {@link #start}. */
+    synchronized List<Deletion> deletions() {
+        return deletions.stream().filter(Deletion::isLarge).toList();
     }
 
     private static long heapBytes(Edit edit) {

@@ -21,8 +21,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -333,6 +336,24 @@ public final class Source implements Closeable {
         return edits;
     }
 
+    /** The large deletions of these revisions that {@link #edits} no longer has, in order. */
+    public List<Deletion> dropped(long first, long last) {
+        Map<Long, Deletion> all = new TreeMap<>();
+        mirror.journal().deletions().forEach(one -> all.put(one.revision(), one));
+        if (backups != null) backups.journal().deletions().forEach(one -> all.put(one.revision(), one));
+        all.keySet()
+                .removeIf(at -> at < first || at > last || !editsSoFar(at, at).isEmpty());
+        return List.copyOf(all.values());
+    }
+
+    /** {@link #edits}, and the first keys of each deletion that was {@link #dropped}. */
+    public List<Edit> listed(long first, long last) throws IOException {
+        List<Edit> edits = new ArrayList<>(edits(first, last));
+        dropped(first, last).forEach(deletion -> edits.addAll(deletion.sample()));
+        edits.sort(Comparator.comparingLong(Edit::revision));
+        return edits;
+    }
+
     /** The changes up to a revision whose earlier values the store itself still holds. */
     public List<Edit> uncompacted(long last) throws IOException {
         Span held = held();
@@ -348,7 +369,7 @@ public final class Source implements Closeable {
         List<Change> found = new ArrayList<>();
         List<Edit> compacted = new ArrayList<>();
         long bytes = 0;
-        for (Edit edit : edits(first, last).reversed()) {
+        for (Edit edit : listed(first, last).reversed()) {
             if (found.size() + compacted.size() == countMax || bytes > VALUES_BYTES_MAX) break;
             if (!keys.test(edit.key())) continue;
             bytes += edit.after().bytes();
