@@ -118,6 +118,13 @@ export type Failure = {
   error: string;
   code: "invalid" | "session" | "forbidden" | "missing" | "conflict" | "gone" | "busy" | "internal" | "unsupported" | "unavailable";
 };
+export type FileParts = {
+  live: number;
+  history: number;
+  estimated: number;
+  rest: number;
+  free: number;
+};
 export type Finding = {
   verdict: "healthy" | "degraded" | "unknown" | "critical";
   text: string;
@@ -383,6 +390,8 @@ export type Usage = {
   liveBytes: number;
   historyBytes: number;
   historyFrom: number;
+  estimatedBytes: number;
+  file: FileParts | null;
   shares: Share[];
   largest: LargeKey[];
   rewritten: RewrittenKey[];

@@ -9,6 +9,7 @@ import { KeyName } from "../ui/KeyName";
 import { Page } from "../ui/Page";
 import { Stat } from "../ui/Stat";
 import { Table } from "../ui/Table";
+import { FileBar } from "./FileBar";
 
 import { Shares, type Slice } from "./Shares";
 import { sizeOf } from "./Treemap";
@@ -39,10 +40,15 @@ function Division({ ofKubernetes }: { ofKubernetes: boolean }) {
     <Await for={usage}>
       {(data) => (
         <>
+          {data.file && <FileBar file={data.file} />}
           <dl class="stats">
             <Stat label={slice.by === "prefix" ? "Keys" : "Kubernetes' keys"} value={count(data.keys)} />
             <Stat label="Live data" value={bytes(data.liveBytes)} />
-            <Stat label={`History since revision ${data.historyFrom}`} value={bytes(data.historyBytes)} />
+            <Stat label="History" value={bytes(data.historyBytes)}>
+              {data.estimatedBytes > 0
+                ? `${bytes(data.estimatedBytes)} of it is estimated, from before revision ${data.historyFrom}`
+                : `Since revision ${data.historyFrom}`}
+            </Stat>
             <Stat label="Share of history" value={percent(data.historyBytes, sizeOf(data))} />
           </dl>
           <Shares usage={data} slice={slice} />

@@ -1,7 +1,6 @@
 package io.binnacle.console.api;
 
 import io.binnacle.base.Bytes;
-import io.binnacle.base.Check;
 import io.binnacle.base.text.RawText;
 import io.binnacle.console.contract.Contract;
 import io.binnacle.console.source.Edit;
@@ -107,10 +106,10 @@ public record UsageRoute(Source source) implements Route.Answer {
         Shares shares = new Shares();
         for (Edit edit : history) {
             Bytes name = grouping.of(edit.key());
-            int tombstone = edit.after().exists() ? 0 : edit.key().length();
-            if (name != null)
-                shares.add(name, 0, 0, Check.present(edit.before()).bytes() + tombstone);
+            if (name != null) shares.add(name, 0, 0, SpaceEstimate.seenBytes(edit));
         }
+        long seenBytes = shares.all.historyBytes;
+        SpaceEstimate estimate = new SpaceEstimate(moment, history);
         Largest<Stat> largest = new Largest<>(KEYS_MAX, Stat::bytes);
         for (Bytes previous = Bytes.EMPTY; keys.hasNext(); ) {
             Stat stat = keys.next();
@@ -118,13 +117,15 @@ public record UsageRoute(Source source) implements Route.Answer {
             if (name == null) continue;
             if (grouping.byPrefix() && !name.equals(previous)) shares.close(previous); // keys come in order
             previous = name;
-            shares.add(name, 1, stat.bytes(), 0);
+            shares.add(name, 1, stat.bytes(), estimate.unseenBytes(stat));
             largest.add(stat);
         }
         return new Contract.Usage(
                 moment.shown(),
                 shares.all.size(),
                 history.isEmpty() ? moment.revision() : history.getFirst().revision(),
+                shares.all.historyBytes - seenBytes,
+                query.text("at").isEmpty() ? estimate.parts() : null,
                 list(shares, grouping),
                 largest.list().stream()
                         .map(stat -> new Contract.LargeKey(stat.key(), stat.bytes()))

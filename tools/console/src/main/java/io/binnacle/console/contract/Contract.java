@@ -437,14 +437,19 @@ public interface Contract {
     /** A key that an undo left alone, mostly because it changed after the plan was made. */
     record Skip(Bytes key, String reason) {}
 
-    /** What fills the store, largest first. History is counted from the revision {@code historyFrom}. */
+    /** What fills the store, largest first. History before the revision {@code historyFrom} is estimated. */
     record Usage(
             Shown shown,
             @JsonUnwrapped Size size,
             long historyFrom,
+            long estimatedBytes,
+            @Nullable FileParts file,
             List<Share> shares,
             List<LargeKey> largest,
             List<RewrittenKey> rewritten) {}
+
+    /** The bytes of a member's file at present. The rest is overhead, and history that no live key accounts for. */
+    record FileParts(long live, long history, long estimated, long rest, long free) {}
 
     /** The size of some keys. History is the earlier values and deleted keys that the store still holds. */
     record Size(long keys, long liveBytes, long historyBytes) {}

@@ -14,6 +14,8 @@ import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.ResponseHeader;
+import io.binnacle.api.etcdserverpb.StatusRequest;
+import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
 import io.binnacle.client.Code;
@@ -77,6 +79,23 @@ final class ClusterStore implements Store {
 
     ResponseHeader header() throws Problem {
         return connection.call(Rpc.range(), probe(0)).getHeader();
+    }
+
+    /** Null if the user may not ask. */
+    @Nullable
+    StatusResponse status() throws Problem {
+        try {
+            return connection.call(Rpc.status(), StatusRequest.getDefaultInstance());
+        } catch (Problem problem) {
+            if (problem.kind() == Problem.Kind.FORBIDDEN) return null;
+            throw problem;
+        }
+    }
+
+    @Override
+    public @Nullable FileSize size() throws Problem {
+        StatusResponse status = status();
+        return status == null ? null : new FileSize(status.getDbSize(), status.getDbSizeInUse());
     }
 
     @Override

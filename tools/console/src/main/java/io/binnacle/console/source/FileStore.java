@@ -49,6 +49,11 @@ final class FileStore implements Store {
     }
 
     @Override
+    public FileSize size() {
+        return new FileSize(facts.sizeBytes(), facts.sizeBytes());
+    }
+
+    @Override
     public long oldest() {
         return Math.max(1, facts.compactRevision());
     }

@@ -1,7 +1,6 @@
 package io.binnacle.console.source;
 
 import io.binnacle.api.etcdserverpb.ResponseHeader;
-import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
@@ -18,7 +17,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps an {@link IndexMirror} up to date with a cluster, on one thread.
@@ -133,7 +131,7 @@ final class MirrorFeed {
 
     private void restart(ResponseHeader header) throws Problem {
         long retained = Math.max(0, header.getRevision() - store.oldest());
-        StatusResponse status = status();
+        StatusResponse status = store.status();
         double share = status == null ? 1 : (double) PAST_BYTES_MAX / Math.max(PAST_BYTES_MAX, status.getDbSizeInUse());
         clusterId = header.getClusterId();
         began = header.getRevision();
@@ -146,19 +144,9 @@ final class MirrorFeed {
         restarted.run();
     }
 
-    /** Null if the user may not ask. */
-    private @Nullable StatusResponse status() throws Problem {
-        try {
-            return connection.call(Rpc.status(), StatusRequest.getDefaultInstance());
-        } catch (Problem problem) {
-            if (problem.kind() == Problem.Kind.FORBIDDEN) return null;
-            throw problem;
-        }
-    }
-
     /** A member that is cut off answers with old keys for ever. */
     private void checkLeader(Client client) throws Problem, InterruptedException {
-        StatusResponse status = status();
+        StatusResponse status = store.status();
         if (status == null || status.getLeader() != 0) {
             mirror.stall(null);
             return;

@@ -23,6 +23,13 @@ public sealed interface Store extends Closeable permits ClusterStore, FileStore 
         static final int NAMES_MAX = 2_000;
     }
 
+    /** The size of a database file, and the part of it that is not known to be free. */
+    record FileSize(long bytes, long inUseBytes) {}
+
+    /** Null if the user may not ask. */
+    @Nullable
+    FileSize size() throws IOException;
+
     /** The oldest revision that can be read. */
     long oldest() throws IOException;
 
