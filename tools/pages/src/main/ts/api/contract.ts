@@ -46,6 +46,7 @@ export type Change = {
   key: Key;
   kind: "created" | "updated" | "terminating" | "deleted";
   bytes: number;
+  between: Interval | null;
 };
 export type Changes = {
   revision: number;
@@ -162,6 +163,10 @@ export type Hunk = {
   toLine: number;
   lines: Line[];
 };
+export type Interval = {
+  from: Time;
+  to: Time;
+};
 export type LargeKey = {
   key: Key;
   bytes: number;
@@ -253,6 +258,7 @@ export type Revision = {
   key: Key;
   kind: "created" | "updated" | "terminating" | "deleted";
   bytes: number;
+  between: Interval | null;
   manager: string | null;
   summary: string;
 };

@@ -5,7 +5,7 @@ import { Badge, type Tone } from "../ui/Badge";
 import { bytes } from "../ui/format";
 import { KeyName } from "../ui/KeyName";
 import { type Column, Table } from "../ui/Table";
-import { When } from "../ui/When";
+import { type Dated, isDated, When } from "../ui/When";
 
 const TONES: Record<ChangeKind | keyof Counts, Tone> = {
   created: "good",
@@ -22,8 +22,10 @@ export function ChangeBadge({ kind }: { kind: ChangeKind | keyof Counts }) {
 }
 
 /** The column of times, unless no row has one. */
-export function timeColumn<T extends Pick<Change, "time">>(rows: T[]): Column<T>[] {
-  return rows.some(({ time }) => time) ? [{ title: "Time", cell: ({ time }) => <When time={time} /> }] : [];
+export function timeColumn<T extends Dated>(rows: T[]): Column<T>[] {
+  return rows.some(isDated)
+    ? [{ title: "Time", cell: ({ time, between }) => <When time={time} between={between} /> }]
+    : [];
 }
 
 /** Rows that move cannot be clicked, so the list stands still while the pointer is on it. */

@@ -9,7 +9,7 @@ import { Empty } from "../ui/Empty";
 import { plural } from "../ui/format";
 import { intoView } from "../ui/intoView";
 import { Scroller } from "../ui/Scroller";
-import { When } from "../ui/When";
+import { isDated, When } from "../ui/When";
 import { ChangeBadge } from "./ChangeTable";
 import { DiffPane } from "./DiffPane";
 
@@ -50,7 +50,7 @@ function RevisionList({ history: { revisions, next, compacted }, chosen }: { his
       </header>
       <Scroller label="List of revisions">
         <ol class="list">
-          {revisions.map(({ revision, kind, time, manager, summary }) => (
+          {revisions.map(({ revision, kind, manager, summary, ...dated }) => (
             <li key={revision} ref={revision === chosen ? intoView : undefined}>
               <a href={changed({ revision })} aria-current={revision === chosen}>
                 <span class="row">
@@ -64,7 +64,7 @@ function RevisionList({ history: { revisions, next, compacted }, chosen }: { his
                       {manager}
                     </span>
                   )}
-                  <span class="actions muted">{time && <When time={time} />}</span>
+                  <span class="actions muted">{isDated(dated) && <When {...dated} />}</span>
                 </span>
                 {summary && <code class="muted">{summary}</code>}
               </a>

@@ -66,7 +66,10 @@ public record TimelineRoutes(Source source) {
         Problem stall = source.stalled();
         return new Contract.Changes(
                 Math.min(last, source.lastEdited()),
-                found.stream().limit(limit).map(Contract.Change::new).toList(),
+                found.stream()
+                        .limit(limit)
+                        .map(edit -> Contract.Change.of(edit, source))
+                        .toList(),
                 found.size() > limit,
                 unlisted,
                 stall == null ? null : stall.getMessage());

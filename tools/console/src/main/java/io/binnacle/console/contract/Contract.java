@@ -12,7 +12,9 @@ import io.binnacle.console.source.Edit;
 import io.binnacle.console.source.Keys;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.ProgressMeter.Progress;
+import io.binnacle.console.source.RevisionClock.Interval;
 import io.binnacle.console.source.RevisionView.Shown;
+import io.binnacle.console.source.Source;
 import io.binnacle.console.source.Span;
 import io.binnacle.kubernetes.ValueFormat;
 import io.binnacle.toolkit.restore.Difference;
@@ -240,15 +242,21 @@ public interface Contract {
             long unlisted,
             @Nullable String stalled) {}
 
-    /** One change of a key. The size is that of key and value, and 0 for a deletion. */
-    record Change(long revision, @Nullable Instant time, Bytes key, ChangeLogEntry.Kind kind, int bytes) {
-        public Change(Edit edit) {
-            this(
-                    edit.revision(),
-                    edit.time(),
-                    edit.key(),
-                    edit.kind(),
-                    edit.after().bytes());
+    /**
+     * One change of a key. The size is that of key and value, and 0 for a deletion. One that arrived late has no time,
+     * but lies {@code between} two.
+     */
+    record Change(
+            long revision,
+            @Nullable Instant time,
+            Bytes key,
+            ChangeLogEntry.Kind kind,
+            int bytes,
+            @Nullable Interval between) {
+        public static Change of(Edit edit, Source source) {
+            Interval between = edit.time() == null ? source.bounds(edit.revision()) : null;
+            int bytes = edit.after().bytes();
+            return new Change(edit.revision(), edit.time(), edit.key(), edit.kind(), bytes, between);
         }
     }
 

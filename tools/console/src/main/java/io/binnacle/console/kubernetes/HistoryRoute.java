@@ -41,11 +41,11 @@ public record HistoryRoute(Source source) {
     }
 
     /** Without the value before an update, nothing tells who made it. */
-    private static Contract.Revision describe(Change change, @Nullable Decoded before, @Nullable Decoded after) {
+    private Contract.Revision describe(Change change, @Nullable Decoded before, @Nullable Decoded after) {
         Decoded replaced = creates(change) ? null : before;
         Author author = after != null && (creates(change) || replaced != null) ? Author.of(replaced, after) : null;
         return new Contract.Revision(
-                new Contract.Change(change.edit(null)),
+                Contract.Change.of(change.edit(null), source),
                 author == null ? null : author.manager(),
                 replaced == null || after == null ? "" : Synopsis.of(replaced, after));
     }

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Tells what a put or deletion did, and when. Thread-safe. */
 record ChangeClassifier(Decoder decoder) {
-    /** A change that has just arrived. */
-    Change ofPresent(boolean delete, KeyValue pair) {
-        return new Change(kind(delete, pair), pair, Instant.now());
+    /** A change that has just been made. */
+    Change ofPresent(boolean delete, KeyValue pair, Instant now) {
+        return new Change(kind(delete, pair), pair, now);
     }
 
     /** A store keeps no times, but Kubernetes renews its leases every few seconds and writes the time into them. */

@@ -87,11 +87,12 @@ final class EditJournal {
         return first > end ? List.of() : List.copyOf(edits.subList(indexAfter(first - 1), indexAfter(end)));
     }
 
-    /** About when a revision was made, or null. */
-    synchronized @Nullable Instant time(long revision) {
+    /** About when a revision was made, or null. Unless {@code nearby}, an earlier revision does not tell. */
+    synchronized @Nullable Instant time(long revision, boolean nearby) {
         if (revision > last) return null;
         int end = indexAfter(revision);
         for (int at = end - 1; at >= Math.max(0, end - UNDATED_MAX); at--) {
+            if (!nearby && edits.get(at).revision() < revision) break;
             Instant time = edits.get(at).time();
             if (time != null) return time;
         }

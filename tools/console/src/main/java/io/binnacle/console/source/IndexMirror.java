@@ -20,6 +20,7 @@ final class IndexMirror {
     private record Remembered(long revision, PackedIndex index) {}
 
     private final EditJournal journal = new EditJournal();
+    private final RevisionClock clock = new RevisionClock();
     private final ProgressMeter progress = new ProgressMeter("Reading keys");
     private IndexBuilder index = new IndexBuilder(PackedIndex.EMPTY);
 
@@ -32,6 +33,10 @@ final class IndexMirror {
 
     EditJournal journal() {
         return journal;
+    }
+
+    RevisionClock clock() {
+        return clock;
     }
 
     ProgressMeter progress() {

@@ -15,6 +15,7 @@ import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.mvcc.index.KeyRange;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -29,6 +30,7 @@ import java.util.concurrent.TimeUnit;
  *       so a compaction cannot overtake even a long scan.
  *   <li>Once the scan is done and the watch has caught up, watch without previous values. Check every few seconds that
  *       the member has a leader.
+ *   <li>All along, note the member's revision every second, which tells whether a change arrives late.
  * </ol>
  *
  * <p>The watch never asks for fragments, whose cost to etcd is quadratic in their events. If a response is too large,
@@ -51,6 +53,7 @@ final class MirrorFeed {
 
     private Scan scan;
     private long clusterId;
+    private long sightedNanos;
 
     /** The newest revision when the scan began. */
     private long began;
@@ -113,6 +116,7 @@ final class MirrorFeed {
                     .build());
             mirror.stall(null);
             for (long checked = System.nanoTime(); catchingUp() == withPrevious; ) {
+                if (System.nanoTime() - sightedNanos >= RETRY.toNanos()) sight();
                 turn(watch, withPrevious);
                 if (withPrevious || System.nanoTime() - checked < CHECK_NANOS) continue;
                 checkLeader(client);
@@ -133,15 +137,28 @@ final class MirrorFeed {
         long retained = Math.max(0, header.getRevision() - store.oldest());
         StatusResponse status = store.status();
         double share = status == null ? 1 : (double) PAST_BYTES_MAX / Math.max(PAST_BYTES_MAX, status.getDbSizeInUse());
+        torn = true;
         clusterId = header.getClusterId();
         began = header.getRevision();
         scan = store.scan(KeyRange.ALL, _ -> true);
         long past = Math.min(PAST_REVISIONS_MAX, (long) (retained * share));
         if (overflowed > 0) past = Math.clamp((began - overflowed) / 2, 0, past);
         overflowed = 0;
+        mirror.clock().clear();
+        sight();
         mirror.restart(began, began - past);
         torn = false;
         restarted.run();
+    }
+
+    /** The revision of a member without a leader says nothing about the cluster's. */
+    private void sight() throws Problem {
+        sightedNanos = System.nanoTime();
+        Instant asked = Instant.now();
+        StatusResponse status = store.status();
+        if (status != null && status.getLeader() == 0) return;
+        long revision = status == null ? store.newest() : status.getHeader().getRevision();
+        mirror.clock().saw(revision, asked, Instant.now());
     }
 
     /** A member that is cut off answers with old keys for ever. */
@@ -179,6 +196,7 @@ final class MirrorFeed {
     private void take(WatchResponse response, boolean withPrevious) throws Problem {
         if (response.getEventsCount() == 0) return;
         torn = true;
+        Instant now = Instant.now();
         for (Event event : response.getEventsList()) {
             KeyValue pair = ClusterStore.pair(event.getKv());
             if (pair.key().isEmpty()) continue; // the record that bumps a revision
@@ -187,7 +205,8 @@ final class MirrorFeed {
             Stat before = Stat.absent(pair.key());
             if (event.hasPrevKv()) before = Stat.of(ClusterStore.pair(event.getPrevKv()));
             if (!withPrevious && pair.version() != 1) before = mirror.stat(pair.key());
-            Change change = present ? changes.ofPresent(delete, pair) : changes.ofPast(delete, pair);
+            boolean fresh = mirror.clock().isFresh(pair.modRevision(), now);
+            Change change = fresh ? changes.ofPresent(delete, pair, now) : changes.ofPast(delete, pair);
             mirror.add(change.edit(before), present && scan.passed(pair.key()));
         }
         torn = false;

@@ -1,5 +1,6 @@
 package io.binnacle.console.source;
 
+import io.binnacle.console.source.RevisionClock.Interval;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.catalog.Timeline;
@@ -222,12 +223,8 @@ public final class Source implements Closeable {
 
     private long revisionAt(Instant time) throws IOException {
         if (!time.isBefore(Instant.now())) return last();
-        if (!threads.isEmpty()) {
-            for (Edit edit : edits(1, last()).reversed()) {
-                Instant made = edit.time();
-                if (made != null && !made.isAfter(time)) return edit.revision();
-            }
-        }
+        long seen = threads.isEmpty() ? 0 : mirror.clock().revisionAt(time, listed(1, last()));
+        if (seen > 0) return seen;
         Timeline timeline = timeline();
         if (backups != null && timeline != null) return backups.revisionAt(timeline, time);
         throw new Problem(
@@ -279,9 +276,14 @@ public final class Source implements Closeable {
 
     /** About when a revision was made, or null if nothing tells. */
     public @Nullable Instant time(long revision) {
-        Instant time = backups == null ? null : backups.journal().time(revision);
-        if (time == null) time = mirror.journal().time(revision);
+        Instant time = backups == null ? null : backups.journal().time(revision, true);
+        if (time == null) time = mirror.journal().time(revision, bounds(revision) == null);
         return time == null && backups != null ? backups.time(revision) : time;
+    }
+
+    /** Between which times a revision was made; null if that was before the console's start. */
+    public RevisionClock.@Nullable Interval bounds(long revision) {
+        return mirror.clock().bounds(revision);
     }
 
     /** Null once the latest changes have been read; else how far that has come. */
