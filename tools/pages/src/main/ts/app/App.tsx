@@ -4,6 +4,7 @@ import { useApi } from "../api/useApi";
 import { MomentBar } from "../time/MomentBar";
 import { Await } from "../ui/Await";
 import { Empty } from "../ui/Empty";
+import { Notice } from "../ui/Notice";
 import { AboutContext } from "./about";
 import { PAGES, type Page } from "./pages";
 import { moment, useRouter } from "./router";
@@ -42,11 +43,17 @@ export function App() {
         <main ref={main} tabIndex={-1}>
           {/* On its own page the bar always stands, or it would push the slider from under the pointer. */}
           {(moment() !== undefined || path === "/time") && <MomentBar slider={path !== "/time"} />}
+          {about.data.source === "snapshot" && path !== "/" && <Damage />}
           <Guarded key={path} page={page} />
         </main>
       </div>
     </AboutContext.Provider>
   );
+}
+
+function Damage() {
+  const { data } = useApi("GET /api/cluster", {});
+  return data?.verdict === "critical" ? <Notice tone="bad">{data.sentence}</Notice> : null;
 }
 
 /** A fault in one page leaves the others in reach. */

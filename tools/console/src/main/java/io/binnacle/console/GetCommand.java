@@ -13,7 +13,7 @@ import io.binnacle.command.Invocation;
 import io.binnacle.console.source.Keys;
 import io.binnacle.console.source.Preparing;
 import io.binnacle.console.source.Problem;
-import io.binnacle.console.source.RevisionView;
+import io.binnacle.console.source.SnapshotHash;
 import io.binnacle.console.source.Source;
 import io.binnacle.kubernetes.Decoded;
 import io.binnacle.kubernetes.ValueFormat;
@@ -30,6 +30,10 @@ final class GetCommand {
     private static final Flag MANAGED_FIELDS = Flag.bool("show-managed-fields", "keep metadata.managedFields");
     private static final Flag SECRETS = Flag.bool("show-secrets", "do not mask Secrets");
     private static final Flag AT = Flag.string("at", "read at this revision or time, such as 953 or \"10m ago\"");
+
+    private interface Question<T> {
+        T ask() throws IOException;
+    }
 
     private GetCommand() {}
 
@@ -58,6 +62,9 @@ final class GetCommand {
         if (flags.given(AT.name()) && flags.string(AT.name()).isEmpty()) throw CommandFailure.of(1, "--at is empty");
         Decoded decoded;
         try (Source source = SourceFlags.open(call)) {
+            if (source.facts() != null && prepared(source::hash) == SnapshotHash.WRONG) {
+                call.err().line(SnapshotHash.WRONG.sentence());
+            }
             decoded = source.decoder().decode(read(source, key, flags.string(AT.name())));
         } catch (IOException failure) {
             throw CommandFailure.of(1, Log.describe(failure));
@@ -81,17 +88,20 @@ final class GetCommand {
         };
     }
 
-    /** Ends when the backup that holds the moment is restored, or fails to be. */
     private static KeyValue read(Source source, Bytes key, String at) throws IOException {
-        long revision = source.revision(at);
+        long revision = prepared(() -> source.revision(at));
+        KeyValue pair = prepared(() -> source.at(revision)).get(key);
+        if (pair != null) return pair;
+        throw Problem.missing("there is no key " + Keys.text(key) + " at revision " + revision);
+    }
+
+    /** Ends when the work in the background is done, or fails. */
+    private static <T> T prepared(Question<T> question) throws IOException {
         while (true) {
             try {
-                RevisionView moment = source.at(revision);
-                KeyValue pair = moment.get(key);
-                if (pair != null) return pair;
-                throw Problem.missing("there is no key " + Keys.text(key) + " at revision " + revision);
+                return question.ask();
             } catch (Preparing _) {
-                // the restore is still running, and the next attempt waits for it again
+                // the work is still running, and the next attempt waits for it again
             }
         }
     }

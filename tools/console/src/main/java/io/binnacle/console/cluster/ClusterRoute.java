@@ -15,6 +15,7 @@ import io.binnacle.console.contract.Contract;
 import io.binnacle.console.contract.Contract.Action;
 import io.binnacle.console.contract.Contract.LastBackup;
 import io.binnacle.console.source.Backups;
+import io.binnacle.console.source.SnapshotHash;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.web.Query;
 import io.binnacle.console.web.Route;
@@ -41,7 +42,7 @@ public record ClusterRoute(Source source, ClusterMonitor monitor) implements Rou
         Backups.Holdings holdings = backups == null ? null : backups.holdings();
         DatabaseFacts file = source.facts();
         LastBackup last = backups == null ? null : lastBackup(holdings);
-        if (file != null) return snapshot(file, last);
+        if (file != null) return snapshot(file, source.hash(), last);
         ClusterMonitor.Statuses statuses = monitor.statuses();
         BackupStatus backup = backups == null || holdings == null ? null : backup(backups, holdings);
         return cluster(new Checkup(statuses.latest(), statuses.earlier(), prefixes(statuses.latest()), backup), last);
@@ -72,11 +73,24 @@ public record ClusterRoute(Source source, ClusterMonitor monitor) implements Rou
         return status.members().stream().flatMap(member -> Stream.ofNullable(member.sample()));
     }
 
-    private static Contract.Cluster snapshot(DatabaseFacts file, @Nullable LastBackup backup) {
-        String sentence = "This is a file that ends at revision " + file.revision() + ". No member is running.";
+    private static Contract.Cluster snapshot(DatabaseFacts file, SnapshotHash hash, @Nullable LastBackup backup) {
+        String sentence = "This is a file that ends at revision " + file.revision() + ". No member is running. ";
+        ClusterHealth verdict = switch (hash) {
+            case RIGHT -> ClusterHealth.HEALTHY;
+            case ABSENT -> ClusterHealth.UNKNOWN;
+            case WRONG -> ClusterHealth.CRITICAL;
+        };
         var facts = new Contract.SnapshotFile(file.sizeBytes(), file.revision(), Math.max(0, file.compactRevision()));
         return new Contract.Cluster(
-                ClusterHealth.HEALTHY, sentence, null, facts, List.of(), null, Map.of(), List.of(), backup);
+                verdict,
+                (hash == SnapshotHash.WRONG ? "" : sentence) + hash.sentence(),
+                null,
+                facts,
+                List.of(),
+                null,
+                Map.of(),
+                List.of(),
+                backup);
     }
 
     private static Contract.Cluster cluster(Checkup checkup, @Nullable LastBackup backup) {

@@ -54,6 +54,7 @@ public final class Source implements Closeable {
     private final Log log;
     private final IndexMirror mirror = new IndexMirror();
     private final Jobs<PackedIndex> indexes = new Jobs<>(INDEXES_MAX, _ -> {});
+    private final Jobs<SnapshotHash> hashes = new Jobs<>(1, _ -> {});
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
 
     private Source(Store store, String name, @Nullable Archive archive, Decoder decoder, Scratch scratch, Log log) {
@@ -146,6 +147,11 @@ public final class Source implements Closeable {
     /** Null for a cluster. */
     public @Nullable DatabaseFacts facts() {
         return store instanceof FileStore file ? file.facts() : null;
+    }
+
+    /** Only for a file, which is checked once, in the background. */
+    public SnapshotHash hash() throws IOException {
+        return hashes.await(0, "Checking the snapshot", WAIT_NANOS, told -> SnapshotHash.check(Path.of(name), told));
     }
 
     /** Null without a store of backups. */
@@ -418,6 +424,7 @@ public final class Source implements Closeable {
         try (Scratch _ = scratch;
                 Store _ = store;
                 Backups _ = backups;
+                Jobs<SnapshotHash> _ = hashes;
                 Jobs<PackedIndex> _ = indexes) {
             for (Thread thread : threads) thread.join(Duration.ofNanos(5 * WAIT_NANOS));
         } catch (InterruptedException _) {
