@@ -1,8 +1,9 @@
 import type { Lease } from "../api/contract";
 import { useApi } from "../api/useApi";
 import { useLive } from "../app/about";
-import { link, moment, param } from "../app/router";
+import { changed, link, moment, param } from "../app/router";
 import { Await } from "../ui/Await";
+import { Button } from "../ui/Button";
 import { Card } from "../ui/Card";
 import { count, duration, plural } from "../ui/format";
 import { KeyName } from "../ui/KeyName";
@@ -12,15 +13,30 @@ import { Table } from "../ui/Table";
 
 const KEYS_UNFOLDED_MAX = 2;
 
+/** Each lease costs the cluster a call, so a longer list is not kept up to date. */
+const FOLLOWED_MAX = 25;
+
 export function LeasesPage() {
   const live = useLive();
-  const leases = useApi("GET /api/leases", { at: moment() }, { again: () => live && 5000 });
+  const few = param("more") === undefined;
+  const asked = { at: moment(), id: param("id"), limit: few ? FOLLOWED_MAX : undefined };
+  const leases = useApi("GET /api/leases", asked, { again: () => live && few && 5000 });
   const chosen = (lease: Lease) => lease.id === param("id");
   return (
     <Page title="Leases" hint="A lease deletes its keys when it ends">
       <Await for={leases}>
         {({ total, leases: rows }) => (
-          <Card title={plural(total, "lease")} hint={total > rows.length && `The first ${count(rows.length)}`}>
+          <Card
+            actions={
+              few ? (
+                total > rows.length && <Button href={changed({ more: 1 })}>Show more</Button>
+              ) : (
+                <Button onClick={leases.retry}>Refresh</Button>
+              )
+            }
+            title={plural(total, "lease")}
+            hint={total > rows.length && `The first ${count(rows.length)}`}
+          >
             <Table
               label="Leases"
               rows={rows.toSorted((one, other) => Number(chosen(other)) - Number(chosen(one)))}

@@ -29,7 +29,7 @@ export interface Member {
   name: string;
   endpoint: string;
   learner: boolean;
-  state: "healthy" | "unchecked" | "stalled" | "leaderless" | "unreachable" | "unstarted";
+  state: "healthy" | "unchecked" | "stalled" | "leaderless" | "unreachable" | "hidden" | "unstarted";
   error: string;
   // The rest is absent if it did not answer.
   server?: "binnacle" | "etcd" | "unknown";
@@ -118,8 +118,8 @@ export interface Routes {
   "GET /api/search": [At & { q: string; prefix?: Key; from?: Key; in?: "keys" | "all" }, api.SearchLine];
   /** Changes after a revision and up to the moment. kind=deleted finds deleted keys. The limit is as for the tree. */
   "GET /api/changes": [At & { after?: number; prefix?: Key; kind?: ChangeKind; limit?: number }, api.Changes];
-  /** The first 500. */
-  "GET /api/leases": [At, api.Leases];
+  /** The one with this id, and the first others up to the limit, which is 500 at most. */
+  "GET /api/leases": [At & { id?: Id; limit?: number }, api.Leases];
   "GET /api/access": [At, api.Access];
   "GET /api/history": [At & { key: Key; limit?: number }, api.History];
   /** The key at two moments. For one revision's change, from is that revision - 1. */

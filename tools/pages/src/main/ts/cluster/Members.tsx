@@ -9,6 +9,7 @@ import { fullness } from "./Figures";
 const TONES: Record<Member["state"], Tone> = {
   healthy: "good",
   unchecked: "plain",
+  hidden: "plain",
   unstarted: "warn",
   stalled: "bad",
   leaderless: "bad",
@@ -21,7 +22,7 @@ export function Members({ status, syncMillis }: { status: Status; syncMillis: Cl
     id !== null && id === status.leader ? <Badge tone="info">leader</Badge> : learner ? "learner" : "voter";
   const state = (member: Member) => (
     <span class="row">
-      <Badge tone={TONES[member.state]}>{member.state}</Badge>
+      <Badge tone={TONES[member.state]}>{member.state === "hidden" ? "not reachable from here" : member.state}</Badge>
       {status.alarms
         .filter((alarm) => alarm.member === member.id)
         .map(({ type }) => (
@@ -29,7 +30,7 @@ export function Members({ status, syncMillis }: { status: Status; syncMillis: Cl
             {type}
           </Badge>
         ))}
-      <span class="muted">{member.error}</span>
+      <span class="muted">{member.state !== "hidden" && member.error}</span>
     </span>
   );
   return (

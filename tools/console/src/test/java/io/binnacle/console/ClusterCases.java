@@ -12,8 +12,11 @@ import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
 import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
 import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
+import io.binnacle.base.Check;
 import io.binnacle.base.Seed;
+import io.binnacle.client.HttpPage;
 import io.binnacle.client.etcd.Rpc;
+import io.binnacle.client.status.Scrape;
 import io.binnacle.etcdbrctl.Etcdbrctl;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -316,6 +320,28 @@ abstract class ClusterCases {
             assertThat(planned.apply("withHeld", true)).containsExactly("/held", pod);
             assertThat(planned.apply("withoutKeys", "/other\n" + pod)).isEmpty();
             assertThat(planned.apply("withoutKinds", "pods")).isEmpty();
+        }
+    }
+
+    @Test
+    void smallKeysAndTheLeasesInViewTakeFewRequests() throws Exception {
+        writer.fill(20_000, at -> "/jobs/" + at, "x");
+        for (int id = 1; id <= 9; id++) {
+            writer.call(
+                    Rpc.leaseGrant(),
+                    LeaseGrantRequest.newBuilder().setID(id).setTTL(600).build());
+        }
+        writer.call(Rpc.put(), Writer.request("/a", "").setLease(1).build());
+        try (RunningConsole console = console()) {
+            JsonNode leases = console.get("/api/leases", "limit", 1, "id", 7).ok();
+            assertThat(leases.findValuesAsText("id")).containsExactly("1", "7");
+            assertThat(leases.get("total").asInt()).isEqualTo(9);
+            String metrics = HttpPage.get(
+                    writer.connection().surveyor().transport(endpoint), "/metrics", TimeUnit.MINUTES.toNanos(1));
+            assertThat(Check.present(Scrape.of(metrics))
+                            .by("grpc_server_handled_total", "grpc_method")
+                            .get("Range"))
+                    .isLessThan(100);
         }
     }
 }

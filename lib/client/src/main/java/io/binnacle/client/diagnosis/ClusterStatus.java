@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /**
  * A cluster as one observer saw it.
@@ -41,9 +42,29 @@ public record ClusterStatus(
         return (int) members.stream().filter(member -> !member.learner()).count();
     }
 
-    /** The number of voters through which an entry was committed. Even one proves that there is a quorum. */
+    /**
+     * The number of voters through which an entry was committed, and of hidden ones. Even one proves that there is a
+     * quorum.
+     */
     public int healthyVoters() {
-        return (int) members.stream().filter(MemberStatus::commits).count();
+        return (int) members.stream()
+                .filter(each -> each.commits() || (each.state() == MemberStatus.State.HIDDEN && !each.learner()))
+                .count();
+    }
+
+    /**
+     * This status with the unreachable members hidden that are {@link #isConnected connected}. That proves less than an
+     * answer, so it is for showing and not for changing a cluster.
+     *
+     * @param expected the members that ought to answer, and so stay unreachable
+     */
+    public ClusterStatus trustingPeers(Predicate<MemberStatus> expected) {
+        List<MemberStatus> shown = members.stream()
+                .map(each -> each.state() == MemberStatus.State.UNREACHABLE && isConnected(each) && !expected.test(each)
+                        ? each.hidden()
+                        : each)
+                .toList();
+        return new ClusterStatus(time, clusterId, complete, shown, alarms, certificates, gaps);
     }
 
     /** How many more voters may fail, at least, before the quorum is lost; empty if the members are not all known. */

@@ -111,6 +111,7 @@ final class Diagnosis {
         boolean hidden = status.isConnected(member);
         String problem = switch (member.state()) {
             case HEALTHY -> "";
+            case HIDDEN -> "counts as serving, since its peers are connected to it, but is not reachable from here";
             case UNCHECKED -> "could not be checked";
             case STALLED -> "has a leader, but committed nothing in time";
             case LEADERLESS -> "has no leader";
@@ -122,16 +123,16 @@ final class Diagnosis {
         if (problem.isEmpty()) return;
         String text = member.label() + " " + problem + (member.error().isEmpty() ? "" : ": " + member.error());
         List<String> cure = switch (member.state()) {
-            case HEALTHY, UNCHECKED -> List.of();
+            case HEALTHY, HIDDEN, UNCHECKED -> List.of();
             case STALLED, LEADERLESS, UNREACHABLE -> hidden ? List.of() : List.of(Cures.replace(member));
             case UNSTARTED -> List.of("etcdctl member remove " + member.label());
         };
         if (!cure.isEmpty() && status.healthyVoters() > 0 && member.state() == State.UNREACHABLE) {
             text += ". Start it, and read its log. Replace it only if it is lost";
         }
+        ClusterHealth verdict = member.state() == State.HIDDEN ? ClusterHealth.HEALTHY : ClusterHealth.DEGRADED;
         // Without a quorum, the membership cannot change.
-        findings.add(new HealthFinding(
-                ClusterHealth.DEGRADED, "member", text, status.healthyVoters() > 0 ? cure : List.of()));
+        findings.add(new HealthFinding(verdict, "member", text, status.healthyVoters() > 0 ? cure : List.of()));
     }
 
     private void lagAndQuota(MemberStatus member) {

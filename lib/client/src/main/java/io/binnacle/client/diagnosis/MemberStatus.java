@@ -40,6 +40,8 @@ public record MemberStatus(
         LEADERLESS,
         /** It does not answer the observer. It may still answer its peers. */
         UNREACHABLE,
+        /** The observer has no way to it, but a healthy member is connected to it. */
+        HIDDEN,
         /** It was added, and has not joined yet. */
         UNSTARTED
     }
@@ -52,5 +54,9 @@ public record MemberStatus(
     /** Its name, or else its id. */
     public String label() {
         return name.isEmpty() ? Long.toHexString(id) : name;
+    }
+
+    MemberStatus hidden() {
+        return new MemberStatus(id, name, learner, peerUrls, endpoint, State.HIDDEN, error, sample, vitals);
     }
 }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** The leases of a moment, with their keys. In the past, only those that have keys are known. */
@@ -35,14 +36,17 @@ public record LeasesRoute(Source source) implements Route.Answer {
         boolean present = query.text("at").isEmpty();
         RevisionView moment = source.at(query.text("at"));
         Map<Long, Held> shown = new TreeMap<>(Long::compareUnsigned);
+        long limit = query.number("limit", SHOWN_MAX, SHOWN_MAX);
+        LongPredicate wanted =
+                id -> shown.size() < limit || Long.toHexString(id).equals(query.text("id"));
         Set<Long> others = new HashSet<>();
         for (Iterator<Stat> keys = moment.keys(KeyRange.ALL); keys.hasNext(); ) {
             Stat stat = keys.next();
-            Held held = stat.lease() == 0 ? null : note(stat.lease(), shown, others);
+            Held held = stat.lease() == 0 ? null : note(stat.lease(), wanted, shown, others);
             if (held != null && held.count++ < KEYS_MAX) held.keys.add(stat.key());
         }
         List<Long> ids = present ? moment.store().leaseIds() : List.of();
-        ids.forEach(id -> note(id, shown, others));
+        ids.forEach(id -> note(id, wanted, shown, others));
         List<Contract.Lease> leases = new ArrayList<>();
         for (Map.Entry<Long, Held> entry : shown.entrySet()) {
             Lease lease = moment.store().lease(entry.getKey());
@@ -57,8 +61,8 @@ public record LeasesRoute(Source source) implements Route.Answer {
     }
 
     /** Null for a lease that is only counted. */
-    private static @Nullable Held note(long id, Map<Long, Held> shown, Set<Long> others) {
-        Held held = shown.size() < SHOWN_MAX ? shown.computeIfAbsent(id, _ -> new Held()) : shown.get(id);
+    private static @Nullable Held note(long id, LongPredicate wanted, Map<Long, Held> shown, Set<Long> others) {
+        Held held = wanted.test(id) ? shown.computeIfAbsent(id, _ -> new Held()) : shown.get(id);
         if (held == null && others.size() < COUNTED_MAX) others.add(id);
         return held;
     }

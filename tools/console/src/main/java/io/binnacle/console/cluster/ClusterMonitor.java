@@ -19,8 +19,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +48,10 @@ public final class ClusterMonitor implements AutoCloseable {
     private final Rates rates = new Rates();
     private final Deque<ClusterStatus> statuses = new ArrayDeque<>();
     private final List<Thread> threads = new ArrayList<>();
+
+    /** The members that have ever answered. Only the thread that surveys uses it. */
+    private final Set<Long> reached = new HashSet<>();
+
     private long askedNanos;
     private @Nullable String fault;
 
@@ -124,7 +130,12 @@ public final class ClusterMonitor implements AutoCloseable {
         ClusterStatus status = null;
         String unusable = null;
         try {
-            status = connection.surveyor().status();
+            List<String> given = connection.cluster().endpoints();
+            status = connection
+                    .surveyor()
+                    .status()
+                    .trustingPeers(each -> reached.contains(each.id()) || given.contains(each.endpoint()));
+            status.members().stream().filter(each -> each.sample() != null).forEach(each -> reached.add(each.id()));
         } catch (CommandFailure files) {
             unusable = Log.describe(files);
         }

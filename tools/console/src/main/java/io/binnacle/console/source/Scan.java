@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Scan {
     private static final int NAMES_MAX = 10_000;
-    private static final int VALUES_MAX = 128;
+    private static final int VALUES_MAX = 1024;
+
+    /** Values of one {@link #family} say little about the size of another's, so a page takes fewer of those. */
+    private static final int STRANGE_VALUES_MAX = 128;
+
     private static final int VALUES_FIRST = 8;
     private static final long PAGE_BYTES = 1 << 20;
 
@@ -38,6 +43,7 @@ final class Scan {
     /** The first key that has not been read; null after the end. */
     private @Nullable Bytes position;
 
+    private @Nullable Bytes lastFamily;
     private boolean listedAll;
     private long namesPerPage = NAMES_MAX;
     private long valuesPerPage = VALUES_FIRST;
@@ -82,6 +88,11 @@ final class Scan {
     }
 
     private List<KeyValue> values(long revision) throws IOException {
+        long alike = listed.stream()
+                .limit(valuesPerPage)
+                .takeWhile(key -> Objects.equals(family(key), lastFamily))
+                .count();
+        valuesPerPage = Math.min(valuesPerPage, Math.max(alike, STRANGE_VALUES_MAX));
         List<Bytes> wanted =
                 listed.stream().limit(valuesPerPage).takeWhile(keys).toList();
         boolean last = listedAll && wanted.size() == listed.size();
@@ -99,9 +110,17 @@ final class Scan {
         position = page.getMore() ? Keys.after(pairs.getLast().key()) : last ? null : range.to();
         while (!listed.isEmpty() && passed(listed.element())) listed.remove();
         keysRead += pairs.size();
+        if (!pairs.isEmpty()) lastFamily = family(pairs.getLast().key());
         long fitting = PAGE_BYTES * Math.max(1, pairs.size()) / Math.max(1, page.getSerializedSize());
         valuesPerPage = Math.clamp(fitting, 1, Math.min(2 * valuesPerPage, VALUES_MAX));
         return pairs.stream().filter(pair -> keys.test(pair.key())).toList();
+    }
+
+    /** A key's first two folders, or as many as it has. In Kubernetes that is its kind. */
+    private static Bytes family(Bytes key) {
+        Bytes first = Keys.child(key, 1);
+        Bytes second = Keys.child(key, first.length());
+        return Keys.isFolder(second, first) ? second : Keys.isFolder(first, Bytes.EMPTY) ? first : Bytes.EMPTY;
     }
 
     /** Returns null if the response is too large, so that the caller asks for fewer keys. */
