@@ -12,6 +12,7 @@ export type About = {
   writable: boolean;
   decrypts: boolean;
   kubernetesPrefix: Key;
+  visiblePrefix: Key;
 };
 export type Access = {
   enabled: boolean;

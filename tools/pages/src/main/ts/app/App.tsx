@@ -44,6 +44,11 @@ export function App() {
           {/* On its own page the bar always stands, or it would push the slider from under the pointer. */}
           {(moment() !== undefined || path === "/time") && <MomentBar slider={path !== "/time"} />}
           {about.data.source === "snapshot" && path !== "/" && <Damage />}
+          {about.data.visiblePrefix && (
+            <Notice>
+              This console sees only the keys under <code>{about.data.visiblePrefix}</code>.
+            </Notice>
+          )}
           <Guarded key={path} page={page} />
         </main>
       </div>

@@ -25,7 +25,7 @@ final class ConsoleCommand {
     private static final String CERTIFICATE = "listen-cert-file";
     private static final String KEY = "listen-key-file";
     private static final List<String> NOT_WITH_DEMO =
-            List.of("snapshot", "endpoints", "store", "store-folder", "store-container", "storage-provider");
+            List.of("snapshot", "endpoints", "prefix", "store", "store-folder", "store-container", "storage-provider");
 
     private ConsoleCommand() {}
 
@@ -50,6 +50,7 @@ final class ConsoleCommand {
                                 "HOST:PORT to serve at; any address but loopback needs a certificate"),
                         Flag.string(CERTIFICATE, "serve HTTPS with this certificate"),
                         Flag.string(KEY, "the key of that certificate"),
+                        Flag.string("prefix", "show only the keys with this prefix (default: what --user may read)"),
                         Flag.bool("allow-writes", "let the pages edit keys and put the past back"),
                         Flag.bool("demo", "start three members with invented data and backups, and show those"))
                 .flags(SourceFlags.flags())
@@ -77,7 +78,8 @@ final class ConsoleCommand {
             throw CommandFailure.of(1, "a snapshot is never written: drop --allow-writes");
         }
         try (Demo invented = demo ? Demo.start(call, log) : null;
-                Source source = invented == null ? SourceFlags.open(call) : invented.source();
+                Source source =
+                        invented == null ? SourceFlags.open(call, SourceFlags.prefix(call)) : invented.source();
                 Routes routes = new Routes(source, demo, writable, flags.given("encryption-config"), log);
                 Site site = new Site(address, key, routes.table(), log)) {
             source.follow();

@@ -61,7 +61,7 @@ final class GetCommand {
         // An unset shell variable must not mean the present.
         if (flags.given(AT.name()) && flags.string(AT.name()).isEmpty()) throw CommandFailure.of(1, "--at is empty");
         Decoded decoded;
-        try (Source source = SourceFlags.open(call)) {
+        try (Source source = SourceFlags.open(call, key)) {
             if (source.facts() != null && prepared(source::hash) == SnapshotHash.WRONG) {
                 call.err().line(SnapshotHash.WRONG.sentence());
             }

@@ -28,12 +28,13 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** The one list of what the pages can ask. {@code routes.ts} of the pages describes each route. */
 final class Routes implements Closeable {
     private final Source source;
     private final boolean writable;
-    private final Contract.About about;
+    private final Supplier<Contract.About> about;
     private final Log log;
     private final ClusterMonitor monitor;
     private final UndoRoutes undo;
@@ -42,14 +43,15 @@ final class Routes implements Closeable {
         this.source = source;
         this.writable = writable;
         Backups backups = source.backups();
-        about = new Contract.About(
+        about = () -> new Contract.About(
                 Release.running().toString(),
                 demo ? "demo" : source.connection() == null ? "snapshot" : "cluster",
                 source.name(),
                 backups == null ? null : backups.location(),
                 writable,
                 decrypts,
-                Bytes.utf8(source.decoder().prefix()));
+                Bytes.utf8(source.decoder().prefix()),
+                source.prefix());
         this.log = log;
         monitor = new ClusterMonitor(source, log);
         undo = new UndoRoutes(source, log);
@@ -59,7 +61,7 @@ final class Routes implements Closeable {
         KeyRoutes pairs = new KeyRoutes(source, log);
         TimelineRoutes travel = new TimelineRoutes(source);
         Map<String, Route> routes = new HashMap<>();
-        routes.put("GET /api/about", Route.json(_ -> about));
+        routes.put("GET /api/about", Route.json(_ -> about.get()));
         routes.put("GET /api/cluster", Route.json(new ClusterRoute(source, monitor)));
         routes.put("GET /api/series", Route.json(_ -> monitor.series()));
         routes.put("GET /api/load", Route.json(new LoadRoute(monitor)));

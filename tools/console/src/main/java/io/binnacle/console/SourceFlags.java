@@ -1,7 +1,9 @@
 package io.binnacle.console;
 
 import io.binnacle.archive.Archive;
+import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.base.text.RawText;
 import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
@@ -26,6 +28,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The flags that say what to look at. etcdctl's are on the root command. */
 final class SourceFlags {
@@ -46,17 +49,19 @@ final class SourceFlags {
         return Stream.concat(own, store).toArray(Flag[]::new);
     }
 
-    /** Reads no key, and does not connect yet. */
-    static Source open(Invocation call) throws CommandFailure {
+    /** Reads no key, and does not connect yet. The prefix narrows only a cluster; null leaves it to the roles. */
+    static Source open(Invocation call, @Nullable Bytes prefix) throws CommandFailure {
         FlagValues flags = call.flags();
         Decoder decoder = DecoderFlags.read(flags);
         Path file = flags.given("snapshot") ? file(call) : null;
         FailoverClient connection = file == null ? connection(call) : null;
         StoreSettings store = StoreFlags.PRIMARY.read(flags, call.console());
         Archive archive = store.isConfigured() ? ArchiveFlags.openExisting(call) : null;
+        // Backups hold all keys, so those beyond a prefix would seem to have been deleted.
+        if (archive != null && prefix == null) prefix = Bytes.EMPTY;
         try {
             Scratch scratch = Scratch.in(store.tempDirectory());
-            if (connection != null) return Source.of(connection, archive, decoder, scratch, Log.of(call));
+            if (connection != null) return Source.of(connection, prefix, archive, decoder, scratch, Log.of(call));
             try {
                 return Source.of(Check.present(file), archive, decoder, scratch, Log.of(call));
             } catch (IOException unreadable) {
@@ -86,5 +91,16 @@ final class SourceFlags {
         Path file = Files.isDirectory(given) ? given.resolve(DataLayout.DATABASE) : given;
         if (!Files.isRegularFile(file)) throw CommandFailure.of(1, "--snapshot: there is no file " + file);
         return file;
+    }
+
+    /** The console's {@code --prefix}, or null. */
+    static @Nullable Bytes prefix(Invocation call) throws CommandFailure {
+        FlagValues flags = call.flags();
+        if (!flags.given("prefix")) return null;
+        if (flags.given("snapshot")
+                || StoreFlags.PRIMARY.read(flags, call.console()).isConfigured()) {
+            throw CommandFailure.of(1, "snapshots and backups are shown whole: drop --prefix");
+        }
+        return Bytes.of(RawText.bytes(flags.string("prefix")));
     }
 }

@@ -344,4 +344,21 @@ abstract class ClusterCases {
                     .isLessThan(100);
         }
     }
+
+    @Test
+    void aConsoleWithAPrefixKeepsUpWhileOnlyOtherKeysChange() {
+        writer.put("/own/a", "1");
+        writer.put("/other", "1");
+        try (RunningConsole console = console("--prefix=/own/")) {
+            assertThat(console.tree().get("keys").asInt()).isOne();
+            writer.put("/own/b", "1");
+            long last = writer.put("/zone", "1");
+            JsonNode changes = console.get("/api/changes").ok();
+            assertThat(changes.get("revision").asLong()).isEqualTo(last);
+            assertThat(changes.findValuesAsText("key")).containsExactly("/own/b", "/own/a");
+            assertThat(console.get("/api/about").text()).contains("/own/");
+        }
+        assertThat(RunningConsole.refusal("--endpoints", endpoint, "--prefix=/own/", "--store-folder", backups()))
+                .contains("drop --prefix");
+    }
 }

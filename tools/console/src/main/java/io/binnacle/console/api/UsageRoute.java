@@ -125,7 +125,7 @@ public record UsageRoute(Source source) implements Route.Answer {
                 shares.all.size(),
                 history.isEmpty() ? moment.revision() : history.getFirst().revision(),
                 shares.all.historyBytes - seenBytes,
-                query.text("at").isEmpty() ? estimate.parts() : null,
+                query.text("at").isEmpty() && source.prefix().isEmpty() ? estimate.parts() : null,
                 list(shares, grouping),
                 largest.list().stream()
                         .map(stat -> new Contract.LargeKey(stat.key(), stat.bytes()))

@@ -62,7 +62,8 @@ public interface Contract {
             @Nullable String backups,
             boolean writable,
             boolean decrypts,
-            Bytes kubernetesPrefix) {}
+            Bytes kubernetesPrefix,
+            Bytes visiblePrefix) {}
 
     /**
      * The health of a cluster, or the facts of a snapshot.

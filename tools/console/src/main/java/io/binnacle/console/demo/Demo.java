@@ -2,6 +2,7 @@ package io.binnacle.console.demo;
 
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.format.Codec;
+import io.binnacle.base.Bytes;
 import io.binnacle.base.Threads;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Console;
@@ -84,7 +85,7 @@ public final class Demo implements Closeable {
                 new Archive.Settings(
                         Codec.GZIP, () -> io.binnacle.archive.format.Keyring.NONE, "demo", InstantSource.system()));
         Decoder decoder = new Decoder(KubernetesKey.USUAL_PREFIX, EncryptionConfig.EMPTY);
-        return Source.of(connect(), archive, decoder, Scratch.in(scratch.path()), log);
+        return Source.of(connect(), Bytes.EMPTY, archive, decoder, Scratch.in(scratch.path()), log);
     }
 
     private void backUp() {

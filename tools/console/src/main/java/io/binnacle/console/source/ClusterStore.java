@@ -31,7 +31,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -41,12 +44,28 @@ final class ClusterStore implements Store {
     private final ScanThrottle pace = new ScanThrottle();
     private volatile long knownOldest = 1;
 
-    ClusterStore(FailoverClient connection) {
+    /** Only keys with this prefix are scanned and watched. Null while the user's roles may still narrow it. */
+    private volatile @Nullable Bytes prefix;
+
+    ClusterStore(FailoverClient connection, @Nullable Bytes prefix) {
+        this.prefix = prefix;
         this.connection = connection;
     }
 
     FailoverClient connection() {
         return connection;
+    }
+
+    Bytes prefix() {
+        return Objects.requireNonNullElse(prefix, Bytes.EMPTY);
+    }
+
+    /** The part of a range that has the prefix. */
+    KeyRange visible(KeyRange range) {
+        KeyRange own = Keys.under(prefix(), range.from());
+        Bytes end = own.to();
+        Bytes to = range.to();
+        return to == null || (end != null && end.compareTo(to) < 0) ? own : new KeyRange(own.from(), to);
     }
 
     static RangeRequest.Builder request(KeyRange range, long revision) {
@@ -58,9 +77,9 @@ final class ClusterStore implements Store {
                 .setSerializable(true);
     }
 
-    private static RangeRequest probe(long revision) {
+    private RangeRequest probe(long revision) {
         return RangeRequest.newBuilder()
-                .setKey(KeyRanges.ZERO)
+                .setKey(prefix().isEmpty() ? KeyRanges.ZERO : LiveCluster.wire(prefix()))
                 .setCountOnly(true)
                 .setRevision(revision)
                 .setSerializable(true)
@@ -78,7 +97,36 @@ final class ClusterStore implements Store {
     }
 
     ResponseHeader header() throws Problem {
-        return connection.call(Rpc.range(), probe(0)).getHeader();
+        boolean open = prefix == null;
+        try {
+            return connection.call(Rpc.range(), probe(0)).getHeader();
+        } catch (Problem problem) {
+            String user = connection.surveyor().config().credentials().name();
+            if (!open || problem.kind() != Problem.Kind.FORBIDDEN || user.isEmpty()) throw problem;
+            prefix = readablePrefix(user);
+            return header();
+        }
+    }
+
+    /** A user may ask for its own roles, and for their permissions. */
+    private Bytes readablePrefix(String user) throws Problem {
+        Set<Bytes> prefixes = new TreeSet<>();
+        var self = AuthUserGetRequest.newBuilder().setName(user).build();
+        for (String name : connection.call(Rpc.userGet(), self).getRolesList()) {
+            var role = AuthRoleGetRequest.newBuilder().setRole(name).build();
+            for (Permission right : connection.call(Rpc.roleGet(), role).getPermList()) {
+                Bytes key = Bytes.of(right.getKey().toByteArray());
+                KeyRange range = KeyRange.of(key, Bytes.of(right.getRangeEnd().toByteArray()));
+                if (right.getPermType() != Permission.Type.WRITE && range.equals(Keys.under(key))) prefixes.add(key);
+            }
+        }
+        if (prefixes.size() == 1) return prefixes.iterator().next();
+        throw new Problem(
+                Problem.Kind.FORBIDDEN,
+                prefixes.isEmpty()
+                        ? "the user may read no prefix: give another --user"
+                        : "give --prefix with one of "
+                                + prefixes.stream().map(Keys::text).toList());
     }
 
     /** Null if the user may not ask. */
@@ -106,10 +154,11 @@ final class ClusterStore implements Store {
     /** No call returns the compact revision, so it is found by binary search. */
     @Override
     public long oldest() throws Problem {
+        long high = newest(); // first, as it finds the prefix
         long low = knownOldest;
         if (holds(low) && (low == 1 || !holds(low - 1))) return low;
         low = 1;
-        for (long high = newest(); low < high; ) {
+        while (low < high) {
             long middle = low + (high - low) / 2;
             if (holds(middle)) {
                 high = middle;
@@ -140,15 +189,18 @@ final class ClusterStore implements Store {
 
     /** The first names in a range. */
     List<Bytes> names(KeyRange range, long revision, int countMax) throws Problem {
-        RangeRequest request =
-                request(range, revision).setKeysOnly(true).setLimit(countMax).build();
+        if (visible(range).isEmpty()) return List.of();
+        RangeRequest request = request(visible(range), revision)
+                .setKeysOnly(true)
+                .setLimit(countMax)
+                .build();
         return connection.call(Rpc.range(), request).getKvsList().stream()
                 .map(sent -> pair(sent).key())
                 .toList();
     }
 
     Scan scan(KeyRange range, Predicate<Bytes> keys) {
-        return new Scan(connection, pace, range, keys);
+        return new Scan(connection, pace, visible(range), keys);
     }
 
     @Override

@@ -52,7 +52,8 @@ public final class FailoverClient implements AutoCloseable {
 
         @Override
         public String loginAdvice() {
-            return "start the console with --user or --cert of a user with the root role";
+            return "start the console with --user or --cert of a user with the root role, or with a --prefix"
+                    + " that the user may read";
         }
     }
 

@@ -27,6 +27,7 @@ final class IndexMirror {
     /** The index is at this revision, or within the next one. */
     private long revision;
 
+    private long awaited;
     private boolean complete;
     private @Nullable Problem stall;
     private @Nullable Remembered remembered;
@@ -48,6 +49,7 @@ final class IndexMirror {
         journal.restart(journalStart);
         index = new IndexBuilder(PackedIndex.EMPTY);
         revision = indexRevision;
+        awaited = 0;
         complete = false;
         remembered = null;
     }
@@ -95,13 +97,22 @@ final class IndexMirror {
         return stall;
     }
 
+    /** Whether a request has waited for a revision beyond the journal since this was last asked. */
+    synchronized boolean takeDemand() {
+        boolean behind = awaited > journal.last();
+        awaited = 0;
+        return behind;
+    }
+
     /** Waits until the journal has reached a revision. */
     synchronized void awaitJournal(long last, long nanos) throws IOException {
+        awaited = Math.max(awaited, last);
         await(() -> journal.last() >= last, nanos);
     }
 
     /** The index at a revision, or null if that lies before the journal. */
     synchronized @Nullable PackedIndex at(long wanted, long nanos) throws IOException {
+        awaited = Math.max(awaited, wanted);
         await(
                 () -> wanted < journal.start()
                         || (complete && (wanted == revision || journal.last() >= Math.max(wanted, revision))),

@@ -3,13 +3,13 @@ package io.binnacle.console.source;
 import io.binnacle.api.etcdserverpb.ResponseHeader;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
+import io.binnacle.api.etcdserverpb.WatchProgressRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.api.mvccpb.Event;
 import io.binnacle.client.Code;
 import io.binnacle.client.etcd.Client;
-import io.binnacle.client.etcd.KeyRanges;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
 import io.binnacle.mvcc.index.KeyRange;
@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
  * <ol>
  *   <li>Start over if the mirror is incomplete, or if the cluster is another one, has gone back or has compacted
  *       revisions that the mirror lacks.
- *   <li>Watch all keys from the end of the journal, asking for previous values.
+ *   <li>Watch the visible keys from the end of the journal, asking for previous values.
  *   <li>Between batches of events, scan one page of keys. Each page is read at the revision that the watch has reached,
  *       so a compaction cannot overtake even a long scan.
  *   <li>Once the scan is done and the watch has caught up, watch without previous values. Check every few seconds that
@@ -43,6 +43,10 @@ final class MirrorFeed {
     private static final long PAST_BYTES_MAX = 128 << 20;
     private static final int RESPONSES_PER_TURN_MAX = 256;
     private static final Duration RETRY = Duration.ofSeconds(1);
+    private static final long DEMAND_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final WatchRequest PROGRESS = WatchRequest.newBuilder()
+            .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+            .build();
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final ClusterStore store;
@@ -105,18 +109,19 @@ final class MirrorFeed {
             restart(header);
         }
         boolean withPrevious = catchingUp();
+        var keys = ClusterStore.request(store.visible(KeyRange.ALL), 0);
         Client client = connection.client();
         try (var watch = client.stream(Rpc.watch(), false, connection.cluster().callNanos(), Client.FOREVER)) {
             watch.send(WatchRequest.newBuilder()
                     .setCreateRequest(WatchCreateRequest.newBuilder()
-                            .setKey(KeyRanges.ZERO)
-                            .setRangeEnd(KeyRanges.ZERO)
+                            .setKey(keys.getKey())
+                            .setRangeEnd(keys.getRangeEnd())
                             .setStartRevision(mirror.journal().last() + 1)
                             .setPrevKv(withPrevious))
                     .build());
             mirror.stall(null);
             for (long checked = System.nanoTime(); catchingUp() == withPrevious; ) {
-                if (System.nanoTime() - sightedNanos >= RETRY.toNanos()) sight();
+
                 turn(watch, withPrevious);
                 if (withPrevious || System.nanoTime() - checked < CHECK_NANOS) continue;
                 checkLeader(client);
@@ -175,7 +180,12 @@ final class MirrorFeed {
 
     private void turn(Client.Stream<WatchRequest, WatchResponse> watch, boolean withPrevious)
             throws IOException, RpcFailure, InterruptedException {
-        long waitNanos = scan.done() ? RETRY.toNanos() : 0;
+        boolean due = System.nanoTime() - sightedNanos >= RETRY.toNanos();
+        if (due) sight();
+        // No event tells of the revisions that changed only keys outside the prefix.
+        boolean partial = !store.prefix().isEmpty();
+        if (partial && (mirror.takeDemand() || due)) watch.send(PROGRESS);
+        long waitNanos = !scan.done() ? 0 : partial ? DEMAND_NANOS : RETRY.toNanos();
         for (int count = 0; count < RESPONSES_PER_TURN_MAX && watch.await(count == 0 ? waitNanos : 0); count++) {
             WatchResponse response = watch.next();
             if (response == null || response.getCanceled()) {
@@ -194,7 +204,10 @@ final class MirrorFeed {
     }
 
     private void take(WatchResponse response, boolean withPrevious) throws Problem {
-        if (response.getEventsCount() == 0) return;
+        if (response.getEventsCount() == 0) {
+            if (!response.getCreated()) mirror.reached(response.getHeader().getRevision());
+            return;
+        }
         torn = true;
         Instant now = Instant.now();
         for (Event event : response.getEventsList()) {

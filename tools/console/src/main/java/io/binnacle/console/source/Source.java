@@ -66,10 +66,19 @@ public final class Source implements Closeable {
         backups = archive == null ? null : new Backups(archive, scratch.path(), decoder, log);
     }
 
-    /** A running cluster. Takes ownership of the connection, the archive and the directory. */
+    /**
+     * A running cluster. Takes ownership of the connection, the archive and the directory. Only keys with the prefix
+     * are listed; null takes it from the user's roles.
+     */
     public static Source of(
-            FailoverClient connection, @Nullable Archive archive, Decoder decoder, Scratch scratch, Log log) {
-        return new Source(new ClusterStore(connection), connection.cluster().name(), archive, decoder, scratch, log);
+            FailoverClient connection,
+            @Nullable Bytes prefix,
+            @Nullable Archive archive,
+            Decoder decoder,
+            Scratch scratch,
+            Log log) {
+        return new Source(
+                new ClusterStore(connection, prefix), connection.cluster().name(), archive, decoder, scratch, log);
     }
 
     /** A database file. Once it is open, the source owns the archive and the directory. */
@@ -133,6 +142,11 @@ public final class Source implements Closeable {
     /** The endpoints, or the file. */
     public String name() {
         return name;
+    }
+
+    /** What all listed keys begin with. */
+    public Bytes prefix() {
+        return store instanceof ClusterStore cluster ? cluster.prefix() : Bytes.EMPTY;
     }
 
     public Decoder decoder() {
