@@ -83,4 +83,21 @@ export const PLAIN_KEYS: Claims = {
     await shows(card(page, "Result"), "Put back 1 key.");
     assert.equal(await member.get("/edited"), "theirs");
   },
+
+  "an undo that deletes says so, wants the prefix typed, and can be undone": async ({ ui, member }) => {
+    const revision = await member.put("/flags/a", "old");
+    await member.put("/flags/b", "new");
+    const page = await ui.open(`/undo?prefix=/flags/&at=${revision}&deleteNewer=1`);
+    const dialog = page.getByRole("dialog");
+    await button(page, "Delete 1 key").click();
+    await dialog.getByRole("textbox").fill("/flags");
+    await dialog.locator("form:invalid").waitFor();
+    await dialog.getByRole("textbox").fill("/flags/");
+    await button(dialog, "Delete 1 key").click();
+    await link(page, "Undo this").click();
+    await button(page, "Put back 1 key").click();
+    await button(dialog, "Put back").click();
+    await shows(card(page, "Result"), "Put back 1 key.");
+    assert.equal(await member.get("/flags/b"), "new");
+  },
 };

@@ -12,6 +12,12 @@ async function keysOf(member: Member, namespace: string, revision?: number) {
 }
 
 export const UNDO: Claims = {
+  "the deletion of a namespace's own key plans all of it, and names what lay outside": async ({ ui }) => {
+    const page = await ui.open("/history?key=/registry/namespaces/staging");
+    await link(page, "Put back").click();
+    await shows(card(page, "Plan"), "Back to revision 953", "deployments", "/registry/ipaddresses/");
+  },
+
   "a namespace that Kubernetes deleted is put back with the mouse": async ({ ui, member }) => {
     const whole = await keysOf(member, "staging", 953);
     assert.equal(whole.size, 16);

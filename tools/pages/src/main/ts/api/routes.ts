@@ -132,10 +132,11 @@ export interface Routes {
   "GET /api/compare": [{ from: Moment; to?: Moment; namespace?: string; kind?: string }, api.Comparison];
   /**
    * Give one of key, prefix and namespace. Without a moment, a key or namespace returns as it was just before its last
-   * deletion began. Writes nothing, so it needs no --allow-writes. May answer 202.
+   * deletion began. Writes nothing, so it needs no --allow-writes. May answer 202. Instead, undo names a plan that
+   * was applied, to reverse it.
    */
   "POST /api/undo/plan": [
-    At & UndoChoice & { key?: Key; prefix?: Key; namespace?: string; deleteNewer?: boolean },
+    At & UndoChoice & { key?: Key; prefix?: Key; namespace?: string; undo?: string; deleteNewer?: boolean },
     api.UndoPlan,
   ];
   "POST /api/undo/apply": [{ id: string; force?: boolean }, api.UndoResult];

@@ -10,6 +10,7 @@ import { plural } from "../ui/format";
 import { intoView } from "../ui/intoView";
 import { Scroller } from "../ui/Scroller";
 import { isDated, When } from "../ui/When";
+import { lostWith } from "../undo/subject";
 import { ChangeBadge } from "./ChangeTable";
 import { DiffPane } from "./DiffPane";
 
@@ -30,7 +31,7 @@ export function Revisions({ name }: { name: Key }) {
         return (
           <div class="panes">
             <RevisionList history={data} chosen={chosen} />
-            <Change name={name} revision={chosen} known={data.revisions.find((one) => one.revision === chosen)} />
+            <Change name={name} revision={chosen} all={data.revisions} />
           </div>
         );
       }}
@@ -77,9 +78,17 @@ function RevisionList({ history: { revisions, next, compacted }, chosen }: { his
   );
 }
 
-function Change({ name, revision, known }: { name: Key; revision: number; known?: Revision }) {
-  const { source } = useAbout();
-  const deleted = known?.kind === "deleted";
+function Change({ name, revision, all }: { name: Key; revision: number; all: Revision[] }) {
+  const { source, kubernetesPrefix } = useAbout();
+  const kind = all.find((one) => one.revision === revision)?.kind;
+  const deleted = kind === "deleted";
+  // A deletion begins with the first mark. Kubernetes would delete a marked object again.
+  const whole = all.find((one) => one.revision < revision && one.kind !== "terminating")?.revision ?? 0;
+  const began = all.findLast((one) => one.revision > whole)?.revision ?? revision;
+  const undo =
+    deleted || kind === "terminating"
+      ? { ...lostWith(name, kubernetesPrefix), at: began - 1 }
+      : { key: name, at: revision };
   const at = deleted ? revision - 1 : revision;
   return (
     <DiffPane name={name} from={revision - 1} to={revision} title={`Revision ${revision}`}>
@@ -87,7 +96,7 @@ function Change({ name, revision, known }: { name: Key; revision: number; known?
         {deleted ? "Last value" : "Whole value"}
       </Button>
       {source !== "snapshot" && (
-        <Button icon="undo" href={link("/undo", { key: name, at })}>
+        <Button icon="undo" href={link("/undo", undo)}>
           Put back
         </Button>
       )}

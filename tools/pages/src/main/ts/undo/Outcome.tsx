@@ -1,19 +1,34 @@
 import type { UndoPlan, UndoResult } from "../api/contract";
 import { link } from "../app/router";
 import { Badge } from "../ui/Badge";
+import { Button } from "../ui/Button";
 import { Card } from "../ui/Card";
 import { count, plural } from "../ui/format";
 import { KeyName } from "../ui/KeyName";
 import { Notice } from "../ui/Notice";
 import { Table } from "../ui/Table";
 
-export function Outcome({ result: { written, skipped, skips }, keys }: { result: UndoResult; keys: UndoPlan["keys"] }) {
-  const done = keys.filter(({ key }) => !skips.some((skip) => skip.key === key));
-  const rows = [...skips, ...done.map(({ key }) => ({ key, reason: null }))];
+export function Outcome({ result: { written, skipped, skips }, plan }: { result: UndoResult; plan: UndoPlan }) {
+  const done = plan.keys.filter(({ key }) => !skips.some((skip) => skip.key === key));
+  const rows = [
+    ...skips.map(({ key, reason }) => ({ key, text: reason, done: false })),
+    ...done.map(({ key, change }) => ({ key, text: change === "removed" ? "deleted" : "put back", done: true })),
+  ];
+  const actions = (
+    <>
+      <a href={link("/history", { at: null })}>See the latest changes</a>
+      {written > 0 && (
+        <Button icon="undo" href={link("/undo", { undo: plan.id, at: null })}>
+          Undo this
+        </Button>
+      )}
+    </>
+  );
   return (
-    <Card title="Result" actions={<a href={link("/history", { at: null })}>See the latest changes</a>}>
+    <Card title="Result" actions={actions}>
       <Notice tone={skipped > 0 ? "warn" : "good"}>
-        Put back {plural(written, "key")}.{skipped > 0 && ` Left alone: ${count(skipped)}. Make a new plan for those.`}
+        {plan.removed > 0 ? "Put back or deleted" : "Put back"} {plural(written, "key")}.
+        {skipped > 0 && ` Left alone: ${count(skipped)}. Make a new plan for those.`}
       </Notice>
       <Table
         label="Result by key"
@@ -27,7 +42,7 @@ export function Outcome({ result: { written, skipped, skips }, keys }: { result:
           },
           {
             title: "Result",
-            cell: ({ reason }) => <Badge tone={reason ? "warn" : "good"}>{reason ?? "put back"}</Badge>,
+            cell: (row) => <Badge tone={row.done ? "good" : "warn"}>{row.text}</Badge>,
           },
         ]}
       />

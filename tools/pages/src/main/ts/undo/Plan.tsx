@@ -20,6 +20,12 @@ type Subject = Takes<"POST /api/undo/plan">;
 
 const sizeOf = (plan: UndoPlan) => plan.added + plan.changed + plan.removed;
 
+function titleOf({ added, changed: overwritten, removed }: UndoPlan): string {
+  const back = `Put back ${plural(added + overwritten, "key")}`;
+  if (removed === 0) return back;
+  return added + overwritten === 0 ? `Delete ${plural(removed, "key")}` : `${back} and delete ${count(removed)}`;
+}
+
 /** What putting back would write, and the button that does it. */
 export function Plan({ subject }: { subject: Subject }) {
   const { writable } = useAbout();
@@ -28,12 +34,17 @@ export function Plan({ subject }: { subject: Subject }) {
   const [confirming, setConfirming] = useState(false);
   const [result, setResult] = useState<UndoResult>();
   const { data } = plan;
-  if (result) return <Outcome result={result} keys={data?.keys ?? []} />;
+  if (result && data) return <Outcome result={result} plan={data} />;
   const actions = data?.id && (
     <>
       <Button onClick={plan.retry}>Plan again</Button>
-      <Button icon="undo" look="primary" disabled={!writable || plan.loading} onClick={() => setConfirming(true)}>
-        Put back {plural(sizeOf(data), "key")}
+      <Button
+        icon="undo"
+        look={data.removed > 0 ? "danger" : "primary"}
+        disabled={!writable || plan.loading}
+        onClick={() => setConfirming(true)}
+      >
+        {titleOf(data)}
       </Button>
     </>
   );
@@ -60,7 +71,13 @@ export function Plan({ subject }: { subject: Subject }) {
         />
       )}
       {confirming && data?.id && (
-        <Apply plan={data} id={data.id} onDone={setResult} onClose={() => setConfirming(false)} />
+        <Apply
+          word={subject.prefix ?? subject.namespace ?? "delete"}
+          plan={data}
+          id={data.id}
+          onDone={setResult}
+          onClose={() => setConfirming(false)}
+        />
       )}
     </>
   );
@@ -109,19 +126,21 @@ function Summary({ plan, deleteNewer }: { plan: UndoPlan; deleteNewer?: boolean 
 interface ApplyProps {
   plan: UndoPlan;
   id: string;
+  /** What must be typed if the plan deletes. */
+  word: string;
   onDone: (result: UndoResult) => void;
   onClose: () => void;
 }
 
-function Apply({ plan, id, onDone, onClose }: ApplyProps) {
+function Apply({ plan, id, word, onDone, onClose }: ApplyProps) {
   const { name } = useAbout();
   const [force, setForce] = useState(false);
   const apply = useAction(async () => onDone(await call("POST /api/undo/apply", { id, force })));
   const look = plan.danger || plan.removed > 0 ? "danger" : "primary";
   return (
     <Confirm
-      title={`Put back ${plural(sizeOf(plan), "key")}?`}
-      verb="Put back"
+      title={`${titleOf(plan)}?`}
+      verb={plan.removed > 0 ? titleOf(plan) : "Put back"}
       look={look}
       action={apply}
       onClose={onClose}
@@ -130,6 +149,18 @@ function Apply({ plan, id, onDone, onClose }: ApplyProps) {
         This adds {count(plan.added)}, overwrites {count(plan.changed)} and deletes {count(plan.removed)} in{" "}
         <strong>{name}</strong>. A key that has changed since the plan is left alone.
       </p>
+      {plan.removed > 0 && (
+        <label class="field">
+          <span>
+            To confirm the deletions, type <code>{word}</code>
+          </span>
+          <input
+            required
+            autocomplete="off"
+            onInput={({ currentTarget: field }) => field.setCustomValidity(field.value === word ? "" : `Type ${word}`)}
+          />
+        </label>
+      )}
       {plan.danger && (
         <>
           <Notice tone="bad">{sentence(plan.danger)}</Notice>

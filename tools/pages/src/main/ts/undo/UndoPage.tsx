@@ -28,6 +28,14 @@ export function UndoPage() {
       </Page>
     );
   }
+  const undo = param("undo");
+  if (undo) {
+    return (
+      <Page title="Undo" hint="Return the keys that an undo wrote to what they were before it">
+        <Plan key={undo} subject={{ undo }} />
+      </Page>
+    );
+  }
   const tabs = SCOPES.map((one) => ({
     title: TITLES[one],
     href: link("/undo", { scope: one }),

@@ -308,12 +308,13 @@ abstract class ClusterCases {
                 .getID();
         writer.call(Rpc.put(), Writer.request("/leased", "old").setLease(lease).build());
         String pod = "/registry/pods/a/b";
+        writer.put("/held", "old");
         long at = writer.put(pod, "old");
         writer.delete("/");
         writer.call(Rpc.put(), Writer.request("/held", "new").setLease(lease).build());
         try (RunningConsole console = console()) {
             BiFunction<String, Object, List<String>> planned = (name, value) -> {
-                var body = Map.of("prefix", "/", "at", at, "deleteNewer", true, name, value);
+                var body = Map.of("prefix", "/", "at", at, name, value);
                 return console.post("/api/undo/plan", body).ok().get("keys").findValuesAsText("key");
             };
             assertThat(planned.apply("withLeased", true)).containsExactly("/leased", pod);
@@ -360,5 +361,33 @@ abstract class ClusterCases {
         }
         assertThat(RunningConsole.refusal("--endpoints", endpoint, "--prefix=/own/", "--store-folder", backups()))
                 .contains("drop --prefix");
+    }
+
+    @Test
+    void anUndoIsUndoneForItsOwnKeysOnlyAndNeverDeletesAllOverKubernetes() {
+        writer.put("/c/a", "old");
+        long at = writer.put("/c/b", "old");
+        writer.delete("/c/a");
+        writer.put("/c/b", "new");
+        writer.put("/c/z", "new");
+        writer.put(NAMESPACE, "{}");
+        try (RunningConsole console = console("--allow-writes")) {
+            String id = undo(console, Map.of("prefix", "/c/", "at", at, "deleteNewer", true));
+            assertThat(writer.read("/c/", 0)).isEqualTo(Map.of("/c/a", "old", "/c/b", "old"));
+            assertThat(console.log()).contains("prefix /c/ as of revision " + at);
+            writer.put("/c/m", "theirs");
+            undo(console, Map.of("undo", id));
+            assertThat(writer.read("/c/", 0)).isEqualTo(Map.of("/c/b", "new", "/c/m", "theirs", "/c/z", "new"));
+            for (String prefix : List.of("/", "/registry/")) {
+                var all = Map.of("prefix", prefix, "at", at, "deleteNewer", true);
+                assertThat(console.post("/api/undo/plan", all).text()).contains("invalid", "all over Kubernetes");
+            }
+        }
+    }
+
+    private static String undo(Caller console, Map<String, ?> subject) {
+        String id = console.post("/api/undo/plan", subject).ok().get("id").asText();
+        console.post("/api/undo/apply", Map.of("id", id)).ok();
+        return id;
     }
 }

@@ -16,6 +16,7 @@ import io.binnacle.console.source.RevisionView;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.source.Store.Lease;
 import io.binnacle.console.web.Query;
+import io.binnacle.kubernetes.Node;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.restore.OrderedPairs;
 import io.binnacle.toolkit.cli.Log;
@@ -31,6 +32,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -43,6 +46,7 @@ import java.util.stream.Stream;
  *   <li>The page shows the differences, and the user confirms.
  *   <li>{@link #apply} takes the plan out, checks that the same cluster answers, and writes each key that has not
  *       changed since the plan was made.
+ *   <li>A later plan may name that id as {@code undo}. It leads the written keys back to just before the first write.
  * </ol>
  */
 public final class UndoRoutes implements Closeable {
@@ -50,12 +54,14 @@ public final class UndoRoutes implements Closeable {
     static final int KEYS_MAX = 1_000;
     private static final long PLAN_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
     private static final int LEASES_MAX = 10_000;
+    private static final List<String> SUBJECTS = List.of("key", "prefix", "namespace", "undo");
 
     /** As {@code put-back --default-lease-ttl}. */
     private static final long LEASE_SECONDS = 3600;
 
     /** The writes of an undo, with copies of all that they need: their revision may be compacted meanwhile. */
-    private record Plan(PutBack writes, Scratch directory, Map<Long, Long> ttls, long clusterId) implements Closeable {
+    private record Plan(PutBack writes, Scratch directory, Map<Long, Long> ttls, long clusterId, String subject)
+            implements Closeable {
         @Override
         public void close() throws IOException {
             try (directory) {
@@ -64,11 +70,14 @@ public final class UndoRoutes implements Closeable {
         }
     }
 
+    private record Applied(List<Long> revisions, long written, long clusterId) {}
+
     private record Kept(Plan plan, String danger, long madeNanos) {}
 
     private final Source source;
     private final Log log;
     private final LinkedHashMap<String, Kept> plans = new LinkedHashMap<>();
+    private final LinkedHashMap<String, Applied> applied = new LinkedHashMap<>();
 
     public UndoRoutes(Source source, Log log) {
         this.source = source;
@@ -80,20 +89,26 @@ public final class UndoRoutes implements Closeable {
         if (source.connection() == null) {
             throw new Problem(Problem.Kind.UNSUPPORTED, "a snapshot is never written: give --endpoints instead");
         }
-        KeySelection keys = selection(query);
-        RevisionView past = query.text("at").isEmpty() ? source.at(beforeDeletion(query)) : source.at(query.text("at"));
+        String subject = subject(query);
         long clusterId = clusterId();
+        Applied undone = query.has("undo") ? applied(query.text("undo"), clusterId) : null;
+        KeySelection keys = undone == null ? selection(query) : writtenBy(undone);
+        RevisionView past = source.at(undone == null ? revision(query) : undone.revisions.getFirst() - 1);
         if (past.origin() == Origin.BACKUP) source.checkBackups(clusterId);
         List<String> warnings = new ArrayList<>();
         Scope scope = new Scope(keys::contains, keys.shape(), source.decoder().prefix());
         Scratch directory = Scratch.in(source.scratch());
-        PutBack writes = new PutBack(scope, query.flag("deleteNewer"), false, directory.path(), warnings::add);
-        Plan plan = new Plan(writes, directory, new HashMap<>(), clusterId);
+        PutBack writes =
+                new PutBack(scope, undone != null || query.flag("deleteNewer"), false, directory.path(), warnings::add);
+        Plan plan =
+                new Plan(writes, directory, new HashMap<>(), clusterId, subject + " as of revision " + past.revision());
         boolean kept = false;
         try {
             RevisionView live = source.at("");
+            if (query.has("prefix") && query.flag("deleteNewer")) checkNotAllObjects(query.key("prefix"), live);
             UndoFilter filter = new UndoFilter(source.decoder(), query);
             List<Contract.PlannedKey> rows = compare(keys, filter, live, past, plan, warnings);
+            if (query.has("namespace")) warnings.addAll(missingOutside(query.text("namespace"), live, past));
             String danger = writes.danger(cluster());
             String id = writes.changes() == 0 ? null : UUID.randomUUID().toString();
             if (id != null) keep(id, new Kept(plan, danger, System.nanoTime()));
@@ -114,10 +129,65 @@ public final class UndoRoutes implements Closeable {
         }
     }
 
-    private KeySelection selection(Query query) throws Problem {
-        if (Stream.of("key", "prefix", "namespace").filter(query::has).count() != 1) {
-            throw Problem.invalid("give one of key, prefix and namespace");
+    private static String subject(Query query) throws Problem {
+        List<String> given = SUBJECTS.stream().filter(query::has).toList();
+        if (given.size() != 1) throw Problem.invalid("give one of key, prefix and namespace");
+        return given.getFirst() + " " + Keys.text(query.key(given.getFirst()));
+    }
+
+    private void checkNotAllObjects(Bytes prefix, RevisionView live) throws IOException {
+        Bytes registry = Bytes.utf8(source.decoder().prefix());
+        if (!registry.startsWith(prefix) || live.names(Keys.under(registry), 1).isEmpty()) return;
+        throw Problem.invalid(
+                "this would delete newer objects all over Kubernetes: choose a namespace or a longer prefix");
+    }
+
+    /** Warns of the objects that belonged to a namespace without being in it, and are gone. */
+    private List<String> missingOutside(String namespace, RevisionView live, RevisionView past) throws IOException {
+        List<String> gone = new ArrayList<>();
+        for (String kind : List.of("persistentvolumes/", "ipaddresses/")) {
+            try (OrderedPairs pairs =
+                    past.pairs(Keys.under(Bytes.utf8(source.decoder().prefix() + kind)), _ -> true)) {
+                for (KeyValue pair; gone.size() < KEYS_MAX && (pair = pairs.next()) != null; ) {
+                    Node spec = source.decoder().decode(pair).tree().get("spec");
+                    boolean belonged = Stream.of("claimRef", "parentRef")
+                            .anyMatch(
+                                    owner -> spec.get(owner, "namespace").text().equals(namespace));
+                    if (belonged && live.get(pair.key()) == null) gone.add(Keys.text(pair.key()));
+                }
+            }
         }
+        if (gone.isEmpty()) return List.of();
+        return List.of("also gone, but outside the namespace and so not in this plan: " + String.join(", ", gone));
+    }
+
+    private synchronized Applied applied(String id, long clusterId) throws Problem {
+        Applied undo = applied.get(id);
+        if (undo != null && undo.clusterId == clusterId) return undo;
+        throw Problem.missing("that undo is not remembered: the console's output names the revision before it");
+    }
+
+    private synchronized void remember(String id, Applied undo) {
+        if (applied.size() == PLANS_MAX) applied.pollFirstEntry();
+        applied.put(id, undo);
+    }
+
+    private KeySelection writtenBy(Applied undo) throws IOException {
+        NavigableSet<Bytes> keys = new TreeSet<>();
+        for (long revision : undo.revisions) source.edits(revision, revision).forEach(edit -> keys.add(edit.key()));
+        if (keys.size() != undo.written) {
+            throw Problem.missing(
+                    "the keys of that undo are not all listed: put their prefix or namespace back to revision "
+                            + (undo.revisions.getFirst() - 1));
+        }
+        return new KeySelection(new KeyRange(keys.first(), Keys.after(keys.last())), keys::contains, Scope.Shape.RANGE);
+    }
+
+    private long revision(Query query) throws IOException {
+        return query.text("at").isEmpty() ? beforeDeletion(query) : source.revision(query.text("at"));
+    }
+
+    private KeySelection selection(Query query) throws Problem {
         if (query.has("key")) return new KeySelection(KeyRange.point(query.key("key")), _ -> true, Scope.Shape.KEY);
         if (query.has("prefix")) return new KeySelection(Keys.under(query.key("prefix")), _ -> true, Scope.Shape.RANGE);
         return KeySelection.namespace(
@@ -221,7 +291,10 @@ public final class UndoRoutes implements Closeable {
                 if (skips.size() == KEYS_MAX) return;
                 skips.add(new Contract.Skip(Bytes.of(key.toByteArray()), why));
             });
-            log.info("put back " + written + " of " + plan.writes.changes() + " keys");
+            List<Long> revisions = plan.writes.revisions();
+            if (written > 0) remember(query.text("id"), new Applied(revisions, written, plan.clusterId));
+            log.info("put back " + written + " of " + plan.writes.changes() + " keys: " + plan.subject
+                    + (written == 0 ? "" : "; the revision before was " + (revisions.getFirst() - 1)));
             return new Contract.UndoResult(written, plan.writes.changes() - written, skips);
         }
     }

@@ -7,6 +7,7 @@ import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.history.WriteOrder;
 import io.binnacle.base.Bytes;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,14 +42,16 @@ final class GuardedWrites {
     private final PutBack.Ttls ttls;
     private final BiConsumer<Bytes, String> skips;
     private final List<TxnRequest> batch = new ArrayList<>();
+    private final LongConsumer revisions;
     private long batchBytes;
     private long written;
 
-    /** {@code skips} is told each key that was not written, and why. */
-    GuardedWrites(LiveCluster cluster, PutBack.Ttls ttls, BiConsumer<Bytes, String> skips) {
+    /** {@code skips} is told each key that was not written, and why, and {@code revisions} each that was made. */
+    GuardedWrites(LiveCluster cluster, PutBack.Ttls ttls, BiConsumer<Bytes, String> skips, LongConsumer revisions) {
         this.cluster = cluster;
         this.ttls = ttls;
         this.skips = skips;
+        this.revisions = revisions;
     }
 
     /** Adds the write that leads from the live state to the other, for a later {@link #apply}. */
@@ -111,7 +115,10 @@ final class GuardedWrites {
                 long lease = write.getSuccess(0).getRequestPut().getLease();
                 if (lease != 0 && leases.add(lease)) ensure(lease);
             }
-            return cluster.call(Rpc.txn(), txn.build()).getSucceeded() ? null : "it changed after the diff";
+            TxnResponse response = cluster.call(Rpc.txn(), txn.build());
+            if (!response.getSucceeded()) return "it changed after the diff";
+            revisions.accept(response.getHeader().getRevision());
+            return null;
         } catch (LiveCluster.Failed e) {
             if (REFUSALS.stream().anyMatch(e.description()::contains)) return e.description();
             throw new IOException(

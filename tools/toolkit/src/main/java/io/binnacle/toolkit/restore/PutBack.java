@@ -11,6 +11,7 @@ import io.binnacle.toolkit.cli.Log;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -51,6 +52,7 @@ public final class PutBack implements Closeable {
     private final WriteOrder writes;
     private final EncryptionKeys encryption;
     private final Difference.Counts counts = new Difference.Counts();
+    private final List<Long> revisions = new ArrayList<>();
     private long newerKept;
     private long leasedOmitted;
     private long declined;
@@ -161,7 +163,12 @@ public final class PutBack implements Closeable {
 
     /** Writes once, and returns how many keys were written. {@code skips} is told each other key, and why. */
     public long write(LiveCluster cluster, Ttls ttls, BiConsumer<Bytes, String> skips) throws IOException {
-        return new GuardedWrites(cluster, ttls, skips).apply(writes);
+        return new GuardedWrites(cluster, ttls, skips, revisions::add).apply(writes);
+    }
+
+    /** The revisions that {@link #write} has made, in order. */
+    public List<Long> revisions() {
+        return List.copyOf(revisions);
     }
 
     @Override
