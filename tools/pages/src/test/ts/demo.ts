@@ -24,4 +24,9 @@ export const DEMO: Claims<{ ui: Console }> = {
     await button(page, /^Put back/).click();
     await checkAccessible(page);
   },
+
+  "a time before all that is known leads to the first moment, and says so": async ({ ui }) => {
+    const page = await ui.open("/time?at=1h+ago");
+    await shows(card(page, "The moment shown"), "Revision", "the first moment known since “1h ago”");
+  },
 };

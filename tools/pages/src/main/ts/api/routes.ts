@@ -127,8 +127,8 @@ export interface Routes {
   /** The pod that had this key at the moment, or last before it. */
   "GET /api/life": [At & { key: Key }, api.Life];
   "GET /api/timeline": [Record<string, never>, api.Timeline];
-  /** Turns a time into a revision, and a revision into a time. */
-  "GET /api/moment": [At, api.Shown];
+  /** Turns a time into a revision, and a revision into a time. With after, finds the first moment known since. */
+  "GET /api/moment": [At & { after?: Time }, api.Shown];
   "GET /api/compare": [{ from: Moment; to?: Moment; namespace?: string; kind?: string }, api.Comparison];
   /**
    * Give one of key, prefix and namespace. Without a moment, a key or namespace returns as it was just before its last

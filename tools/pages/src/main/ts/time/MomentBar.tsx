@@ -1,4 +1,4 @@
-import { useEffect } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { useApi } from "../api/useApi";
 import { useAbout } from "../app/about";
 import { changed, go, link, moment } from "../app/router";
@@ -12,6 +12,7 @@ import { useTimeline } from "./timeline";
 export function MomentBar({ slider }: { slider: boolean }) {
   const { source } = useAbout();
   const at = moment();
+  const [standIn, setStandIn] = useState<Found>();
   const asked = useApi("GET /api/moment", { at });
   const shown = asked.loading ? undefined : asked.data;
   const revision = typeof at === "number" ? at : undefined;
@@ -33,13 +34,31 @@ export function MomentBar({ slider }: { slider: boolean }) {
       <p>
         <a href={link("/time")}>{revision === undefined ? at : `Revision ${revision}`}</a>{" "}
         {asked.error && "cannot be shown"}
+        {asked.error?.code === "gone" && typeof at === "string" && <StandIn key={at} time={at} onFound={setStandIn} />}
         {shown?.time && <When time={shown.time} />}
         {shown?.from === "backup" && " from the backups"}
+        {standIn && standIn.revision === at && `, the first moment known since “${standIn.time}”`}
       </p>
       {slider && <SmallSlider revision={revision} />}
       <Button href={changed({ at: null })}>{source === "snapshot" ? "Return to the end" : "Return to now"}</Button>
     </section>
   );
+}
+
+interface Found {
+  time: string;
+  revision: number;
+}
+
+/** Leads from a time that is too early to the first moment after it that is known. */
+function StandIn({ time, onFound }: { time: string; onFound: (found: Found) => void }) {
+  const revision = useApi("GET /api/moment", { after: time }).data?.revision;
+  useEffect(() => {
+    if (revision === undefined) return;
+    onFound({ time, revision });
+    go(changed({ at: revision }), "replace");
+  }, [time, revision, onFound]);
+  return null;
 }
 
 function SmallSlider({ revision }: { revision?: number }) {

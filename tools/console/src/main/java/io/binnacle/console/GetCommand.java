@@ -61,11 +61,14 @@ final class GetCommand {
         // An unset shell variable must not mean the present.
         if (flags.given(AT.name()) && flags.string(AT.name()).isEmpty()) throw CommandFailure.of(1, "--at is empty");
         Decoded decoded;
-        try (Source source = SourceFlags.open(call, key)) {
+        String at = flags.string(AT.name());
+        try (Source source = SourceFlags.open(call, Source.isTime(at) ? null : key)) {
+            // Without backups, only the latest changes tell the time.
+            if (Source.isTime(at) && source.backups() == null) source.follow();
             if (source.facts() != null && prepared(source::hash) == SnapshotHash.WRONG) {
                 call.err().line(SnapshotHash.WRONG.sentence());
             }
-            decoded = source.decoder().decode(read(source, key, flags.string(AT.name())));
+            decoded = source.decoder().decode(read(source, key, at));
         } catch (IOException failure) {
             throw CommandFailure.of(1, Log.describe(failure));
         }

@@ -72,4 +72,10 @@ final class GetCommandTest {
         int exit = Main.run(line, RunningConsole.console(out, err));
         return new Run(exit, out.toString(UTF_8), err.toString(UTF_8));
     }
+
+    @Test
+    void aTimeNeedsNoBackupsAndCountsFromTheSnapshotsEnd() {
+        assertThat(get(WEB, "--at", "1s ago").out()).contains("kind: Deployment");
+        assertThat(get(WEB, "--at", "1h ago").failure()).containsPattern("no change is known by [-0-9T:]+Z,");
+    }
 }

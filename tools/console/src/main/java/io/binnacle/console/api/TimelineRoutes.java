@@ -38,7 +38,8 @@ public record TimelineRoutes(Source source) {
 
     /** The revision and time of a moment. It restores nothing. */
     public RevisionView.Shown moment(Query query) throws IOException {
-        long revision = source.revision(query.text("at"));
+        long revision =
+                query.has("after") ? source.revisionAfter(query.text("after")) : source.revision(query.text("at"));
         List<Span> spans = source.spans();
         for (Span span : spans) {
             if (span.first() <= revision && revision <= span.last()) {

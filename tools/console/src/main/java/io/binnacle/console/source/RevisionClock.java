@@ -73,4 +73,12 @@ public final class RevisionClock {
         }
         return 0;
     }
+
+    /** The first revision that was seen after a time, or the largest number. */
+    synchronized long seenAfter(Instant time) {
+        for (var sighting : sightings.entrySet()) {
+            if (sighting.getValue().to.isAfter(time)) return sighting.getKey();
+        }
+        return Long.MAX_VALUE;
+    }
 }

@@ -1,6 +1,5 @@
 package io.binnacle.console.source;
 
-import io.binnacle.console.source.RevisionClock.Interval;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.catalog.Timeline;
@@ -21,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -233,9 +233,39 @@ public final class Source implements Closeable {
     /** The revision that a text names: a number, a time, or nothing for the present. */
     public long revision(String moment) throws IOException {
         if (moment.isEmpty()) return store.newest();
-        if (moment.matches("[0-9]{1,18}")) return Math.max(1, Long.parseLong(moment));
+        return isTime(moment) ? revisionAt(parseTime(moment)) : Math.max(1, Long.parseLong(moment));
+    }
+
+    public static boolean isTime(String moment) {
+        return !moment.matches("[0-9]{0,18}");
+    }
+
+    /** The first revision from a time on that can be shown and has a time itself, to stand in for one that has not. */
+    public long revisionAfter(String moment) throws IOException {
+        Instant time = parseTime(moment);
+        long dated = listed(1, last()).stream()
+                .filter(edit -> edit.time() != null && edit.time().isAfter(time))
+                .mapToLong(Edit::revision)
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
+        long known = Math.min(dated, mirror.clock().seenAfter(time));
+        for (Span span : spans()) {
+            if (known <= span.last()) return Math.max(known, span.first());
+        }
+        throw new Problem(Problem.Kind.GONE, "no later moment has a known time: give a revision");
+    }
+
+    /** In a file, "10m ago" counts from the last change that has a time. */
+    private Instant parseTime(String moment) throws IOException {
+        Instant end = null;
+        if (store instanceof FileStore) {
+            for (Edit edit : threads.isEmpty() ? List.<Edit>of() : edits(1, last())) {
+                if (edit.time() != null) end = edit.time();
+            }
+            if (end == null && timeline() != null) end = time(last());
+        }
         try {
-            return revisionAt(new Times(Instant.now(), ZoneId.systemDefault()).parse(moment));
+            return new Times(end == null ? Instant.now() : end, ZoneId.systemDefault()).parse(moment);
         } catch (Times.Unclear _) {
             throw Problem.invalid("a moment is a revision, or a time such as 2026-05-04T03:00:00Z");
         }
@@ -248,7 +278,9 @@ public final class Source implements Closeable {
         Timeline timeline = timeline();
         if (backups != null && timeline != null) return backups.revisionAt(timeline, time);
         throw new Problem(
-                Problem.Kind.GONE, "no change is known by " + time + ", because etcd keeps no times: give a revision");
+                Problem.Kind.GONE,
+                "no change is known by " + time.truncatedTo(ChronoUnit.SECONDS)
+                        + ", because etcd keeps no times: give a revision");
     }
 
     /** The moment that a text names, as for {@link #revision}. */
