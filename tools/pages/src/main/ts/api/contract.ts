@@ -48,6 +48,7 @@ export type Change = {
   kind: "created" | "updated" | "terminating" | "deleted";
   bytes: number;
   between: Interval | null;
+  about: Time | null;
 };
 export type Changes = {
   revision: number;
@@ -260,6 +261,7 @@ export type Revision = {
   kind: "created" | "updated" | "terminating" | "deleted";
   bytes: number;
   between: Interval | null;
+  about: Time | null;
   manager: string | null;
   summary: string;
 };

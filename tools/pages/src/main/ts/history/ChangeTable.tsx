@@ -24,7 +24,7 @@ export function ChangeBadge({ kind }: { kind: ChangeKind | keyof Counts }) {
 /** The column of times, unless no row has one. */
 export function timeColumn<T extends Dated>(rows: T[]): Column<T>[] {
   return rows.some(isDated)
-    ? [{ title: "Time", cell: ({ time, between }) => <When time={time} between={between} /> }]
+    ? [{ title: "Time", cell: ({ time, between, about }) => <When time={time} between={between} about={about} /> }]
     : [];
 }
 

@@ -65,8 +65,12 @@ function RevisionList({ history: { revisions, next, compacted }, chosen }: { his
                       {manager}
                     </span>
                   )}
-                  <span class="actions muted">{isDated(dated) && <When {...dated} />}</span>
                 </span>
+                {isDated(dated) && (
+                  <small class="muted">
+                    <When {...dated} />
+                  </small>
+                )}
                 {summary && <code class="muted">{summary}</code>}
               </a>
             </li>

@@ -8,6 +8,7 @@ import { describe, isLoss, undoLink } from "./timeline";
 
 export function Bursts({ bursts, empty }: { bursts: Burst[]; empty: string }) {
   const running = useAbout().source !== "snapshot";
+  const rows = bursts.map((burst) => ({ ...burst, about: burst.time }));
   const actions = (burst: Burst) => {
     const undo = running && undoLink(burst);
     return (
@@ -25,11 +26,11 @@ export function Bursts({ bursts, empty }: { bursts: Burst[]; empty: string }) {
   return (
     <Table
       label="Bursts"
-      rows={bursts.toSorted((one, other) => other.first - one.first)}
+      rows={rows.toSorted((one, other) => other.first - one.first)}
       empty={empty}
       columns={[
         { title: "Revisions", cell: ({ first, last }) => (first === last ? first : `${first}–${last}`) },
-        ...timeColumn(bursts),
+        ...timeColumn(rows),
         { title: "Change", cell: (burst) => <ChangeBadge kind={isLoss(burst) ? "deleted" : burst.kind} /> },
         { title: "What happened", look: "wide", cell: describe },
         { title: "Actions", look: "figure", cell: actions },

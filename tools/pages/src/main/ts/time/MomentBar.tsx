@@ -35,7 +35,7 @@ export function MomentBar({ slider }: { slider: boolean }) {
         <a href={link("/time")}>{revision === undefined ? at : `Revision ${revision}`}</a>{" "}
         {asked.error && "cannot be shown"}
         {asked.error?.code === "gone" && typeof at === "string" && <StandIn key={at} time={at} onFound={setStandIn} />}
-        {shown?.time && <When time={shown.time} />}
+        {shown?.time && <When time={null} about={shown.time} />}
         {shown?.from === "backup" && " from the backups"}
         {standIn && standIn.revision === at && `, the first moment known since “${standIn.time}”`}
       </p>

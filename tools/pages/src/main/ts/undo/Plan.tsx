@@ -49,7 +49,7 @@ export function Plan({ subject }: { subject: Subject }) {
     </>
   );
   const hint =
-    data && `Back to revision ${data.shown.revision}${data.shown.time ? ` of ${clock(data.shown.time)}` : ""}`;
+    data && `Back to revision ${data.shown.revision}${data.shown.time ? ` of about ${clock(data.shown.time)}` : ""}`;
   return (
     <>
       <Card title="Plan" hint={hint} actions={actions}>

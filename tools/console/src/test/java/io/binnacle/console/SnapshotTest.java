@@ -112,6 +112,7 @@ class SnapshotTest {
 
     @Test
     void theRenewalsOfLeasesGiveRevisionsATime() {
+        console.tree(); // a moment has no time until the changes are read
         String time = console.get("/api/moment", "at", 953).ok().get("time").asText();
         long revision =
                 console.get("/api/moment", "at", time).ok().get("revision").asLong();
@@ -201,5 +202,16 @@ class SnapshotTest {
         assertThat(RunningConsole.refusal("--snapshot", Golden.file("snapshot.db.gz")))
                 .contains("unpacked");
         assertThat(RunningConsole.refusal("--snapshot", directory)).contains("no file", "member/snap/db");
+    }
+
+    @Test
+    void aChangeWithoutATimeSaysAboutWhenItWasMade() {
+        String web = "/registry/deployments/shop/web";
+        for (JsonNode change : List.of(
+                console.get("/api/changes", "prefix", web).ok().at("/changes/0"),
+                console.get("/api/history", "key", web).ok().at("/revisions/0"))) {
+            assertThat(change.get("time").isNull()).isTrue();
+            assertThat(change.path("about").asText()).startsWith("2026-");
+        }
     }
 }

@@ -245,7 +245,7 @@ public interface Contract {
 
     /**
      * One change of a key. The size is that of key and value, and 0 for a deletion. One that arrived late has no time,
-     * but lies {@code between} two.
+     * but lies {@code between} two. For one of the past, a nearby change may tell {@code about} when.
      */
     record Change(
             long revision,
@@ -253,11 +253,13 @@ public interface Contract {
             Bytes key,
             ChangeLogEntry.Kind kind,
             int bytes,
-            @Nullable Interval between) {
+            @Nullable Interval between,
+            @Nullable Instant about) {
         public static Change of(Edit edit, Source source) {
             Interval between = edit.time() == null ? source.bounds(edit.revision()) : null;
+            Instant about = edit.time() == null && between == null ? source.time(edit.revision()) : null;
             int bytes = edit.after().bytes();
-            return new Change(edit.revision(), edit.time(), edit.key(), edit.kind(), bytes, between);
+            return new Change(edit.revision(), edit.time(), edit.key(), edit.kind(), bytes, between, about);
         }
     }
 
