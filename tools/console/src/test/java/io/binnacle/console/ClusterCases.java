@@ -6,11 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import io.binnacle.api.authpb.Permission;
-import io.binnacle.api.etcdserverpb.AuthEnableRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
 import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
-import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
-import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.base.Check;
 import io.binnacle.base.Seed;
@@ -257,19 +254,7 @@ abstract class ClusterCases {
                         .setName("root")
                         .setPerm(read)
                         .build());
-        writer.call(
-                Rpc.userAdd(),
-                AuthUserAddRequest.newBuilder()
-                        .setName("root")
-                        .setPassword("pw")
-                        .build());
-        writer.call(
-                Rpc.userGrant(),
-                AuthUserGrantRoleRequest.newBuilder()
-                        .setUser("root")
-                        .setRole("root")
-                        .build());
-        writer.call(Rpc.authEnable(), AuthEnableRequest.getDefaultInstance());
+        writer.requireLogin();
         String users = "\"enabled\":true,\"users\":[{\"name\":\"root\",\"roles\":[\"root\"]}]";
         try (RunningConsole root = console("--user", "root:pw");
                 RunningConsole nobody = console()) {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -142,6 +143,32 @@ class TroubleTest {
                 Caller.Answer next =
                         Await.until(() -> console.get("/api/search", "q", "k3999"), one -> one.status() != 429);
                 assertThat(next.text()).contains("\"match\":\"k3999\"", "\"done\":4000");
+            }
+        }
+    }
+
+    @Test
+    @LongTest
+    void withAPasswordAndNoQuorumItKeepsTheMembersAndSaysWhatALoginNeeds() {
+        try (EtcdCluster cluster = EtcdCluster.builder()
+                        .withNodes(3)
+                        .withAdditionalArgs("--bcrypt-cost=4")
+                        .start();
+                Writer writer = new Writer(endpoint(cluster))) {
+            writer.requireLogin();
+            Object[] flags = {"--endpoints", endpoint(cluster), "--user=root:pw"};
+            try (RunningConsole console = RunningConsole.start(flags)) {
+                Supplier<JsonNode> status =
+                        () -> console.get("/api/cluster").json().path("status");
+                Await.until(status, one -> one.path("healthyVoters").asInt() == 3);
+                cluster.members().get(1).kill();
+                cluster.members().get(2).kill();
+                JsonNode lost =
+                        Await.until(status, one -> one.findValuesAsText("state").contains("leaderless"));
+                assertThat(lost.get("voters").asInt()).isEqualTo(3);
+            }
+            try (RunningConsole late = RunningConsole.start(flags)) {
+                assertThat(late.get("/api/tree").text()).contains("a login needs a quorum", "--snapshot");
             }
         }
     }

@@ -2,6 +2,9 @@ package io.binnacle.console;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import io.binnacle.api.etcdserverpb.AuthEnableRequest;
+import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
+import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
@@ -107,6 +110,23 @@ public final class Writer implements AutoCloseable {
                 .forEach(pair ->
                         pairs.put(pair.getKey().toStringUtf8(), pair.getValue().toStringUtf8()));
         return pairs;
+    }
+
+    /** Turns authentication on, with the user {@code root:pw}. */
+    void requireLogin() {
+        call(
+                Rpc.userAdd(),
+                AuthUserAddRequest.newBuilder()
+                        .setName("root")
+                        .setPassword("pw")
+                        .build());
+        call(
+                Rpc.userGrant(),
+                AuthUserGrantRoleRequest.newBuilder()
+                        .setUser("root")
+                        .setRole("root")
+                        .build());
+        call(Rpc.authEnable(), AuthEnableRequest.getDefaultInstance());
     }
 
     /** The newest revision. */

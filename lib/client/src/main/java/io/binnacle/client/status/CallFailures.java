@@ -12,7 +12,7 @@ public final class CallFailures {
     private CallFailures() {}
 
     /** Whether the call failed because no connection could be made. */
-    static boolean isDialError(RpcFailure failure) {
+    public static boolean isDialError(RpcFailure failure) {
         return DIAL_ERROR.matcher(failure.description()).matches();
     }
 

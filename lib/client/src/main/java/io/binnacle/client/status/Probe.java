@@ -43,12 +43,17 @@ final class Probe implements AutoCloseable {
 
     private static final String TIMED_OUT = "timed out";
     private static final long CONNECT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** A connection shows the certificates of its start, so it is not kept for longer while it can be replaced. */
+    private static final long KEPT_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
+
     private static final Set<Code> REFUSALS =
             Set.of(Code.UNAUTHENTICATED, Code.PERMISSION_DENIED, Code.INVALID_ARGUMENT);
 
     private final ClientConfig config;
     private final ChannelSettings transport;
     private final Client client;
+    private final long openedNanos;
     private final Set<Alarm> alarms = new LinkedHashSet<>();
     private List<X509Certificate> chain = List.of();
     private @Nullable Scrape scrape;
@@ -67,6 +72,21 @@ final class Probe implements AutoCloseable {
         config = surveyor.config().at(List.of(endpoint));
         transport = surveyor.transport(endpoint);
         client = Client.open(config, transport, (method, attempt, failed, peer) -> {});
+        openedNanos = System.nanoTime();
+    }
+
+    /** Takes over the connection and the login of an earlier probe. */
+    Probe(Probe earlier) {
+        config = earlier.config;
+        transport = earlier.transport;
+        client = earlier.client;
+        openedNanos = earlier.openedNanos;
+    }
+
+    boolean isWorthKeeping() {
+        return list != null
+                && (failure == null || !REFUSALS.contains(failure.code()))
+                && (!committed || System.nanoTime() - openedNanos < KEPT_NANOS_MAX);
     }
 
     /** Asks within the given time. What needs a quorum comes last, and is left out where it cannot succeed. */
@@ -76,7 +96,7 @@ final class Probe implements AutoCloseable {
             chain = client.reach(reachNanos).certificates();
             readMetrics(left(deadline) / 2);
             readAutopilot(left(deadline) / 2);
-            if (config.credentials().login() && mayCommit()) client.login(left(deadline));
+            if (config.credentials().login() && client.token().isEmpty() && mayCommit()) client.login(left(deadline));
             readStatus(left(deadline));
             if (learner()) return; // it would refuse the rest
             list = client.unary(Rpc.memberList(), MemberListRequest.getDefaultInstance(), left(deadline));

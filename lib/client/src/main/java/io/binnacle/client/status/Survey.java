@@ -15,6 +15,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
  *   <li>Read everybody's figures again, so that the lag compares one moment.
  * </ol>
  */
-final class Survey implements AutoCloseable {
+public final class Survey implements AutoCloseable {
     private static final long REFRESH_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
     private interface Question {
@@ -50,12 +51,29 @@ final class Survey implements AutoCloseable {
 
     private List<Probe> given = List.of();
 
-    Survey(Surveyor surveyor) {
+    /** The probes of the last look whose connections this one has not taken over. */
+    private final Map<String, Probe> kept = new HashMap<>();
+
+    private List<Member> remembered = List.of();
+
+    public Survey(Surveyor surveyor) {
         this.surveyor = surveyor;
         this.config = surveyor.config();
     }
 
-    ClusterStatus ask() throws CommandFailure, InterruptedException {
+    /** One look. A further one keeps the connections that work, and the member list in case nobody gives one. */
+    public ClusterStatus ask() throws CommandFailure, InterruptedException {
+        if (!told().isEmpty()) remembered = told();
+        kept.values().forEach(Probe::close);
+        kept.clear();
+        probes.forEach((address, probe) -> {
+            if (probe.isWorthKeeping()) {
+                kept.put(address, probe);
+            } else {
+                probe.close();
+            }
+        });
+        probes.clear();
         Question all = probe -> probe.ask(surveyor.reachNanos(), surveyor.nanos());
         given = add(config.endpoints());
         ask(given, all);
@@ -77,6 +95,7 @@ final class Survey implements AutoCloseable {
     @Override
     public void close() {
         probes.values().forEach(Probe::close);
+        kept.values().forEach(Probe::close);
     }
 
     /** Makes a probe for each endpoint that has none. */
@@ -84,7 +103,8 @@ final class Survey implements AutoCloseable {
         List<Probe> added = new ArrayList<>();
         for (String endpoint : endpoints) {
             if (probes.containsKey(address(endpoint))) continue;
-            Probe probe = new Probe(surveyor, endpoint);
+            Probe earlier = kept.remove(address(endpoint));
+            Probe probe = earlier == null ? new Probe(surveyor, endpoint) : new Probe(earlier);
             probes.put(address(endpoint), probe);
             added.add(probe);
         }
@@ -140,12 +160,20 @@ final class Survey implements AutoCloseable {
     }
 
     /** The member list of whoever has applied the most; empty if nobody gave one. */
-    private List<Member> listed() {
+    private List<Member> told() {
         return answered()
                 .filter(probe -> !probe.members().isEmpty())
                 .max(Comparator.comparingLong(Survey::appliedIndex))
                 .map(Probe::members)
                 .orElse(List.of());
+    }
+
+    /** That list, or else the one of an earlier look if a member of it answers. */
+    private List<Member> listed() {
+        List<Member> told = told();
+        boolean same =
+                remembered.stream().anyMatch(member -> answerOf(member.getID()).isPresent());
+        return told.isEmpty() && same ? remembered : told;
     }
 
     private static long appliedIndex(Probe probe) {
@@ -234,6 +262,9 @@ final class Survey implements AutoCloseable {
                     "endpoint",
                     "the member list is unknown, so only the given endpoints are shown"
                             + (learners ? ". Add a voter to --endpoints" : "")));
+        }
+        if (told().isEmpty() && !listed().isEmpty()) {
+            gaps.add(new HealthFinding(ClusterHealth.HEALTHY, "endpoint", "the members are those of an earlier look"));
         }
         return gaps;
     }

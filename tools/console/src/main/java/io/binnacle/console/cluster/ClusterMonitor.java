@@ -6,6 +6,7 @@ import io.binnacle.client.HttpPage;
 import io.binnacle.client.diagnosis.ClusterStatus;
 import io.binnacle.client.diagnosis.MemberStatus;
 import io.binnacle.client.status.Scrape;
+import io.binnacle.client.status.Survey;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.console.contract.Contract;
 import io.binnacle.console.source.FailoverClient;
@@ -40,7 +41,7 @@ public final class ClusterMonitor implements AutoCloseable {
     record Statuses(ClusterStatus latest, @Nullable ClusterStatus earlier) {}
 
     private interface Poll {
-        void run(FailoverClient connection) throws InterruptedException;
+        void run() throws InterruptedException;
     }
 
     private final Source source;
@@ -73,24 +74,32 @@ public final class ClusterMonitor implements AutoCloseable {
         askedNanos = System.nanoTime();
         notifyAll();
         if (!threads.isEmpty()) return;
-        start("status", STATUS_PERIOD, connection, this::survey);
-        start("metrics", METRICS_PERIOD, connection, this::scrape);
+        start("status", () -> {
+            try (Survey survey = new Survey(connection.surveyor())) {
+                repeat(STATUS_PERIOD, () -> survey(survey, connection.cluster().endpoints()));
+            }
+        });
+        start("metrics", () -> repeat(METRICS_PERIOD, () -> scrape(connection)));
     }
 
     private boolean isWanted() {
         return System.nanoTime() - askedNanos < INTEREST_NANOS;
     }
 
-    private void start(String name, Duration period, FailoverClient connection, Poll poll) {
+    private void repeat(Duration period, Poll poll) throws InterruptedException {
+        while (true) {
+            synchronized (this) {
+                while (!isWanted()) wait();
+            }
+            poll.run();
+            Thread.sleep(period);
+        }
+    }
+
+    private void start(String name, Poll polls) {
         threads.add(Threads.platform(name, this::failed).daemon().start(() -> {
             try {
-                while (true) {
-                    synchronized (this) {
-                        while (!isWanted()) wait();
-                    }
-                    poll.run(connection);
-                    Thread.sleep(period);
-                }
+                polls.run();
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
@@ -126,15 +135,11 @@ public final class ClusterMonitor implements AutoCloseable {
         return rates.series();
     }
 
-    private void survey(FailoverClient connection) throws InterruptedException {
+    private void survey(Survey survey, List<String> given) throws InterruptedException {
         ClusterStatus status = null;
         String unusable = null;
         try {
-            List<String> given = connection.cluster().endpoints();
-            status = connection
-                    .surveyor()
-                    .status()
-                    .trustingPeers(each -> reached.contains(each.id()) || given.contains(each.endpoint()));
+            status = survey.ask().trustingPeers(each -> reached.contains(each.id()) || given.contains(each.endpoint()));
             status.members().stream().filter(each -> each.sample() != null).forEach(each -> reached.add(each.id()));
         } catch (CommandFailure files) {
             unusable = Log.describe(files);

@@ -144,6 +144,7 @@ public final class FailoverClient implements AutoCloseable {
         if (current != null) return current;
         try {
             if (!dialing.tryLock(cluster.callNanos(), TimeUnit.NANOSECONDS)) {
+                if (logsIn()) throw noLogin();
                 throw new Problem(Problem.Kind.UNAVAILABLE, "no member answers at " + cluster.name());
             }
             try {
@@ -174,15 +175,29 @@ public final class FailoverClient implements AutoCloseable {
     }
 
     private Client dialAny() throws Problem, InterruptedException {
+        boolean reached = false;
         for (int left = cluster.endpoints().size(); ; left--) {
             int at = endpoint;
             endpoint = (at + 1) % cluster.endpoints().size();
             try {
                 return dial(at);
             } catch (RpcFailure failure) {
-                if (left == 1) throw problem(failure);
+                reached |= !CallFailures.isDialError(failure)
+                        && (failure.code() == Code.DEADLINE_EXCEEDED || failure.code() == Code.UNAVAILABLE);
+                if (left == 1) throw reached && logsIn() ? noLogin() : problem(failure);
             }
         }
+    }
+
+    private boolean logsIn() {
+        return surveyor.config().credentials().login();
+    }
+
+    private Problem noLogin() {
+        return new Problem(
+                Problem.Kind.UNAVAILABLE,
+                "no login at " + cluster.name() + " has finished, and a login needs a quorum. Without one, give"
+                        + " --snapshot with a snapshot or a stopped member's directory");
     }
 
     private Client dial(int at) throws RpcFailure, InterruptedException {
