@@ -10,6 +10,7 @@ export type About = {
   name: string;
   backups: string | null;
   writable: boolean;
+  reveals: boolean;
   decrypts: boolean;
   kubernetesPrefix: Key;
   visiblePrefix: Key;

@@ -1,3 +1,4 @@
+import { useAbout } from "../app/about";
 import { changed, go, param } from "../app/router";
 import { Button } from "../ui/Button";
 
@@ -17,6 +18,7 @@ export function ManagedFieldsButton() {
 
 /** That a secret is revealed never enters the address, so no link and no reload shows it. */
 export function RevealButton({ revealed, onChange }: { revealed: boolean; onChange: (revealed: boolean) => void }) {
+  if (!useAbout().reveals) return null;
   return (
     <Button icon={revealed ? "lock" : "eye"} onClick={() => onChange(!revealed)}>
       {revealed ? "Mask secrets" : "Reveal secrets"}

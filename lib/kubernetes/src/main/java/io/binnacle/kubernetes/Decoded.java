@@ -11,6 +11,8 @@ public final class Decoded {
         NONE,
         /** The Secrets that it holds, if any. */
         PARTS,
+        /** Those, and whatever looks like a credential. */
+        CREDENTIALS,
         /** An object that is stored as a Secret. */
         SECRET,
         WHOLE
@@ -116,6 +118,7 @@ public final class Decoded {
         return switch (secrecy) {
             case NONE -> content.tree();
             case PARTS -> Masks.mask(content.tree(), before);
+            case CREDENTIALS -> Masks.credentials("", content.tree(), before);
             case SECRET -> Masks.secret(content.tree(), before);
             case WHOLE -> Masks.HIDDEN;
         };

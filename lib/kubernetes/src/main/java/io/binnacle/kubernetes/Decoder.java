@@ -3,17 +3,30 @@ package io.binnacle.kubernetes;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.text.RawText;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes any value, in bounded time and memory. Thread-safe. */
 public final class Decoder {
     private final String prefix;
     private final EncryptionConfig keyring;
+    private final Predicate<Bytes> masked;
 
     /** Takes the API server's {@code --etcd-prefix} with a slash at its end, and the keys that open values. */
     public Decoder(String prefix, EncryptionConfig keyring) {
+        this(prefix, keyring, unused -> false);
+    }
+
+    private Decoder(String prefix, EncryptionConfig keyring, Predicate<Bytes> masked) {
         this.prefix = prefix;
         this.keyring = keyring;
+        this.masked = masked;
+    }
+
+    /** A decoder that also masks the values of the keys in which the pattern is found. */
+    public Decoder masking(Pattern keys) {
+        return new Decoder(prefix, keyring, key -> keys.matcher(key.toUtf8()).find());
     }
 
     /** What the keys of Kubernetes begin with. */
@@ -54,10 +67,15 @@ public final class Decoder {
 
     private Decoded.Secrecy secrecy(Bytes key, Content content, boolean encrypted) {
         if (content.format() == ValueFormat.ENCRYPTED) return Decoded.Secrecy.NONE;
+        if (masked.test(key)) return content.isObject() ? Decoded.Secrecy.SECRET : Decoded.Secrecy.WHOLE;
         if (content.isObject()) {
             KubernetesKey parts = key(key);
             return parts != null && parts.kind().equals("secrets") ? Decoded.Secrecy.SECRET : Decoded.Secrecy.PARTS;
         }
-        return encrypted || Masks.mayBeSecret(key, content.bytes()) ? Decoded.Secrecy.WHOLE : Decoded.Secrecy.PARTS;
+        boolean whole = encrypted
+                || Masks.mayBeSecret(key, content.bytes())
+                || (!content.tree().exists()
+                        && Masks.isCredential(key.toUtf8(), content.bytes().toUtf8()));
+        return whole ? Decoded.Secrecy.WHOLE : Decoded.Secrecy.CREDENTIALS;
     }
 }

@@ -28,7 +28,32 @@ final class Masks {
     private static final Pattern KIND_IN_TEXT = Pattern.compile("kind\\W{1,16}Secret(List)?\\b");
     private static final Pattern DATA_IN_TEXT = Pattern.compile("(\\b|\\\\n)(data|stringData)\\W{0,8}:");
 
+    private static final String CREDENTIAL =
+            "(?i)(password|passwd|passphrase|secret|token|(secret|private|access|api)[-_]?key)";
+    private static final Pattern CREDENTIAL_NAME = Pattern.compile(CREDENTIAL + "$");
+
+    /** A private key in PEM, a password in a URL, or an assignment. Each repetition is bounded, for linear time. */
+    private static final Pattern CREDENTIAL_IN_TEXT = Pattern.compile(
+            "PRIVATE KEY( BLOCK)?-----|://[^\\s/:@]{0,256}:[^\\s/@]{1,256}@|" + CREDENTIAL + "[\\\\\"' ]{0,8}[:=]");
+
     private Masks() {}
+
+    /**
+     * Whether a text outside Kubernetes' objects looks like a credential, by its key's or field's name or its shape.
+     */
+    static boolean isCredential(String name, String text) {
+        return !text.isEmpty()
+                && (CREDENTIAL_NAME.matcher(name).find()
+                        || CREDENTIAL_IN_TEXT.matcher(text).find());
+    }
+
+    /** Like {@link #mask}, and hides credentials too. The name is that of the node's field. */
+    static Node credentials(String name, Node node, Node before) {
+        if (isSecret(node)) return secret(node, before);
+        if (node instanceof Node.Mapping) return each(node, (own, field) -> credentials(own, field, before.get(own)));
+        if (isCredential(name, node.text()) || holdsManifest(node.text())) return hide(node, before);
+        return elements(node, before, (element, old) -> credentials(name, element, old));
+    }
 
     /** Whether a value that is no object may be a secret, going by its key and its bytes. */
     static boolean mayBeSecret(Bytes key, Bytes value) {
@@ -46,11 +71,15 @@ final class Masks {
         if (isSecret(node)) return secret(node, before);
         if (node instanceof Node.Text(String text)) return holdsManifest(text) ? hide(node, before) : node;
         if (node instanceof Node.Mapping) return each(node, (name, field) -> mask(field, before.get(name)));
+        return elements(node, before, Masks::mask);
+    }
+
+    private static Node elements(Node node, Node before, BiFunction<Node, Node, Node> mask) {
         List<Node> masked = new ArrayList<>();
         boolean changed = false;
         for (Node element : node.elements()) {
             int at = masked.size();
-            masked.add(mask(element, before.element(at)));
+            masked.add(mask.apply(element, before.element(at)));
             changed |= isMasked(element, masked.get(at));
         }
         return changed ? new Node.Sequence(masked) : node;

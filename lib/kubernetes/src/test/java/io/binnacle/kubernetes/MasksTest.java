@@ -55,6 +55,11 @@ final class MasksTest {
                 json("kind: Secret\ndata:\n  a: " + WORD),
                 decode(Values.envelope("v2", "Secret", Values.message(out -> out.unlessEmpty(9, WORD)))),
                 decode("/registry/secrets/shop/db", Bytes.utf8(SECRET.replace("Secret", "Other"))),
+                json("{\"users\":[{\"dbPassword\":\"hunter22\"}]}"),
+                json("[\"-----BEGIN EC PRIVATE KEY-----hunter22\"]"),
+                json("redis://:hunter22@db.example"),
+                json("host=db password=hunter22"),
+                decode("/app/db/password", Bytes.utf8(WORD)),
                 decode("/app/secrets/db", Bytes.utf8(WORD)));
         Decoded other = json(WRAPPER.formatted("\"\"", "1"));
         for (Decoded each : hiding) {
@@ -95,5 +100,12 @@ final class MasksTest {
         assertThat(Diff.of(decode("/a/secrets/b", Bytes.utf8("1")), decode("/a/secrets/b", Bytes.utf8("2")), View.YAML)
                         .unified())
                 .isEqualTo("@@ -1,1 +1,1 @@\n-(hidden)\n+(hidden, changed)\n");
+    }
+
+    @Test
+    void aUrlWithAPortAndASettingAboutPasswordsAreNoSecrets() {
+        assertThat(json("{\"url\":\"https://db.example:8443/a@b\",\"password_length\":8}")
+                        .isMasked())
+                .isFalse();
     }
 }

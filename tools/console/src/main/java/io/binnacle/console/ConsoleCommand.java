@@ -1,5 +1,6 @@
 package io.binnacle.console;
 
+import io.binnacle.base.Bytes;
 import io.binnacle.cli.Binnacle;
 import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
@@ -14,7 +15,9 @@ import io.binnacle.tls.RotatingKey;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.web.WebServer;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -24,8 +27,9 @@ import org.jspecify.annotations.Nullable;
 final class ConsoleCommand {
     private static final String CERTIFICATE = "listen-cert-file";
     private static final String KEY = "listen-key-file";
-    private static final List<String> NOT_WITH_DEMO =
-            List.of("snapshot", "endpoints", "prefix", "store", "store-folder", "store-container", "storage-provider");
+    private static final int TOKEN_FILE_BYTES_MAX = 1024;
+    private static final List<String> NOT_WITH_DEMO = List.of(
+            "snapshot", "endpoints", "prefix", "mask", "store", "store-folder", "store-container", "storage-provider");
 
     private ConsoleCommand() {}
 
@@ -52,6 +56,8 @@ final class ConsoleCommand {
                         Flag.string(KEY, "the key of that certificate"),
                         Flag.string("prefix", "show only the keys with this prefix (default: what --user may read)"),
                         Flag.bool("allow-writes", "let the pages edit keys and put the past back"),
+                        Flag.bool("no-reveal", "never let the pages reveal a secret"),
+                        Flag.string("token-file", "take the token of the URL from this file, and do not print it"),
                         Flag.bool("demo", "start three members with invented data and backups, and show those"))
                 .flags(SourceFlags.flags())
                 .exactly(0)
@@ -77,19 +83,33 @@ final class ConsoleCommand {
         if (writable && flags.given("snapshot")) {
             throw CommandFailure.of(1, "a snapshot is never written: drop --allow-writes");
         }
+        String token = flags.given("token-file") ? token(call) : null;
+        boolean reveals = !flags.bool("no-reveal");
         try (Demo invented = demo ? Demo.start(call, log) : null;
                 Source source =
                         invented == null ? SourceFlags.open(call, SourceFlags.prefix(call)) : invented.source();
-                Routes routes = new Routes(source, demo, writable, flags.given("encryption-config"), log);
-                Site site = new Site(address, key, routes.table(), log)) {
+                Routes routes = new Routes(source, demo, writable, reveals, flags.given("encryption-config"), log);
+                Site site = new Site(address, key, token, routes.table(), log)) {
             source.follow();
-            call.out().line(site.url()).flush();
+            call.out().line(site.url(token == null ? site.token() : "TOKEN")).flush();
             call.err()
                     .line("Open this URL to see " + source.name() + (writable ? "" : ", read-only") + ". Ctrl-C stops.")
                     .flush();
             awaitInterrupt();
         } catch (IOException failure) {
             throw CommandFailure.of(1, Log.describe(failure));
+        }
+    }
+
+    private static String token(Invocation call) throws CommandFailure {
+        try (InputStream in =
+                Files.newInputStream(call.console().file(call.flags().string("token-file")))) {
+            String token =
+                    Bytes.of(in.readNBytes(TOKEN_FILE_BYTES_MAX)).toUtf8().strip();
+            if (token.matches("[\\w-]{32,256}")) return token;
+            throw CommandFailure.of(1, "--token-file must hold 32 to 256 letters, digits, - or _");
+        } catch (IOException unreadable) {
+            throw CommandFailure.of(1, "--token-file: " + Log.describe(unreadable));
         }
     }
 

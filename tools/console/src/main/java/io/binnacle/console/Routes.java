@@ -20,6 +20,7 @@ import io.binnacle.console.kubernetes.DiffRoute;
 import io.binnacle.console.kubernetes.HistoryRoute;
 import io.binnacle.console.kubernetes.PodLifeRoute;
 import io.binnacle.console.source.Backups;
+import io.binnacle.console.source.Keys;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.web.Route;
@@ -34,14 +35,16 @@ import java.util.function.Supplier;
 final class Routes implements Closeable {
     private final Source source;
     private final boolean writable;
+    private final boolean reveals;
     private final Supplier<Contract.About> about;
     private final Log log;
     private final ClusterMonitor monitor;
     private final UndoRoutes undo;
 
-    Routes(Source source, boolean demo, boolean writable, boolean decrypts, Log log) {
+    Routes(Source source, boolean demo, boolean writable, boolean reveals, boolean decrypts, Log log) {
         this.source = source;
         this.writable = writable;
+        this.reveals = reveals;
         Backups backups = source.backups();
         about = () -> new Contract.About(
                 Release.running().toString(),
@@ -49,6 +52,7 @@ final class Routes implements Closeable {
                 source.name(),
                 backups == null ? null : backups.location(),
                 writable,
+                reveals,
                 decrypts,
                 Bytes.utf8(source.decoder().prefix()),
                 source.prefix());
@@ -66,13 +70,13 @@ final class Routes implements Closeable {
         routes.put("GET /api/series", Route.json(_ -> monitor.series()));
         routes.put("GET /api/load", Route.json(new LoadRoute(monitor)));
         routes.put("GET /api/tree", Route.json(new TreeRoute(source)));
-        routes.put("GET /api/key", Route.json(pairs::get));
+        routes.put("GET /api/key", revealing(pairs::get));
         routes.put("GET /api/search", new SearchRoute(source));
         routes.put("GET /api/changes", Route.json(travel::changes));
         routes.put("GET /api/leases", Route.json(new LeasesRoute(source)));
         routes.put("GET /api/access", Route.json(new AccessRoute(source)));
         routes.put("GET /api/history", Route.json(new HistoryRoute(source)::answer));
-        routes.put("GET /api/diff", Route.json(new DiffRoute(source)::answer));
+        routes.put("GET /api/diff", revealing(new DiffRoute(source)::answer));
         routes.put("GET /api/life", Route.json(new PodLifeRoute(source)::answer));
         routes.put("GET /api/compare", Route.json(new CompareRoute(source)::answer));
         routes.put("GET /api/timeline", Route.json(travel::timeline));
@@ -84,6 +88,16 @@ final class Routes implements Closeable {
         routes.put("POST /api/put", writing(pairs::put));
         routes.put("POST /api/delete", writing(pairs::delete));
         return routes;
+    }
+
+    private Route revealing(Route.Answer answer) {
+        return Route.json(query -> {
+            if (!query.flag("reveal")) return answer.answer(query);
+            if (!reveals) throw new Problem(Problem.Kind.FORBIDDEN, "this console was started with --no-reveal");
+            Record revealed = answer.answer(query);
+            log.info("revealed " + Keys.text(query.key("key")));
+            return revealed;
+        });
     }
 
     private Route writing(Route.Answer answer) {

@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,7 @@ final class SourceFlags {
                 Flag.string(
                         "snapshot",
                         "look at this snapshot file or directory of a stopped member, instead of a cluster"),
+                Flag.string("mask", "also mask the values of the keys in which this regular expression is found"),
                 KeySelection.KUBERNETES_PREFIX,
                 DecoderFlags.ENCRYPTION_CONFIG);
         Stream<Flag> store = Arrays.stream(ArchiveFlags.flags())
@@ -52,7 +54,7 @@ final class SourceFlags {
     /** Reads no key, and does not connect yet. The prefix narrows only a cluster; null leaves it to the roles. */
     static Source open(Invocation call, @Nullable Bytes prefix) throws CommandFailure {
         FlagValues flags = call.flags();
-        Decoder decoder = DecoderFlags.read(flags);
+        Decoder decoder = decoder(flags);
         Path file = flags.given("snapshot") ? file(call) : null;
         FailoverClient connection = file == null ? connection(call) : null;
         StoreSettings store = StoreFlags.PRIMARY.read(flags, call.console());
@@ -73,6 +75,15 @@ final class SourceFlags {
             }
         } catch (IOException failure) {
             throw CommandFailure.of(1, Log.describe(failure) + ": check --snapstore-temp-directory");
+        }
+    }
+
+    private static Decoder decoder(FlagValues flags) throws CommandFailure {
+        Decoder decoder = DecoderFlags.read(flags);
+        try {
+            return flags.given("mask") ? decoder.masking(Pattern.compile(flags.string("mask"))) : decoder;
+        } catch (PatternSyntaxException malformed) {
+            throw CommandFailure.of(1, "--mask is no regular expression: " + malformed.getDescription());
         }
     }
 

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** {@code binnacle console} on a thread of the test, with a session. */
@@ -34,13 +35,18 @@ public final class RunningConsole extends Caller {
     }
 
     static RunningConsole start(HttpClient.Builder http, Object... flags) {
+        return signIn(url -> url, http, flags);
+    }
+
+    /** Signs in with a URL that is made from the printed one. */
+    static RunningConsole signIn(UnaryOperator<String> complete, HttpClient.Builder http, Object... flags) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         List<String> line = line(flags);
         Thread thread = Thread.ofPlatform().daemon().start(() -> Main.run(line, console(out, err)));
         String url = Await.until(() -> out.toString(UTF_8), text -> text.endsWith("\n") || !thread.isAlive());
         assertThat(url).as(err.toString(UTF_8)).startsWith("http");
-        return new RunningConsole(url.strip(), http, thread, err);
+        return new RunningConsole(complete.apply(url.strip()), http, thread, err);
     }
 
     /** What it says when it refuses to start with these flags. */

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.binnacle.restore.Database;
 import java.io.IOException;
+import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -213,5 +215,30 @@ class SnapshotTest {
             assertThat(change.get("time").isNull()).isTrue();
             assertThat(change.path("about").asText()).startsWith("2026-");
         }
+    }
+
+    @Test
+    void revealingIsLoggedOrRefusedAndATokenFromAFileIsNotPrinted() throws IOException {
+        String web = "/registry/deployments/shop/web";
+        console.get("/api/key", "key", web, "reveal", true).ok();
+        assertThat(console.log()).contains("revealed " + web);
+        String token = "t".repeat(32);
+        Path tokenFile = Files.writeString(directory.resolve("token"), token + "\n");
+        Object[] flags = {"--snapshot", file, "--no-reveal", "--mask=/web$", "--token-file", tokenFile};
+        UnaryOperator<String> complete = printed -> {
+            assertThat(printed).doesNotContain(token);
+            return printed.replace("TOKEN", token);
+        };
+        try (RunningConsole strict = RunningConsole.signIn(complete, HttpClient.newBuilder(), flags)) {
+            assertThat(strict.get("/api/key", "key", web).text()).contains("spec: (hidden)");
+            for (String path : List.of("/api/key", "/api/diff")) {
+                assertThat(strict.get(path, "key", web, "from", 953, "reveal", true)
+                                .status())
+                        .isEqualTo(403);
+            }
+        }
+        Files.writeString(tokenFile, "short");
+        assertThat(RunningConsole.refusal(flags)).contains("32 to 256");
+        assertThat(RunningConsole.refusal("--snapshot", file, "--mask=(")).contains("no regular expression");
     }
 }

@@ -61,6 +61,7 @@ public interface Contract {
             String name,
             @Nullable String backups,
             boolean writable,
+            boolean reveals,
             boolean decrypts,
             Bytes kubernetesPrefix,
             Bytes visiblePrefix) {}

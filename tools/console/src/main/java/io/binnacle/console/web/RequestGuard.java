@@ -30,15 +30,16 @@ final class RequestGuard {
     private static final Pattern HOST = Pattern.compile("(?:\\[([0-9A-Fa-f:.]+)]|([\\w.-]+))(?::[0-9]{1,5})?");
 
     private final SecureRandom random = new SecureRandom();
-    private final String token = secret();
+    private final String token;
     private final @Nullable Supplier<CertifiedKey> key;
 
     /** The least recently used session comes first. */
     private final LinkedHashSet<String> sessions = new LinkedHashSet<>();
 
-    /** Takes the certificate that is served, if there is one. */
-    RequestGuard(@Nullable Supplier<CertifiedKey> key) {
+    /** Takes the certificate that is served and the operator's token, if there are any. */
+    RequestGuard(@Nullable Supplier<CertifiedKey> key, @Nullable String token) {
         this.key = key;
+        this.token = token == null ? secret() : token;
     }
 
     String token() {

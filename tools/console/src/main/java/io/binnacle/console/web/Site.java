@@ -75,20 +75,24 @@ public final class Site implements AutoCloseable {
     private final RequestGuard gate;
     private final Semaphore requests = new Semaphore(REQUESTS_MAX, true);
 
-    /** Starts serving routes such as {@code GET /api/tree}, over TLS if there is a key. */
-    public Site(InetSocketAddress address, @Nullable Supplier<CertifiedKey> key, Map<String, Route> routes, Log log)
+    /** Starts serving routes such as {@code GET /api/tree}, over TLS if there is a key. A null token is made up. */
+    public Site(
+            InetSocketAddress address,
+            @Nullable Supplier<CertifiedKey> key,
+            @Nullable String token,
+            Map<String, Route> routes,
+            Log log)
             throws IOException {
         this.address = address.getAddress();
         this.key = key;
         this.routes = Map.copyOf(routes);
         this.log = log;
-        gate = new RequestGuard(key);
+        gate = new RequestGuard(key, token);
         server = WebServer.dispatching(address, key == null ? null : new Tls(key, List.of()), log, this::serve);
     }
 
     /** The URL that signs a browser in. The token is in the fragment, which a browser sends to nobody. */
-    public String url() {
-
+    public String url(String token) {
         String host = address.isAnyLocalAddress() ? "localhost" : IpLiterals.format(address);
         if (key != null && !HostNames.covers(key.get().chain().getFirst(), host)) {
             X509Certificate certificate = key.get().chain().getFirst();
@@ -98,7 +102,11 @@ public final class Site implements AutoCloseable {
                     .orElse(host);
         }
         return (key == null ? "http://" : "https://") + (host.contains(":") ? "[" + host + "]" : host) + ":"
-                + server.port() + "/#token=" + gate.token();
+                + server.port() + "/#token=" + token;
+    }
+
+    public String token() {
+        return gate.token();
     }
 
     private void serve(WebExchange exchange) throws IOException {
