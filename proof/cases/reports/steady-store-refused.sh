@@ -7,7 +7,7 @@ from case import *
 Q = '--quota-backend-bytes=32000000'
 member = start(Q, BINNACLE_AUTOPILOT_ACTIONS=''); serves(member) or broken('the member did not start')
 for n in range(2000):
-    if int(status()['dbSizeInUse']) > 29400000: break
+    if int(post('maintenance/status')['dbSizeInUse']) > 29400000: break
     put(f'/registry/secrets/default/s{n}', os.urandom(30000)) or broken('a put failed'); time.sleep(0.01)
 member.terminate(); member.wait()
 serves(start(Q)) or broken('the member did not start again'); time.sleep(3)
