@@ -23,7 +23,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.8.0</version>
+        <version>3.6.4</version> <!-- later ones need Maven 3.9 -->
         <executions>
           <execution>
             <phase>verify</phase>

@@ -52,7 +52,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.8.0</version>
+        <version>3.6.4</version>
         <configuration>
           <executable>${java.home}/bin/java</executable>
           <commandlineArgs>-classpath %classpath sample.Main "${project.build.directory}/data"</commandlineArgs>
