@@ -5,6 +5,7 @@ import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.io.MemberFiles;
+import io.binnacle.io.RestoreIds;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,6 +81,11 @@ public final class DataDirectory {
         disk.deleteTree(staged);
         disk.createDirectories(work.resolve(DataLayout.SNAP));
         return work.resolve(DataLayout.DATABASE);
+    }
+
+    /** Names the restore in the staged files, if it has a name. */
+    public void stage(Once once) throws IOException {
+        if (once.isNamed()) new RestoreIds(disk, root).stage(once.id(), work);
     }
 
     /** Adds the named member's log to the staged database, and makes both durable. */

@@ -73,7 +73,12 @@ final class Restores {
     static void restore(Path temp, Host host, int members, long bump, String token) throws IOException {
         List<String> cluster = new ArrayList<>();
         for (int number = 1; number <= members; number++) cluster.add("m" + number + "=" + Setups.peerUrl(number));
-        String name = "m" + host.number();
+        restore(temp, host, "m" + host.number(), Setups.peerUrl(host.number()), cluster, bump, token);
+    }
+
+    static void restore(
+            Path temp, Host host, String name, String peerUrl, List<String> cluster, long bump, String token)
+            throws IOException {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         Output output = new Output(said);
         int exit = Etcdutl.run(
@@ -85,7 +90,7 @@ final class Restores {
                         "--data-dir=" + name,
                         "--initial-cluster-token=" + token,
                         "--initial-cluster=" + String.join(",", cluster),
-                        "--initial-advertise-peer-urls=" + Setups.peerUrl(host.number()),
+                        "--initial-advertise-peer-urls=" + peerUrl,
                         "--bump-revision=" + bump,
                         "--mark-compacted=" + (bump > 0)),
                 new Console(Map.of(), temp, InputStream.nullInputStream(), output, output, false));

@@ -209,18 +209,17 @@ final class Script implements LifeWatcher {
     }
 
     private void start(Host host, Map<String, List<String>> cluster, boolean joins, boolean forced) {
+        List<String> urls = List.of(addresses.getOrDefault(host, Setups.peerUrl(host.number())));
+        start(host, new MemberSetup.Cluster(urls, cluster, token, joins, 1, forced));
+    }
+
+    void start(Host host, MemberSetup.Cluster cluster) {
         deaths.remove(host);
         host.start(new MemberSetup(
                 new MemberSetup.Attributes(
                         names.getOrDefault(host, "m" + host.number()),
                         List.of("http://10.0.0." + host.number() + ":2379")),
-                new MemberSetup.Cluster(
-                        List.of(addresses.getOrDefault(host, Setups.peerUrl(host.number()))),
-                        cluster,
-                        token,
-                        joins,
-                        1,
-                        forced),
+                cluster,
                 new MemberSetup.Timing(TimeUnit.MILLISECONDS.toNanos(100), true, 10, true, TimeUnit.SECONDS.toNanos(7)),
                 log,
                 new MemberSetup.Storage(DATA, quotaBytes, 50, 1_000_000)));

@@ -12,7 +12,8 @@ import io.binnacle.io.ThreadReadAhead;
 import io.binnacle.io.WatchedDisk;
 import io.binnacle.member.auth.TokenScheme;
 import io.binnacle.member.autopilot.membership.AddressProof;
-import io.binnacle.member.autopilot.membership.Rejoin;
+import io.binnacle.member.autopilot.membership.Placement;
+import io.binnacle.member.autopilot.membership.Scale;
 import io.binnacle.member.cluster.CompactionPolicy;
 import io.binnacle.member.guard.AmnesiaGuard;
 import io.binnacle.member.service.KvService;
@@ -76,6 +77,7 @@ final class MemberFactory {
             boolean restarted,
             CompactionPolicy compaction,
             SecureRandom secrets,
+            Scale.Source scale,
             MemberListener listener)
             throws StartError, IOException, InterruptedException {
         TokenScheme tokens = AuthTokenFlag.read(config.auth().token(), secrets);
@@ -86,7 +88,7 @@ final class MemberFactory {
             }
             MemberSettings settings = new MemberSettings(
                     setup(founders.discovered(config, restarted)), calls(), auth(tokens), duties(compaction));
-            WiredMember wired = open(settings, host(secrets, listener));
+            WiredMember wired = open(settings, host(secrets, scale, listener));
             StartNotes.late(config, tokens);
             return wired;
         } catch (StartError refused) {
@@ -105,8 +107,10 @@ final class MemberFactory {
             Loss loss = refused.loss();
             if (loss == null) throw refused;
             AddressProof proof = new AddressProof(host.secrets());
-            Rejoin rejoin = new Rejoin(settings.setup(), loss, disk, machine.clock(), host.peerCalls(), proof);
-            return new WiredMember(settings, host, rejoinPorts.await(rejoin, proof));
+            Placement placement =
+                    Placement.of(settings.setup(), loss, disk, machine.clock(), host.peerCalls(), host.scale(), proof);
+            rejoinPorts.await(placement);
+            return new WiredMember(settings, host, placement.identity());
         }
     }
 
@@ -122,12 +126,17 @@ final class MemberFactory {
                 config.gates().isOn("StopGRPCServiceOnDefrag"));
     }
 
-    private MemberSettings.Auth auth(TokenScheme tokens) {
+    private MemberSettings.Auth auth(TokenScheme tokens) throws StartError {
         int hashersMax = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
         TlsFlags tls = config.clientTls();
         boolean certificatesNeeded = tls.clientCertAuth() || !tls.authorities().isEmpty();
         return new MemberSettings.Auth(
-                tokens, config.auth().bcryptCost(), tls.clientCertAuth(), hashersMax, certificatesNeeded);
+                tokens,
+                config.auth().bcryptCost(),
+                tls.clientCertAuth(),
+                hashersMax,
+                certificatesNeeded,
+                config.auth().rootPassword());
     }
 
     private MemberSettings.Duties duties(CompactionPolicy compaction) {
@@ -140,10 +149,18 @@ final class MemberFactory {
                 config.gates().compactHashCheck() ? checks.compactHashCheckNanos() : 0);
     }
 
-    private MemberHost host(SecureRandom secrets, MemberListener listener) {
+    private MemberHost host(SecureRandom secrets, Scale.Source scale, MemberListener listener) {
         var listening = new AmnesiaGuard.Listening(machine.formerPeersNanos(), peerSide::hasConnections);
         return new MemberHost(
-                world(), disk, loops.loops(), peerSide.calls(), listening, new SplittableRandom(), secrets, listener);
+                world(),
+                disk,
+                loops.loops(),
+                peerSide.calls(),
+                scale,
+                listening,
+                new SplittableRandom(),
+                secrets,
+                listener);
     }
 
     private MemberWorld world() {
@@ -183,7 +200,8 @@ final class MemberFactory {
                         founders.token(),
                         config.cluster().initialClusterState().equals("existing"),
                         config.cluster().learnersMax(),
-                        config.cluster().forceNewCluster()),
+                        config.cluster().forceNewCluster(),
+                        config.cluster().pod()),
                 new MemberSetup.Timing(
                         TimeUnit.MILLISECONDS.toNanos(config.raft().heartbeatMillis()),
                         config.raft().initialElectionTickAdvance(),

@@ -6,9 +6,7 @@ import io.binnacle.etcd.metrics.AutopilotSeries;
 import io.binnacle.etcd.net.ClientListeners;
 import io.binnacle.etcd.net.HostShares;
 import io.binnacle.etcd.net.TlsSide;
-import io.binnacle.member.autopilot.membership.AddressProof;
-import io.binnacle.member.autopilot.membership.Rejoin;
-import io.binnacle.member.start.NewIdentity;
+import io.binnacle.member.autopilot.membership.Placement;
 import io.binnacle.member.start.StartError;
 import io.binnacle.rpc.HttpExchange;
 import io.binnacle.rpc.HttpHandler;
@@ -26,31 +24,31 @@ import java.util.List;
 record RejoinPorts(ServerConfig config, RpcLoops loops, HostShares shares, TlsSide peerTls, TlsSide clientTls) {
 
     /** Keeps the ports open until the member has its new place. */
-    NewIdentity await(Rejoin rejoin, AddressProof proof) throws StartError, IOException, InterruptedException {
+    void await(Placement placement) throws StartError, IOException, InterruptedException {
         List<RpcServer> open = new ArrayList<>();
         try {
-            HttpHandler probes = exchange -> answer(exchange, rejoin);
-            serve(config.network().listenPeerUrls(), peerTls, shares.peers(), proof, open);
+            HttpHandler probes = exchange -> answer(exchange, placement);
+            serve(config.network().listenPeerUrls(), peerTls, shares.peers(), placement.peerPort(), open);
             serve(config.network().listenClientUrls(), clientTls, shares.clients(), probes, open);
             serve(config.http().listenUrls(), clientTls, shares.clients(), probes, open);
             serve(config.network().listenMetricsUrls(), clientTls, shares.metrics(), probes, open);
-            return rejoin.await();
+            placement.await();
         } finally {
             open.forEach(RpcServer::close);
         }
     }
 
-    private static void answer(HttpExchange exchange, Rejoin rejoin) {
+    private static void answer(HttpExchange exchange, Placement placement) {
         if (exchange.path().equals("/metrics")) {
             StringBuilder page = new StringBuilder();
-            AutopilotSeries.waiting(page, rejoin.waitsFor());
+            AutopilotSeries.waiting(page, placement.waitsFor());
             PlainAnswers.text(exchange, 200, page.toString());
             return;
         }
         boolean liveness = exchange.path().startsWith("/livez")
                 || (exchange.path().equals("/health")
                         && String.valueOf(exchange.query()).contains("serializable=true"));
-        PlainAnswers.text(exchange, liveness ? 200 : 503, liveness ? "ok\n" : rejoin.waitsFor() + "\n");
+        PlainAnswers.text(exchange, liveness ? 200 : 503, liveness ? "ok\n" : placement.waitsFor() + "\n");
     }
 
     private void serve(List<String> urls, TlsSide tls, ServerLimits limits, HttpHandler handler, List<RpcServer> open)

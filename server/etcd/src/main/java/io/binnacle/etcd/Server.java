@@ -5,6 +5,7 @@ import io.binnacle.bolt.BoltException;
 import io.binnacle.etcd.config.DirectoryFlags;
 import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.discovery.Founders;
+import io.binnacle.etcd.discovery.StatefulSetReader;
 import io.binnacle.etcd.metrics.LimitSeries;
 import io.binnacle.etcd.metrics.MeteredDisk;
 import io.binnacle.etcd.metrics.Metrics;
@@ -25,10 +26,13 @@ import io.binnacle.io.SystemDisk;
 import io.binnacle.io.WatchedDisk;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.autopilot.membership.Scale;
+import io.binnacle.member.autopilot.membership.ScaleWatch;
 import io.binnacle.member.cluster.CompactionPolicy;
 import io.binnacle.member.cluster.LeadershipHandover;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.setup.MemberListener;
+import io.binnacle.member.setup.Pod;
 import io.binnacle.member.start.DataDirectory;
 import io.binnacle.member.start.StartError;
 import io.binnacle.member.wiring.WiredMember;
@@ -117,7 +121,7 @@ public final class Server implements AutoCloseable {
             PeerSide peerSide = new PeerSide(config, peerTls, from, loops, shares, machine, disk, offload);
             RejoinPorts ports = new RejoinPorts(config, loops, shares, peerTls, clientTls);
             this.wired = new MemberFactory(config, new WatchedDisk(disk), machine, threads, loops, peerSide, ports)
-                    .open(founders, restarted, compaction, secrets, listener(afterRemoval));
+                    .open(founders, restarted, compaction, secrets, scale(), listener(afterRemoval));
             this.member = wired.member();
 
             this.clients = new ClientSide(config, loops, shares, member, metrics(peerSide.series()), clientTls);
@@ -136,7 +140,7 @@ public final class Server implements AutoCloseable {
             clientTls.announce();
             clients.serveMetrics(offload, this::bind);
             logServing();
-            member.publish();
+            wired.publish();
             done = true;
         } finally {
             if (!done) release();
@@ -168,6 +172,18 @@ public final class Server implements AutoCloseable {
         peers.serveQuietly();
         wired.checkWithPeers(
                 config.cluster().enableV2(), restarted && config.gates().initialCorruptCheck());
+    }
+
+    private Scale.Source scale() throws StartError {
+        Pod pod = config.cluster().pod();
+        if (pod == null) return Scale.Source.NONE;
+        return new StatefulSetReader(
+                pod.statefulSet(),
+                System.getenv(),
+                StatefulSetReader.SERVICE_ACCOUNT,
+                loops,
+                certificates,
+                threads.offload());
     }
 
     private MemberListener listener(Runnable afterRemoval) {
@@ -235,6 +251,8 @@ public final class Server implements AutoCloseable {
     /** Shuts down after open calls have had this long to finish. A leader may hand over to another member first. */
     void close(long graceNanos, boolean handsOver) {
         logClose("closing etcd server");
+        CompletableFuture<Void> left = graceNanos > 0 ? wired.leave() : CompletableFuture.completedFuture(null);
+        left = left.completeOnTimeout(null, ScaleWatch.LEAVE_NANOS, TimeUnit.NANOSECONDS);
         CompletableFuture<?>[] drained = listeners.stream()
                 .filter(listener -> !peers.contains(listener)) // peers are needed until the end
                 .map(listener -> listener.shutdownGracefully(graceNanos, ENDLESS_PATHS.asMatchPredicate()))
@@ -242,6 +260,7 @@ public final class Server implements AutoCloseable {
         CompletableFuture.allOf(drained)
                 .completeOnTimeout(null, 2 * graceNanos, TimeUnit.NANOSECONDS)
                 .join();
+        left.join();
         if (handsOver) new LeadershipHandover(member).run();
         logPeers("stopping serving peer traffic");
         release();

@@ -31,8 +31,10 @@ public final class StateCheck {
         MemberState state = observe(life).state;
         boolean ready = life.member().health().isReady();
         if (state.mayServe() && !ready) throw violation(life, "serves before it has caught up");
-        if (ready && (state instanceof MemberState.Starting || state instanceof MemberState.OnCopy))
-            throw violation(life, "has caught up, and is held back");
+        if (ready
+                && (state instanceof MemberState.Starting
+                        || state instanceof MemberState.OnCopy
+                        || state instanceof MemberState.Held)) throw violation(life, "has caught up, and is held back");
         if (state instanceof MemberState.StandIn
                 && life.member().raft().leadership().local()) throw violation(life, "leads");
     }

@@ -8,6 +8,7 @@ import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
+import io.binnacle.member.autopilot.membership.Scale;
 import io.binnacle.member.cluster.CompactionPolicy;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.start.Loss;
@@ -43,6 +44,8 @@ public final class Host {
     private AutopilotSettings autopilot = AutopilotSettings.DEFAULT;
     private long pausedUntilNanos;
     private int lives;
+    private Scale.Source scale = Scale.Source.NONE;
+    String rootPassword = "";
     boolean checksKeys = true;
     boolean checksCompactions = true;
 
@@ -127,6 +130,26 @@ public final class Host {
     /** Sets the autopilot of all processes subsequently started on this host. */
     public void autopilot(AutopilotSettings ofAll) {
         autopilot = ofAll;
+    }
+
+    /** Sets how all processes subsequently started on this host read their StatefulSet. */
+    public void scale(Scale.Source ofAll) {
+        scale = ofAll;
+    }
+
+    Scale.Source scale() {
+        return scale;
+    }
+
+    /** Sets the first password of all processes subsequently started on this host. */
+    public void rootPassword(String ofAll) {
+        rootPassword = ofAll;
+    }
+
+    /** What its process says that it waits for; empty if it says nothing. */
+    public String waitsFor() {
+        if (rejoining != null) return rejoining.waitsFor();
+        return life == null ? "" : life.member().health().waitsFor();
     }
 
     /** Makes it a clone of another machine: while it asks to rejoin, the address in its flags does not lead to it. */

@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -139,6 +140,7 @@ public final class Life implements PeerPort {
                 watched,
                 loops,
                 net.calls(host, this::ended),
+                host.scale(),
                 listening,
                 random.split(),
                 new SecureRandom(),
@@ -165,7 +167,7 @@ public final class Life implements PeerPort {
                         watchLimits,
                         bounds.loopKeys(),
                         false),
-                new MemberSettings.Auth(tokens, PASSWORD_COST, true, 1, false),
+                new MemberSettings.Auth(tokens, PASSWORD_COST, true, 1, false, host.rootPassword),
                 new MemberSettings.Duties(CHECK_NANOS, true, keysNanos, host.compaction(), compactionsNanos));
     }
 
@@ -278,7 +280,7 @@ public final class Life implements PeerPort {
 
     void begin() {
         for (Seat seat : seats) seat.wake();
-        member.publish();
+        wired.publish();
     }
 
     /** What the process currently holds on behalf of clients and peers, counted by kind. Empty when it is idle. */
@@ -405,6 +407,11 @@ public final class Life implements PeerPort {
 
     void turned() {
         watcher.turned(this);
+    }
+
+    /** Announces a planned stop; see {@link WiredMember#leave}. */
+    public CompletableFuture<Void> leave() {
+        return wired.leave();
     }
 
     /** Breaks all calls and stops all execution. */

@@ -3,8 +3,7 @@ package io.binnacle.sim.world;
 import io.binnacle.base.Bytes;
 import io.binnacle.io.sim.PowerLost;
 import io.binnacle.member.autopilot.membership.AddressProof;
-import io.binnacle.member.autopilot.membership.Rejoin;
-import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.member.autopilot.membership.Placement;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.start.Loss;
 import io.binnacle.member.start.NewIdentity;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A process that has no member yet, because it is asking its cluster for a new id. */
 final class RejoiningProcess implements PeerPort {
@@ -22,9 +22,8 @@ final class RejoiningProcess implements PeerPort {
     private final Host host;
     private final PeerNet net;
     private final List<String> peerUrls;
-    private final AddressProof proof;
-    private final Rejoin rejoin;
-    private final Consumer<NewIdentity> granted;
+    private final Placement placement;
+    private final Consumer<@Nullable NewIdentity> granted;
     private final Consumer<Exception> failed;
     private boolean ended;
 
@@ -34,15 +33,16 @@ final class RejoiningProcess implements PeerPort {
             PeerNet net,
             MemberSetup setup,
             Loss loss,
-            Consumer<NewIdentity> granted,
+            Consumer<@Nullable NewIdentity> granted,
             Consumer<Exception> failed)
             throws IOException {
         this.world = world;
         this.host = host;
         this.net = net;
         this.peerUrls = host.hasItsAddress ? setup.cluster().advertisePeerUrls() : List.of();
-        this.proof = new AddressProof("host " + host.number());
-        this.rejoin = new Rejoin(setup, loss, host.disk(), host.clock(), net.calls(host, () -> ended), proof);
+        AddressProof proof = new AddressProof("host " + host.number() + " at " + world.now());
+        this.placement =
+                Placement.of(setup, loss, host.disk(), host.clock(), net.calls(host, () -> ended), host.scale(), proof);
         net.rejoinings.add(this);
         this.granted = granted;
         this.failed = failed;
@@ -60,28 +60,31 @@ final class RejoiningProcess implements PeerPort {
     @Override
     public void peerRequest(
             User from, String method, String path, Metadata headers, Bytes body, SimExchange.Answer answer) {
-        if (!ended) proof.handle(new SimExchange(null, from, method, path, headers, body, answer));
+        if (!ended) placement.peerPort().handle(new SimExchange(null, from, method, path, headers, body, answer));
     }
 
     void ask() {
-        if (!ended) rejoin.ask(response -> world.at(host.pausedUntilNanos(), () -> onResponse(response)));
+        if (!ended) placement.ask(step -> world.at(host.pausedUntilNanos(), () -> take(step)));
     }
 
-    private void onResponse(PeerAnswer response) {
+    String waitsFor() {
+        return placement.waitsFor();
+    }
+
+    private void take(Placement.Step step) {
         if (ended) return;
         long pauseNanos;
         try {
-            pauseNanos = rejoin.onResponse(response);
+            pauseNanos = step.run();
             if (host.disk().isOff()) throw new PowerLost("a machine");
         } catch (StartError | IOException why) {
             failed.accept(why);
             return;
         }
-        NewIdentity identity = rejoin.identity();
-        if (identity == null) {
+        if (!placement.isDone()) {
             world.at(Math.max(world.now() + pauseNanos, host.pausedUntilNanos()), this::ask);
         } else {
-            granted.accept(identity);
+            granted.accept(placement.identity());
         }
     }
 

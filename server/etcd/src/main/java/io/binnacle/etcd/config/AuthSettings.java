@@ -1,6 +1,12 @@
 package io.binnacle.etcd.config;
 
+import io.binnacle.base.Bytes;
+import io.binnacle.base.TextFile;
 import io.binnacle.etcd.flags.Flags;
+import io.binnacle.member.auth.Passwords;
+import io.binnacle.member.start.StartError;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
@@ -10,8 +16,9 @@ import org.slf4j.LoggerFactory;
  * @param token the raw value of {@code --auth-token}
  * @param bcryptCost cost of new password hashes, 4 to 31
  * @param tokenTtlNanos idle time after which a simple token expires
+ * @param rootPasswordFile empty for none
  */
-public record AuthSettings(String token, int bcryptCost, long tokenTtlNanos) {
+public record AuthSettings(String token, int bcryptCost, long tokenTtlNanos, String rootPasswordFile) {
 
     private static final int COST_MIN = 4;
     private static final int COST_MAX = 31;
@@ -26,7 +33,23 @@ public record AuthSettings(String token, int bcryptCost, long tokenTtlNanos) {
         return new AuthSettings(
                 flags.text("auth-token", "simple"),
                 cost(flags.number("bcrypt-cost", COST_DEFAULT)),
-                TimeUnit.SECONDS.toNanos(seconds));
+                TimeUnit.SECONDS.toNanos(seconds),
+                flags.text("root-password-file", ""));
+    }
+
+    /** Reads root's first password, less the end of its line; empty if no file is set. */
+    public String rootPassword() throws StartError {
+        if (rootPasswordFile.isEmpty()) return "";
+        String password;
+        try {
+            password = TextFile.indented(Path.of(rootPasswordFile)).replaceFirst("[\r\n]+\\z", "");
+        } catch (IOException unreadable) {
+            throw new StartError("--root-password-file: " + unreadable.getMessage(), unreadable);
+        }
+        if (password.lines().count() == 1 && Bytes.utf8(password).length() <= Passwords.PASSWORD_BYTES_MAX)
+            return password;
+        throw new StartError("--root-password-file: " + rootPasswordFile + " must hold one line of 1 to "
+                + Passwords.PASSWORD_BYTES_MAX + " bytes");
     }
 
     private static int cost(long given) {

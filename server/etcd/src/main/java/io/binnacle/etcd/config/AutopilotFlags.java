@@ -55,12 +55,17 @@ final class AutopilotFlags {
             throw new ConfigError(
                     "--autopilot-patience must be at least 1s (set to " + GoDuration.format(patience) + ")");
         }
-        Mode mode =
-                mode(flags.text("autopilot", AutopilotSettings.DEFAULT.mode().label()));
+        Mode usual = PodFlags.given(flags) ? Mode.FULL : AutopilotSettings.DEFAULT.mode();
+        Mode mode = mode(flags.text("autopilot", usual.label()));
         Map<String, Long> limits = limits(flags.text("prefix-limits", ""));
         var settings = new AutopilotSettings(mode, patience, limits, switches(flags.text("autopilot-actions", "")));
         if (!settings.allows(Action.LIMIT_PREFIX) && !limits.isEmpty()) {
             LOG.warn("--prefix-limits has no effect with --autopilot=off or limit-prefix=off");
+        }
+        for (Action needed : List.of(Action.REJOIN, Action.REMOVE_MEMBER, Action.PROMOTE, Action.SCALE_DOWN)) {
+            if (PodFlags.given(flags) && !settings.allows(needed))
+                throw new ConfigError(
+                        "--statefulset needs the action " + needed.label() + ": use --autopilot=full, and leave it on");
         }
         return settings;
     }

@@ -2,12 +2,15 @@ package io.binnacle.etcd.config;
 
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.Flags;
+import io.binnacle.member.setup.Pod;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a member finds its first cluster, and which membership changes it allows.
  *
  * @param initialCluster names and peer URLs as given; empty if discovery is used
+ * @param pod null outside a StatefulSet
  */
 public record ClusterFlags(
         String initialCluster,
@@ -16,7 +19,8 @@ public record ClusterFlags(
         boolean strictReconfigCheck,
         boolean enableV2,
         int learnersMax,
-        boolean forceNewCluster) {
+        boolean forceNewCluster,
+        @Nullable Pod pod) {
 
     /** The initial cluster when neither it nor a name is configured. */
     private static final String INITIAL_CLUSTER_DEFAULT = ServerConfig.NAME + "=" + NetworkFlags.PEER_URL;
@@ -33,7 +37,8 @@ public record ClusterFlags(
                 flags.bool("strict-reconfig-check", true),
                 flags.bool("enable-v2", false),
                 flags.integer("max-learners", 1),
-                flags.bool("force-new-cluster", false));
+                flags.bool("force-new-cluster", false),
+                PodFlags.pod(flags, name, peerUrls));
     }
 
     /** The configured initial cluster; empty if discovery is enabled and the setting was left at its default. */

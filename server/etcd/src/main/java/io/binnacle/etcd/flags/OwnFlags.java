@@ -53,6 +53,21 @@ public final class OwnFlags {
                     "",
                     "What the keys and values under a prefix may take, such as '/registry/events/=500MB,/logs/=1GiB'."),
             new Setting(
+                    "statefulset",
+                    FlagValue.TEXT,
+                    "",
+                    "The StatefulSet of this pod, whose replicas then decide who the members are. Implies 'full'."),
+            new Setting(
+                    "restore-id",
+                    FlagValue.TEXT,
+                    "",
+                    "In a StatefulSet, the restore that the data must have been through."),
+            new Setting(
+                    "root-password-file",
+                    FlagValue.TEXT,
+                    "",
+                    "A file with the password of root, with which a new cluster enables authentication."),
+            new Setting(
                     "keep-compiler-priority",
                     FlagValue.BOOL,
                     "false",

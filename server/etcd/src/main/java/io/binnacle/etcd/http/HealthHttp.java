@@ -117,6 +117,8 @@ final class HealthHttp {
                 "",
                 Refusal.TIMEOUT,
                 result -> exchange.loop().execute(() -> {
+                    results.replaceAll(
+                            (check, early) -> run(check)); // the read may have waited while the member caught up
                     results.put("linearizable_read", result);
                     answerProbe(exchange, results, verbose);
                 }));
@@ -157,7 +159,7 @@ final class HealthHttp {
 
     private boolean isLearner() {
         Member self = member.membership().member(member.id());
-        return self != null && self.learner();
+        return self == null || self.learner(); // one that has not applied its own addition does not vote either
     }
 
     /** A local read, which fails only if the store does. */

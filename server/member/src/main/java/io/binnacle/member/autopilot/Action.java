@@ -37,14 +37,16 @@ public enum Action {
     SHED_CLIENTS(Mode.FULL, 1),
     /** The leader removes a silent member whose successor has asked for its place. */
     REMOVE_MEMBER(Mode.FULL, 10),
-    /** The leader adds that successor. */
+    /** The leader adds that successor, or a new pod. */
     ADD_LEARNER(Mode.FULL, 1),
     /** The successor has put any old data aside, and starts under its new id. */
     REJOIN(Mode.FULL, 0),
     /** The leader promotes a learner that has caught up. */
     PROMOTE(Mode.FULL, 1),
     /** A voter lists a member at its new address. */
-    UPDATE_ADDRESS(Mode.FULL, 5);
+    UPDATE_ADDRESS(Mode.FULL, 5),
+    /** The leader removes a pod that its StatefulSet has no room for. */
+    SCALE_DOWN(Mode.FULL, 1);
 
     private final Mode mode;
     private final long cooldownNanos;

@@ -40,6 +40,7 @@ public final class StepDown extends Duty {
         if (!member.raft().leadership().local()) return false;
         return member.health().isSuspect()
                 || (!member.health().state().mayLead()
+                        && member.health().isDiskStalled()
                         && !triedInStall
                         && !coreWasBlocked
                         && DiskWatchdog.isDispensable(member));

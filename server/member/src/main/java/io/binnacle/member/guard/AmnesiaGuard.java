@@ -175,6 +175,11 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
         }
     }
 
+    /** Stores that a pod must ask for a new place, and returns what ends its member. Core thread only. */
+    public RuntimeException superseded(String evidence) {
+        return dataLoss.superseded(evidence);
+    }
+
     /** What this member tells its peers. Thread-safe. */
     PeerReport report() {
         return new PeerReport(

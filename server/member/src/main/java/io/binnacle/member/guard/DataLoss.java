@@ -12,6 +12,7 @@ import io.binnacle.member.start.StartError;
 import io.binnacle.member.transport.DiallingPeer;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Records in the {@link GuardFile} that a member has lost acknowledged data, and builds the error that ends it. */
 record DataLoss(LocalMember member, GuardFile file) {
@@ -35,6 +36,11 @@ record DataLoss(LocalMember member, GuardFile file) {
         return store(new Loss(caller.clusterId(), caller.to(), caller.peerUrls(), evidence), PeerReport.NONE);
     }
 
+    /** For a pod whose cluster has gone on without it, at the operator's word. */
+    RuntimeException superseded(String evidence) {
+        return end(evidence, new Loss(member.clusterId(), member.id(), List.of(), evidence));
+    }
+
     /**
      * Whether the member may hold data that its cluster lacks: a snapshot that an operator has restored, or writes that
      * it has acknowledged alone. Only a person may set those aside.
@@ -52,15 +58,19 @@ record DataLoss(LocalMember member, GuardFile file) {
     }
 
     private RuntimeException store(Loss found, PeerReport witness) {
-        String evidence = found.evidence();
         String text = "member " + Member.hex(found.memberId())
-                + " has lost data that it may have acknowledged, and must not use its id again: " + evidence + ". "
-                + Remedy.replace(found.memberId(), member.setup());
-        Loss loss = mayHoldOwnData(witness) ? null : found;
+                + " has lost data that it may have acknowledged, and must not use its id again: " + found.evidence()
+                + ". ";
+        boolean keeps = mayHoldOwnData(witness);
+        if (keeps) text += "Its data may still be the right one, so compare it with the cluster's first. ";
+        return end(text + Remedy.replace(found.memberId(), member.setup()), keeps ? null : found);
+    }
+
+    private RuntimeException end(String verdict, @Nullable Loss loss) {
         member.health().lost();
-        file.amnesia(text, loss);
-        boolean rejoins = loss != null && new Losses(member.setup()).rejoins() && !file.isUnsaved();
-        return rejoins ? new Reopening(evidence) : new Amnesia(message());
+        file.amnesia(verdict, loss);
+        if (loss == null || !new Losses(member.setup()).rejoins() || file.isUnsaved()) return new Amnesia(message());
+        return new Reopening(loss.evidence());
     }
 
     /** Refuses the start if an earlier run has stored a verdict. */

@@ -141,7 +141,9 @@ final class FormerPeers {
      */
     private boolean isSuspect(DiallingPeer caller) {
         if (!member.raft().admission().isSoleVoter()) return false;
-        if (caller.clusterId() != member.clusterId() || caller.to() != member.id()) return file.foundedAlone();
+        if (caller.clusterId() != member.clusterId() || caller.to() != member.id())
+            return file.foundedAlone() && member.setup().cluster().pod() == null; // a pod has asked all others first
+
         Membership.State known = member.membership();
         return known.member(caller.id()) == null && !known.removed().contains(caller.id());
     }

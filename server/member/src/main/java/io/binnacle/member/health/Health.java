@@ -2,6 +2,8 @@ package io.binnacle.member.health;
 
 import io.binnacle.base.Check;
 import io.binnacle.member.health.MemberState.Fenced;
+import io.binnacle.member.health.MemberState.Held;
+import io.binnacle.member.health.MemberState.Leaving;
 import io.binnacle.member.health.MemberState.Lost;
 import io.binnacle.member.health.MemberState.OnCopy;
 import io.binnacle.member.health.MemberState.Serving;
@@ -12,6 +14,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Takes all findings about a member, and keeps the {@link MemberState} that follows from them. Thread-safe. */
@@ -31,11 +34,15 @@ public final class Health {
     private boolean fenced;
     private boolean listens;
     private boolean mayShed;
+    private boolean held;
+    private boolean leaves;
     /** Null unless the directory is a copy or was rolled back. */
     private @Nullable LogEnd electableOnCopy;
 
     private volatile String unreadable;
     private volatile String waitsFor = "";
+    private volatile String heldFor = "";
+    private volatile String shortfall = "";
     private volatile long readyIndex = Long.MAX_VALUE;
     private volatile long diskWaitNanos;
     private volatile MemberState state;
@@ -61,13 +68,15 @@ public final class Health {
         if (lost) return new Lost();
         if (standsIn) return new StandIn(electable());
         if (fenced || !unreadable.isEmpty()) return new Fenced(electable());
+        if (!isReady() && held) return new Held();
         if (!isReady()) return electableOnCopy == null ? new Starting(electable()) : new OnCopy(electable());
-        return isDiskStalled() ? new Stalled(mayShed) : new Serving();
+        if (isDiskStalled()) return new Stalled(mayShed);
+        return leaves ? new Leaving() : new Serving();
     }
 
     private LogEnd electable() {
         if (isReady()) return LogEnd.NONE;
-        return listens ? LogEnd.UNREACHABLE : Objects.requireNonNullElse(electableOnCopy, LogEnd.NONE);
+        return listens || held ? LogEnd.UNREACHABLE : Objects.requireNonNullElse(electableOnCopy, LogEnd.NONE);
     }
 
     private void update() {
@@ -121,16 +130,36 @@ public final class Health {
         return !isReady();
     }
 
-    /** What holds the member back, and what to do. Once there has been a reason, there is one until it is ready. */
+    /** What holds the member back, and what to do; empty if nothing is known to. */
     public String waitsFor() {
-        return isReady() ? "" : waitsFor;
+        if (isReady()) return shortfall;
+        return Stream.of(heldFor, shortfall)
+                .filter(each -> !each.isEmpty())
+                .findFirst()
+                .orElse(waitsFor);
     }
 
-    /** Gives the reason, which must not be empty. */
+    /** Gives the guard's reason, which must not be empty. It then has one until the member is ready. */
     public synchronized void waitsFor(String reason) {
         Check.that(!reason.isEmpty(), "a wait ends only when the member is ready");
         waitsFor = reason;
         notifyAll();
+    }
+
+    /** Sets whether a pod must elect nobody, with a reason if a person must act. Returns whether that has changed. */
+    public synchronized boolean hold(boolean now, String reason) {
+        boolean changes = held != now;
+        held = now;
+        heldFor = reason;
+        update();
+        return changes;
+    }
+
+    /** Records whether {@code replicas} excludes this pod, and what to do if it has cost the quorum. */
+    public synchronized void scaled(boolean excluded, String advice) {
+        leaves = excluded;
+        shortfall = advice;
+        update();
     }
 
     /** Sets whether the member listens for former peers before its first election. */

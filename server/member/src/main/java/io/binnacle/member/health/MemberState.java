@@ -9,6 +9,17 @@ public sealed interface MemberState {
     /** It has not caught up, and its directory is a copy or was rolled back. */
     record OnCopy(LogEnd electable) implements MemberState {}
 
+    /** It has not caught up, and another pod of its StatefulSet serves a different cluster, or is yet to say. */
+    record Held() implements MemberState {
+        @Override
+        public LogEnd electable() {
+            return LogEnd.UNREACHABLE;
+        }
+    }
+
+    /** Its StatefulSet has shrunk. It votes and serves until the leader removes it. */
+    record Leaving() implements MemberState {}
+
     /** It has caught up, and nothing is known against it. */
     record Serving() implements MemberState {}
 
@@ -48,7 +59,9 @@ public sealed interface MemberState {
     }
 
     default boolean mayServe() {
-        return this instanceof Serving || (this instanceof Stalled stalled && !stalled.sheds());
+        return this instanceof Serving
+                || this instanceof Leaving
+                || (this instanceof Stalled stalled && !stalled.sheds());
     }
 
     /** Whether the member must keep its data from clients and peers. */
@@ -58,10 +71,13 @@ public sealed interface MemberState {
 
     /** Whether the member can get from this state to another without being opened again. */
     default boolean leadsTo(MemberState next) {
+        boolean starts = this instanceof Starting || this instanceof OnCopy || this instanceof Held;
         boolean hasDatabaseAndLog = !(this instanceof StandIn || this instanceof Lost);
         return switch (next) {
-            case Starting unused -> this instanceof Starting;
-            case OnCopy unused -> this instanceof Starting || this instanceof OnCopy;
+            case Starting unused -> this instanceof Starting || this instanceof Held;
+            case OnCopy unused -> starts;
+            case Held unused -> starts;
+            case Leaving unused -> hasDatabaseAndLog;
             case Serving unused -> hasDatabaseAndLog;
             case Stalled unused -> hasDatabaseAndLog;
             case Fenced unused -> hasDatabaseAndLog;

@@ -4,6 +4,7 @@ import io.binnacle.member.autopilot.AutopilotSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member's configuration, one record per concern. Adjacent components never have the same type, so swapping two
@@ -40,6 +41,7 @@ public record MemberSetup(
      *
      * @param initialCluster the initial members' peer URLs, keyed by name; used only if there is no log yet
      * @param forceNewCluster whether to keep the data and continue as the cluster's only member
+     * @param pod null unless a StatefulSet decides who the members are
      */
     public record Cluster(
             List<String> advertisePeerUrls,
@@ -47,7 +49,27 @@ public record MemberSetup(
             String initialClusterToken,
             boolean joinsExisting,
             int learnersMax,
-            boolean forceNewCluster) {}
+            boolean forceNewCluster,
+            @Nullable Pod pod) {
+
+        /** Outside a StatefulSet. */
+        public Cluster(
+                List<String> advertisePeerUrls,
+                Map<String, List<String>> initialCluster,
+                String initialClusterToken,
+                boolean joinsExisting,
+                int learnersMax,
+                boolean forceNewCluster) {
+            this(
+                    advertisePeerUrls,
+                    initialCluster,
+                    initialClusterToken,
+                    joinsExisting,
+                    learnersMax,
+                    forceNewCluster,
+                    null);
+        }
+    }
 
     /**
      * Heartbeats, elections and timeouts.

@@ -62,6 +62,12 @@ final class ClusterBootstrap {
             losses.raiseEmpty(found.clusterId(), found.members());
         }
         if (self != null) checkNeverRan(self);
+        if (losses.rejoins() && found.clusterId() != decision.clusterId() && losses.tokenExplains(found.members())) {
+            throw new StartError("cluster " + Member.hex(found.clusterId())
+                    + " already runs at the addresses in --initial-cluster, with"
+                    + " the same token. To join it, run 'etcdctl member add' and use --initial-cluster-state=existing."
+                    + " To found another, use a new --initial-cluster-token");
+        }
         if (found.clusterId() != decision.clusterId()
                 && found.members().stream().anyMatch(losses::isListedAs)) {
             LOG.atWarn()

@@ -1,9 +1,13 @@
 package io.binnacle.member.start;
 
 import io.binnacle.base.MemberIds;
+import io.binnacle.io.Disk;
+import io.binnacle.io.RestoreIds;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.setup.MemberSetup;
+import io.binnacle.member.setup.Pod;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -36,8 +40,24 @@ public record Losses(MemberSetup setup) {
         Set<String> urls = new TreeSet<>(loss.peerUrls());
         setup.cluster().initialCluster().values().forEach(urls::addAll);
         setup.cluster().advertisePeerUrls().forEach(urls::remove);
-        if (urls.isEmpty()) return;
+        if (urls.isEmpty() && setup.cluster().pod() == null) return;
         throw new StartError(new Loss(loss.clusterId(), loss.memberId(), List.copyOf(urls), loss.evidence()));
+    }
+
+    /** For a member without data. A pod takes no identity from its flags. */
+    void raiseEmptyPod() throws StartError {
+        if (setup.cluster().pod() != null)
+            raise(new Loss(0, 0, List.of(), setup.storage().dataDir() + " holds no data"));
+    }
+
+    /** For a member with data. A pod does not start on it if it was just restored, or is yet to be. */
+    void raiseRestore(Disk disk) throws StartError, IOException {
+        Pod pod = setup.cluster().pod();
+        if (pod == null) return;
+        RestoreIds ids = new RestoreIds(disk, setup.storage().dataDir());
+        if (!pod.accepts(ids.read()))
+            raise(new Loss(0, Loss.UNKNOWN, List.of(), "its data is from before the restore " + pod.restoreId()));
+        if (ids.isPending()) raise(new Loss(0, Loss.UNKNOWN, List.of(), "its data has just been restored"));
     }
 
     /** For a member without data, of which a running cluster knows. */

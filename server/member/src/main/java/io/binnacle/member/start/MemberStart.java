@@ -105,6 +105,7 @@ public final class MemberStart {
         boolean hasLog = directory.hasLog();
         boolean hadDatabase = disk.exists(directory.db());
         if (granted == null && !(hasLog && hadDatabase)) resumeRejoin();
+        if (granted == null && !hasLog && setup.cluster().pod() != null) raiseWithoutLog(hadDatabase);
         NewIdentity decision =
                 hasLog ? null : granted != null ? granted : bootstrap.decide(); // before anything is written
         directory.prepare();
@@ -147,6 +148,17 @@ public final class MemberStart {
     private void resumeRejoin() throws StartError, IOException {
         RejoinFile.Note note = losses.rejoins() ? new RejoinFile(disk, setup).read() : null;
         if (note != null) losses.raise(note.loss());
+    }
+
+    /** A pod without a log counts as empty only if it has no database with entries either. */
+    private void raiseWithoutLog(boolean hasDatabase) throws StartError, IOException {
+        if (hasDatabase) {
+            try (Backend backend = openDatabase(directory.db())) {
+                if (backend.consistentIndex() > 0)
+                    losses.raise(new Loss(0, Loss.UNKNOWN, List.of(), "there is no log in " + directory.wal()));
+            }
+        }
+        losses.raiseEmptyPod();
     }
 
     private void raiseDamaged(Exception why, Backend backend) throws StartError {
@@ -291,6 +303,7 @@ public final class MemberStart {
             return new OpenLog(wal, at, metadata.getNodeID(), metadata.getClusterID(), List.of(), List.of());
         }
         resumeRejoin();
+        losses.raiseEmptyPod();
         NewIdentity again = setup.cluster().joinsExisting() ? bootstrap.decide() : bootstrap.founders();
         checkSame(metadata, again);
         logStarting(again);

@@ -61,6 +61,7 @@ public final class RepairingStart {
      */
     public LocalMember start() throws StartError, IOException {
         if (!directory.hasLog()) return starts.get().start();
+        new Losses(setup).raiseRestore(disk);
         swap.takeFetched();
         DatabaseMark unreadable = DatabaseMark.unreadable(disk, setup);
         String known = unreadable.read();

@@ -1,6 +1,7 @@
 package io.binnacle.member.wiring;
 
 import io.binnacle.io.WatchedDisk;
+import io.binnacle.member.autopilot.membership.Scale;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.guard.AmnesiaGuard;
 import io.binnacle.member.setup.MemberListener;
@@ -17,6 +18,7 @@ import java.util.SplittableRandom;
  * @param disk sees the writes to that disk
  * @param loops the event loops that run its calls
  * @param peerCalls sends its HTTP requests to other members
+ * @param scale reads its StatefulSet
  * @param listening how it waits for former peers if it is alone
  * @param jitter spreads the watchers' progress notifications
  * @param secrets salts passwords
@@ -26,6 +28,7 @@ public record MemberHost(
         WatchedDisk disk,
         List<? extends Loop> loops,
         PeerCalls peerCalls,
+        Scale.Source scale,
         AmnesiaGuard.Listening listening,
         SplittableRandom jitter,
         SecureRandom secrets,

@@ -31,9 +31,15 @@ public record MemberSettings(MemberSetup setup, Calls calls, Auth auth, Duties d
      * @param certificatesName whether a verified client certificate identifies a user
      * @param hashersMax how many passwords may be hashed at a time
      * @param certificatesNeeded whether only clients with a verified certificate are served
+     * @param rootPassword with which a new cluster enables authentication; empty for none
      */
     public record Auth(
-            TokenScheme tokens, int bcryptCost, boolean certificatesName, int hashersMax, boolean certificatesNeeded) {}
+            TokenScheme tokens,
+            int bcryptCost,
+            boolean certificatesName,
+            int hashersMax,
+            boolean certificatesNeeded,
+            String rootPassword) {}
 
     /**
      * What the member does for its cluster.

@@ -12,12 +12,15 @@ import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.autopilot.membership.AddressUpdate;
 import io.binnacle.member.autopilot.membership.MembershipDuty;
 import io.binnacle.member.autopilot.membership.MembershipRoute;
-import io.binnacle.member.autopilot.membership.Rejoin;
+import io.binnacle.member.autopilot.membership.Placement;
+import io.binnacle.member.autopilot.membership.PodGuard;
 import io.binnacle.member.autopilot.membership.RejoinEnd;
+import io.binnacle.member.autopilot.membership.ScaleWatch;
 import io.binnacle.member.autopilot.repair.SelfRepair;
 import io.binnacle.member.autopilot.space.SpacePilot;
 import io.binnacle.member.cluster.AutoCompactor;
 import io.binnacle.member.cluster.DiskWatchdog;
+import io.binnacle.member.cluster.FirstPassword;
 import io.binnacle.member.cluster.InitialPeerCheck;
 import io.binnacle.member.cluster.LeaderCalls;
 import io.binnacle.member.cluster.LeaderLeases;
@@ -54,6 +57,7 @@ import io.binnacle.member.service.WatchService;
 import io.binnacle.member.setup.MemberListener;
 import io.binnacle.member.setup.MemberThread;
 import io.binnacle.member.setup.MemberWorld;
+import io.binnacle.member.setup.Pod;
 import io.binnacle.member.start.NewIdentity;
 import io.binnacle.member.start.RejoinFile;
 import io.binnacle.member.start.RepairingStart;
@@ -66,6 +70,7 @@ import io.binnacle.rpc.RpcMethod;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +79,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A member with its services, duties and peer routes. Its host gives each {@link MemberThread} its {@link #agents},
- * serves {@link #methods} and {@link #peerRoutes}, and calls {@link LocalMember#publish}. Thread-safe.
+ * serves {@link #methods} and {@link #peerRoutes}, and calls {@link #publish}. Thread-safe.
  */
 public final class WiredMember {
 
@@ -97,14 +102,17 @@ public final class WiredMember {
     private final PeerGuard peerGuard;
     private final MembershipDuty membership;
     private final LeaseHandover leaseHandover;
+    private final Passwords passwords;
+    private final @Nullable PodGuard podGuard;
+    private final @Nullable ScaleWatch scale;
     private final List<Agent> duties;
 
     /**
      * Opens the member's files, or creates them. No agent runs yet.
      *
-     * @param granted what a {@link Rejoin} has just got for the member; otherwise null
+     * @param granted what a {@link Placement} has just got for the member; otherwise null
      * @throws StartError if the settings or the directory prevent startup. If it has a {@link StartError#loss}, the
-     *     host runs a {@link Rejoin} and tries again
+     *     host runs a {@link Placement} and tries again
      * @throws IOException on a disk error
      */
     public WiredMember(MemberSettings settings, MemberHost host, @Nullable NewIdentity granted)
@@ -130,6 +138,8 @@ public final class WiredMember {
             Waker catchUp = world.wakers().apply(MemberThread.WATCH);
             this.watches = new WatchService(
                     services, host.loops(), calls.watchProgressNanos(), catchUp, host.jitter(), calls.watchLimits());
+            MemberSettings.Auth auth = settings.auth();
+            this.passwords = new Passwords(offload, host.secrets(), auth.bcryptCost(), auth.hashersMax());
             this.methods = listMethods();
 
             this.guardFile = new GuardFile(world.disk(), member);
@@ -138,7 +148,10 @@ public final class WiredMember {
                     settings.duties().keysCheckNanos() > 0 || settings.duties().compactionsCheckNanos() > 0;
             this.repair = new SelfRepair(member, world, host.peerCalls(), guardFile, checksAlarm);
             this.peerGuard = new PeerGuard(member, settings.auth().certificatesNeeded());
-            this.membership = new MembershipDuty(member);
+            Pod pod = settings.setup().cluster().pod();
+            this.podGuard = pod == null ? null : new PodGuard(member, pod, world.disk(), host.peerCalls(), guard);
+            this.scale = pod == null ? null : new ScaleWatch(member, pod, host.scale());
+            this.membership = new MembershipDuty(member, scale);
             this.leaseHandover = new LeaseHandover(member, host.peerCalls());
             this.duties = listDuties();
             done = true;
@@ -154,8 +167,6 @@ public final class WiredMember {
         inner.addAll(watches.methods());
         inner.addAll(new LeaseService(services, new LeaderLeases(member, leader)).methods());
 
-        MemberSettings.Auth auth = settings.auth();
-        Passwords passwords = new Passwords(offload, host.secrets(), auth.bcryptCost(), auth.hashersMax());
         HealthService health = new HealthService(services);
         Consumer<Boolean> defragmenting = settings.calls().defragmentationPausesHealth() ? health::pause : unused -> {};
 
@@ -174,7 +185,10 @@ public final class WiredMember {
         List<Agent> all = new ArrayList<>();
         all.add(guard);
         all.addAll(repair.agents());
+        if (podGuard != null && scale != null) all.addAll(List.of(podGuard, scale));
         if (member.health().standsIn()) return all; // the other duties need a state
+        if (setsPassword())
+            all.add(new FirstPassword(member, passwords, settings.auth().rootPassword()));
         all.add(new MembershipLog(member));
         all.add(new StepDown(member));
         all.add(leaseHandover);
@@ -190,6 +204,23 @@ public final class WiredMember {
         return all;
     }
 
+    private boolean setsPassword() {
+        return !settings.auth().rootPassword().isEmpty() && !member.health().standsIn();
+    }
+
+    /** Lets the member announce itself to its cluster, after which it is ready. */
+    public void publish() {
+        if (!setsPassword()) member.publish();
+    }
+
+    /**
+     * Announces a planned stop. The host keeps the member running until the result completes, or for
+     * {@link ScaleWatch#LEAVE_NANOS}.
+     */
+    public CompletableFuture<Void> leave() {
+        return scale == null ? CompletableFuture.completedFuture(null) : scale.stop();
+    }
+
     private boolean changesMembers() {
         return Stream.of(Action.REMOVE_MEMBER, Action.PROMOTE, Action.UPDATE_ADDRESS)
                 .anyMatch(member.autopilot()::allows);
@@ -203,6 +234,7 @@ public final class WiredMember {
         if (member.autopilot().settings().mode() != Mode.OFF)
             own.exact(LeaseHandover.PATH, peerGuard.guard("POST", leaseHandover));
         repair.addRoutes(own, peerGuard);
+        if (podGuard != null) podGuard.addTo(own);
         if (changesMembers()) {
             own.exact(
                     MembershipRoute.PATH,
@@ -302,7 +334,12 @@ public final class WiredMember {
     private final class Listener implements MemberListener {
         @Override
         public void removed() {
-            host.listener().removed();
+            if (podGuard == null || scale == null) {
+                host.listener().removed();
+                return;
+            }
+            RuntimeException end = podGuard.removal();
+            if (!scale.removed()) throw end;
         }
 
         @Override

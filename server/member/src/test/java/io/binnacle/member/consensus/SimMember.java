@@ -22,6 +22,7 @@ import io.binnacle.io.sim.SimTime;
 import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.auth.TokenScheme;
+import io.binnacle.member.autopilot.membership.Scale;
 import io.binnacle.member.cluster.CompactionPolicy;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.guard.AmnesiaGuard;
@@ -122,7 +123,7 @@ public final class SimMember {
         MemberSettings settings = new MemberSettings(
                 setup(10_000),
                 new MemberSettings.Calls(1 << 16, second, 128, second, WatchLimits.defaults(1 << 20), 10_000, false),
-                new MemberSettings.Auth(new TokenScheme.Simple(secrets), 4, false, 2, false),
+                new MemberSettings.Auth(new TokenScheme.Simple(secrets), 4, false, 2, false, ""),
                 new MemberSettings.Duties(5 * second, true, 0, new CompactionPolicy.Off(), 0));
         PeerCalls nobody =
                 (urls, method, path, headers, body, timeout, then) -> then.accept(new PeerAnswer.Failed("nobody"));
@@ -134,6 +135,7 @@ public final class SimMember {
                         new WatchedDisk(disk),
                         loops,
                         nobody,
+                        Scale.Source.NONE,
                         listening,
                         new SplittableRandom(1),
                         secrets,

@@ -19,6 +19,7 @@ import io.binnacle.command.UrlCheck;
 import io.binnacle.io.DataLayout;
 import io.binnacle.member.apply.Member;
 import io.binnacle.restore.DataDirectory;
+import io.binnacle.restore.Once;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -72,6 +73,8 @@ public final class RecoverCommand {
                         Flag.string("peer-urls", "the survivor's peer URLs, if they are new"),
                         Flag.of(FlagType.INT, "bump-revision", "1000000000", "how far to raise the revision"),
                         Flag.bool("ignore-open-ports", "go on although something listens at another member's peer URL"))
+                .flags(Flag.string("name", "with --once: the name of this pod"))
+                .flags(Once.flags())
                 .requires("data-dir")
                 .exactly(0)
                 .runs(call -> new RecoverCommand(call).run());
@@ -82,8 +85,13 @@ public final class RecoverCommand {
         if (bump < 1 || bump > BUMP_MAX) throw CommandFailure.of(1, "--bump-revision must be from 1 to " + BUMP_MAX);
         String given = flags.string("peer-urls");
         List<String> peerUrls = given.isEmpty() ? List.of() : UrlCheck.list(given);
-        Recovery recovery = new Recovery(dataDir, wal);
+        Once once = Once.read(flags);
+        Recovery recovery = new Recovery(dataDir, wal, once);
         try {
+            if (once.isNamed()) {
+                call.out().line(inPod(once, recovery, peerUrls, bump));
+                return;
+            }
             if (recovery.isHalfDone()) {
                 report(recovery.finish());
                 return;
@@ -105,6 +113,23 @@ public final class RecoverCommand {
         } catch (IOException failed) {
             throw CommandFailure.of(1, describe(failed));
         }
+    }
+
+    /**
+     * The operator has chosen the survivor, and its member waits until no other runs, so the peers are not checked. An
+     * empty volume is no error: it may have been replaced long after the restore, and the member must then join.
+     */
+    private String inPod(Once once, Recovery recovery, List<String> peerUrls, long bump)
+            throws IOException, CommandFailure {
+        if (recovery.isHalfDone()) recovery.finish();
+        String skipped = once.skipped(dataDir);
+        if (!skipped.isEmpty()) return skipped;
+        if (Files.notExists(dataDir.resolve(DataLayout.DATABASE))) return dataDir + " holds no data to recover.";
+        Survivor survivor = read();
+        recovery.tidy();
+        Recovery.Outcome outcome =
+                recovery.run(survivor, peerUrls.isEmpty() ? survivor.self().peerUrls() : peerUrls, bump);
+        return "Recovered, at revision " + outcome.revision() + ". The member starts once all other pods wait for it.";
     }
 
     private Survivor read() throws CommandFailure, IOException {

@@ -10,6 +10,7 @@ import io.binnacle.restore.DataDirectory;
 import io.binnacle.restore.Database;
 import io.binnacle.restore.InitialCluster;
 import io.binnacle.restore.LeaseChanges;
+import io.binnacle.restore.Once;
 import io.binnacle.restore.Rewrite;
 import java.io.Closeable;
 import java.io.IOException;
@@ -54,8 +55,10 @@ final class Recovery {
     private final Path wal;
     private final DataDirectory directory;
     private final Path marker;
+    private final Once once;
 
-    Recovery(Path dataDir, Path wal) {
+    Recovery(Path dataDir, Path wal, Once once) {
+        this.once = once;
         this.dataDir = dataDir;
         this.wal = wal;
         this.directory = new DataDirectory(dataDir, wal);
@@ -113,6 +116,7 @@ final class Recovery {
             Rewrite.write(applied, goal, cluster(ids, members, applied), staged, _ -> {});
         }
         Files.delete(copy);
+        directory.stage(once);
         Files.writeString(
                 marker,
                 ids + "\n" + members,

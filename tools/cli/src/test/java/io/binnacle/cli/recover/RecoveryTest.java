@@ -22,6 +22,7 @@ import io.binnacle.restore.Database;
 import io.binnacle.restore.DatabaseFacts;
 import io.binnacle.restore.InitialCluster;
 import io.binnacle.restore.LeaseChanges;
+import io.binnacle.restore.Once;
 import io.binnacle.restore.Rewrite;
 import io.binnacle.wal.Wal;
 import io.binnacle.wal.WalConfig;
@@ -110,7 +111,8 @@ class RecoveryTest {
         makeSurvivor(data, wal);
         Survivor old = Survivor.read(data, wal);
         DataDirectory directory = new DataDirectory(data, wal);
-        if (stepsDone >= 1) new Recovery(data, wal).stage(old, old.self().peerUrls(), 1000);
+        if (stepsDone >= 1)
+            new Recovery(data, wal, Once.NONE).stage(old, old.self().peerUrls(), 1000);
         if (stepsDone >= 2) directory.setAside(Instant.EPOCH);
         if (stepsDone >= 3) { // the new log is in place, and its database is not
             directory.stageLog(InitialCluster.of("p=unix://p:1", "earlier"), "p");

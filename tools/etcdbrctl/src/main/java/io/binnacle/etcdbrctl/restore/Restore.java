@@ -216,6 +216,7 @@ public final class Restore {
             if (!member.getKey().equals(members.firstKey())) {
                 Files.copy(database, member.getValue().stageDatabase());
             }
+            member.getValue().stage(settings.once());
             member.getValue().stageLog(cluster, member.getKey());
         }
         try { // first, so that no member can hand out revisions that the next bump does not know of

@@ -12,6 +12,7 @@ import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.io.DataLayout;
 import io.binnacle.restore.DataDirectory;
 import io.binnacle.restore.InitialCluster;
+import io.binnacle.restore.Once;
 import io.binnacle.restore.OrderedPairs;
 import io.binnacle.restore.Rewrite;
 import io.binnacle.toolkit.cli.Log;
@@ -67,6 +68,7 @@ public final class RestoreCommand {
                 .flags(RestoreFlags.flags())
                 .flags(RestorePoint.flags())
                 .flags(ClusterFlags.flags())
+                .flags(Once.flags())
                 .flags(
                         ArchiveAction.ALLOW_EMPTY,
                         ProgressDisplay.FLAG,
@@ -75,7 +77,24 @@ public final class RestoreCommand {
                         Flag.bool("dry-run", "only say what would come back; with --endpoints, also what differs"),
                         Flag.string("progress-address", "serve /restore/progress at this host:port"))
                 .exactly(0)
-                .runs(ArchiveAction.of((call, archive) -> new RestoreCommand(call, archive.source()).run()));
+                .runs(RestoreCommand::runUnlessDone);
+    }
+
+    /** A pod that has nothing to restore must start even if the store is away. */
+    private static void runUnlessDone(Invocation call) throws CommandFailure, InterruptedException {
+        Once once = Once.read(call.flags());
+        if (once.isNamed()
+                && (call.flags().given("initial-cluster") || call.flags().bool("all-members"))) {
+            throw Options.invalid(
+                    "--once makes a cluster of one, so it does not go with --initial-cluster or --all-members");
+        }
+        String skipped = once.skipped(call.console().file(call.flags().string("data-dir")));
+        if (skipped.isEmpty()) {
+            ArchiveAction.of((_, archive) -> new RestoreCommand(call, archive.source()).run())
+                    .run(call);
+        } else {
+            Log.of(call).info(skipped);
+        }
     }
 
     private void run() throws IOException, CommandFailure {

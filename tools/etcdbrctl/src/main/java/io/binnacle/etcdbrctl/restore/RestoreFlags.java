@@ -7,10 +7,12 @@ import io.binnacle.command.FlagType;
 import io.binnacle.command.FlagValues;
 import io.binnacle.command.UrlCheck;
 import io.binnacle.restore.InitialCluster;
+import io.binnacle.restore.Once;
 import io.binnacle.toolkit.cli.Options;
 import io.binnacle.toolkit.restore.LeasePolicy;
 import io.binnacle.toolkit.restore.PlanReplayer;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** The flags of every command that may restore a data directory. */
@@ -87,19 +89,22 @@ public final class RestoreFlags {
             throw Options.invalid("UnSupported auto-compaction-mode");
         }
         if (flags.string("data-dir").isEmpty()) throw Options.invalid("--data-dir is empty");
+        Once once = flags.has("once") ? Once.read(flags) : Once.NONE;
+        // A pod begins alone, under ids that no volume of an earlier cluster has.
         return new RestoreSettings(
                 console.file(flags.string("data-dir")),
                 flags.string("wal-dir").isEmpty() ? null : console.file(flags.string("wal-dir")),
                 flags.string("name"),
-                flags.string("initial-cluster"),
-                flags.string("initial-cluster-token"),
+                once.isNamed() ? flags.string("name") + "=" + peerUrls : flags.string("initial-cluster"),
+                once.isNamed() ? UUID.randomUUID().toString() : flags.string("initial-cluster-token"),
                 peerUrls,
                 flags.given(REPLAY_DIR) ? console.file(flags.string(REPLAY_DIR)) : null,
                 (int) Math.min(FETCHERS_MAX, flags.number("max-fetchers")),
                 flags.bool("skip-hash-check"),
                 flags.given(QUOTA) ? flags.number(QUOTA) : 0,
                 flags.has("bump-revision") ? bump(flags) : new RestoreSettings.Bump.By(0),
-                LeasePolicy.read(flags));
+                LeasePolicy.read(flags),
+                once);
     }
 
     private static void checkUrls(String cluster, String peerUrls) throws CommandFailure {

@@ -1,5 +1,6 @@
 package io.binnacle.etcdbrctl.restore;
 
+import io.binnacle.restore.Once;
 import io.binnacle.toolkit.restore.LeasePolicy;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param quotaBytes the new cluster's quota, or 0 if it was not given
  * @param bump how to raise the revision
  * @param leases what becomes of leases
+ * @param once the restore's name, if it has one
  */
 public record RestoreSettings(
         Path dataDir,
@@ -30,7 +32,8 @@ public record RestoreSettings(
         boolean skipHashCheck,
         long quotaBytes,
         Bump bump,
-        LeasePolicy leases) {
+        LeasePolicy leases,
+        Once once) {
 
     /** How to raise the revision. A raised revision is always marked compacted. */
     public sealed interface Bump {

@@ -14,6 +14,7 @@ import io.binnacle.objects.StoredObject;
 import io.binnacle.objects.sim.FaultyStore;
 import io.binnacle.restore.DataDirectory;
 import io.binnacle.restore.DatabaseFacts;
+import io.binnacle.restore.Once;
 import io.binnacle.toolkit.restore.LeasePolicy;
 import io.binnacle.toolkit.restore.RestorePoint;
 import io.binnacle.toolkit.restore.RestoreProgress;
@@ -68,7 +69,8 @@ final class RestoreTest {
                 false,
                 0,
                 new RestoreSettings.Bump.By(0),
-                new LeasePolicy(false, 60));
+                new LeasePolicy(false, 60),
+                Once.NONE);
         return new Restore(
                 new Archive(store, Archive.Settings.plain()), settings, new RestoreProgress(listener), warnings::add);
     }

@@ -5,7 +5,6 @@ import io.binnacle.member.autopilot.membership.MembershipDecision.Kind;
 import io.binnacle.member.autopilot.membership.MembershipDecision.Response;
 import io.binnacle.member.cluster.Duty;
 import io.binnacle.member.cluster.PeerCalls;
-import io.binnacle.member.cluster.PeerGuard;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.peer.PeerAnswer;
 import java.util.HashSet;
@@ -89,12 +88,10 @@ public final class AddressUpdate extends Duty {
     private void ask(Member voter) {
         MembershipRequest request = new MembershipRequest.Move(
                 member.id(), from, advertised, dryRunsPassed < MembershipRules.SILENT_ELECTIONS);
-        calls.call(
+        request.send(
+                calls,
                 voter.peerUrls(),
-                "POST",
-                MembershipRoute.PATH,
-                PeerGuard.headers(member.clusterId()),
-                request.toBytes(),
+                member.clusterId(),
                 member.setup().timing().requestTimeoutNanos() + 4 * electionNanos,
                 await(answer -> repeatIn(onResponse(answer) * electionNanos)));
     }

@@ -8,14 +8,15 @@ import io.binnacle.raft.confchange.ConfChangeType;
 sealed interface MembershipDecision {
 
     /** One change of membership. {@code member} is its subject, as the log entry describes it. */
-    record Change(ConfChangeType type, Member member, String reason) implements MembershipDecision {
+    record Change(Action action, Member member, String reason) implements MembershipDecision {
 
-        Action action() {
-            return switch (type) {
-                case REMOVE_NODE -> Action.REMOVE_MEMBER;
-                case ADD_LEARNER_NODE -> Action.ADD_LEARNER;
-                case ADD_NODE -> Action.PROMOTE;
-                case UPDATE_NODE -> Action.UPDATE_ADDRESS;
+        ConfChangeType type() {
+            return switch (action) {
+                case REMOVE_MEMBER, SCALE_DOWN -> ConfChangeType.REMOVE_NODE;
+                case ADD_LEARNER -> ConfChangeType.ADD_LEARNER_NODE;
+                case PROMOTE -> ConfChangeType.ADD_NODE;
+                case UPDATE_ADDRESS -> ConfChangeType.UPDATE_NODE;
+                default -> throw new IllegalStateException(action + " changes no member");
             };
         }
     }

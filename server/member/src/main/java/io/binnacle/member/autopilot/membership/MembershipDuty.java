@@ -10,12 +10,14 @@ import io.binnacle.member.autopilot.membership.MembershipDecision.Response;
 import io.binnacle.member.cluster.Duty;
 import io.binnacle.member.consensus.Leadership;
 import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.transport.Transport;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.core.Status;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Watches the members while this one leads, and makes the changes that the rules ask for, one by one. */
@@ -26,6 +28,7 @@ public final class MembershipDuty extends Duty {
 
     private final long electionNanos;
     private final long periodNanos;
+    private final Supplier<Scale> scale;
     private final Semaphore requests = new Semaphore(REQUESTS_MAX);
 
     private Map<Long, MemberActivity> activities = Map.of();
@@ -36,9 +39,11 @@ public final class MembershipDuty extends Duty {
 
     private boolean changing;
 
-    public MembershipDuty(LocalMember member) {
+    /** {@code watch} is null outside a StatefulSet. */
+    public MembershipDuty(LocalMember member, @Nullable ScaleWatch watch) {
         super("membership", member, member.setup().timing().electionNanos() / SAMPLES_PER_ELECTION);
         this.electionNanos = member.setup().timing().electionNanos();
+        this.scale = watch == null ? () -> Scale.UNKNOWN : watch::scale;
         this.periodNanos = electionNanos / SAMPLES_PER_ELECTION;
     }
 
@@ -65,8 +70,11 @@ public final class MembershipDuty extends Duty {
         activities = now;
         observedTerm = status.hardState().term();
         committed = status.hardState().commit();
-        Change promotion = rules().promotion();
-        if (promotion != null) begin(promotion, outcome -> {});
+        MembershipRules rules = rules();
+        Change change = rules.promotion();
+        if (change == null)
+            change = rules.departure(id -> id == member.id() || member.raft().activeSince(id) != Transport.INACTIVE);
+        if (change != null) begin(change, outcome -> {});
     }
 
     private MembershipRules rules() {
@@ -76,7 +84,9 @@ public final class MembershipDuty extends Duty {
                 now.local() && now.term() == observedTerm ? activities : Map.of(),
                 electionNanos,
                 member.setup().cluster().learnersMax(),
-                member.setup().autopilot().patienceNanos());
+                member.setup().autopilot().patienceNanos(),
+                member.setup().cluster().pod(),
+                scale.get());
     }
 
     /** Answers a request, on any thread. May be called from any thread. */

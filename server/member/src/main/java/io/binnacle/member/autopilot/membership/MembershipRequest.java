@@ -6,13 +6,23 @@ import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.url.MemberUrl;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.cluster.PeerCalls;
+import io.binnacle.member.cluster.PeerGuard;
+import io.binnacle.member.peer.PeerAnswer;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** What a member asks of another about its own place in the cluster. */
 sealed interface MembershipRequest {
 
     Bytes toBytes();
+
+    /** Posts the request to one member. */
+    default void send(
+            PeerCalls calls, List<String> urls, long clusterId, long timeoutNanos, Consumer<PeerAnswer> then) {
+        calls.call(urls, "POST", MembershipRoute.PATH, PeerGuard.headers(clusterId), toBytes(), timeoutNanos, then);
+    }
 
     /**
      * Asks the leader for the place of the member with this name.

@@ -5,31 +5,38 @@ import io.binnacle.base.text.GoDuration;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.apply.SemVer;
+import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.autopilot.membership.MembershipDecision.Change;
 import io.binnacle.member.autopilot.membership.MembershipDecision.Kind;
 import io.binnacle.member.autopilot.membership.MembershipDecision.Response;
 import io.binnacle.member.autopilot.membership.MembershipRequest.Move;
 import io.binnacle.member.autopilot.membership.MembershipRequest.Replace;
+import io.binnacle.member.setup.Pod;
 import io.binnacle.member.start.Loss;
-import io.binnacle.raft.confchange.ConfChangeType;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one member observes, and the pure decisions that follow from it. No rule removes a member that nobody asks to
- * succeed, and none adds a voter.
+ * What one member observes, and the pure decisions that follow from it. A member is removed only if a successor asks
+ * for its place, or its StatefulSet has shrunk. No rule adds a voter.
  *
  * @param activities by id; empty unless the observer leads
+ * @param pod the observer's; null outside a StatefulSet
  */
 record MembershipRules(
         Membership.State cluster,
         Map<Long, MemberActivity> activities,
         long electionNanos,
         int learnersMax,
-        long patienceNanos) {
+        long patienceNanos,
+        @Nullable Pod pod,
+        Scale scale) {
 
     /** A member is taken for gone after this many election timeouts if another process has its address. */
     static final int SILENT_ELECTIONS = 5;
@@ -47,7 +54,7 @@ record MembershipRules(
                 .filter(each -> !Collections.disjoint(each.peerUrls(), asker.peerUrls()))
                 .toList();
         List<Member> found = there.isEmpty() ? named(asker.name()) : there;
-        if (found.isEmpty()) return onUnlisted(asker);
+        if (found.isEmpty()) return ordinalAt(asker.peerUrls()) < 0 ? onUnlisted(asker) : onNewPod(asker);
         Member old = found.getFirst();
         if (found.size() > 1) return Response.refuses("several members have its name or its addresses");
         if (!old.name().isEmpty() && !old.name().equals(asker.name())) {
@@ -89,7 +96,7 @@ record MembershipRules(
         if (busy != null) return busy;
         if (asker.replaces() != old.id()) return new Response(Kind.READY, old.id(), "");
         String why = inPlace ? "has lost its data" : "was silent for " + needed + ", and a successor asks";
-        return new Change(ConfChangeType.REMOVE_NODE, old, text(old) + " " + why);
+        return new Change(Action.REMOVE_MEMBER, old, text(old) + " " + why);
     }
 
     /**
@@ -106,10 +113,46 @@ record MembershipRules(
         Response busy = waitForLearner(0);
         if (busy != null) return busy;
         Member successor = new Member(id, asker.peerUrls(), true, asker.name(), List.of());
-        return new Change(
-                ConfChangeType.ADD_LEARNER_NODE,
-                successor,
-                text(successor) + " succeeds " + Member.hex(asker.replaces()));
+        return new Change(Action.ADD_LEARNER, successor, text(successor) + " succeeds " + Member.hex(asker.replaces()));
+    }
+
+    /** An unlisted pod is added whenever {@code replicas} includes it. Each removal in between gives it another id. */
+    private MembershipDecision onNewPod(Replace asker) {
+        if (!scale.includes(ordinalAt(asker.peerUrls())))
+            return Response.waits("it has not seen replicas include this pod");
+        Response busy = waitForLearner(0);
+        if (busy != null) return busy;
+        long id = MemberIds.member(
+                asker.peerUrls(), asker.nonce() + "/" + cluster.removed().size());
+        Member added = new Member(id, asker.peerUrls(), true, asker.name(), List.of());
+        return new Change(Action.ADD_LEARNER, added, text(added) + " joins, as replicas is " + scale.replicas());
+    }
+
+    /**
+     * The excluded pod to remove next, if any: those that are down first, and then the highest. The voters that remain
+     * must have a quorum that is up. Only a leader that stays removes, so the data is never left to pods that go.
+     *
+     * @param connected whether the observer is, or has a connection to, a member
+     */
+    @Nullable
+    Change departure(LongPredicate connected) {
+        if (pod == null || activities.isEmpty() || !scale.includes(pod.ordinal())) return null;
+        Predicate<Member> votes =
+                each -> !each.learner() && activity(each).steadyNanos() > 0 && connected.test(each.id());
+        Member next = cluster.members().stream()
+                .filter(each -> scale.excludes(ordinalAt(each.peerUrls())))
+                .min(Comparator.comparing(votes::test).thenComparing(each -> -ordinalAt(each.peerUrls())))
+                .orElse(null);
+        if (next == null) return null;
+        List<Member> rest = cluster.members().stream()
+                .filter(each -> !each.learner() && each.id() != next.id())
+                .toList();
+        if (2 * rest.stream().filter(votes).count() <= rest.size()) return null;
+        return new Change(Action.SCALE_DOWN, next, text(next) + " leaves, as replicas is " + scale.replicas());
+    }
+
+    private int ordinalAt(List<String> urls) {
+        return pod == null ? -1 : pod.ordinalAt(urls);
     }
 
     /**
@@ -140,7 +183,7 @@ record MembershipRules(
         }
         if (asker.dryRun()) return new Response(Kind.READY, listed.id(), "");
         return new Change(
-                ConfChangeType.UPDATE_NODE,
+                Action.UPDATE_ADDRESS,
                 new Member(listed.id(), asker.peerUrls(), false, "", List.of()),
                 text(listed) + " is silent there, and answers at " + String.join(",", asker.peerUrls()));
     }
@@ -152,11 +195,13 @@ record MembershipRules(
             MemberActivity seen = activity(member);
             if (!member.learner() || !member.hasRun()) continue;
             if (seen.steadyNanos() < STEADY_ELECTIONS * electionNanos) continue;
-            if (cluster.isSuccessor(member))
-                return new Change(ConfChangeType.ADD_NODE, member, text(member) + " has caught up");
+            int ordinal = ordinalAt(member.peerUrls());
+            if (scale.excludes(ordinal)) continue;
+            if (ordinal >= 0 || cluster.isSuccessor(member))
+                return new Change(Action.PROMOTE, member, text(member) + " has caught up");
             if (seen.waitedNanos() < patienceNanos) continue;
             String why = " caught up " + GoDuration.format(patienceNanos) + " ago, and nobody has promoted it";
-            return new Change(ConfChangeType.ADD_NODE, member, text(member) + why);
+            return new Change(Action.PROMOTE, member, text(member) + why);
         }
         return null;
     }

@@ -2,15 +2,12 @@ package io.binnacle.member.autopilot.membership;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.io.Clock;
-import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
-import io.binnacle.io.MemberFiles;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.autopilot.membership.MembershipDecision.Response;
 import io.binnacle.member.cluster.HttpRemoteCluster;
 import io.binnacle.member.cluster.PeerCalls;
-import io.binnacle.member.cluster.PeerGuard;
 import io.binnacle.member.peer.PeerAnswer;
 import io.binnacle.member.setup.MemberSetup;
 import io.binnacle.member.start.Loss;
@@ -19,18 +16,15 @@ import io.binnacle.member.start.RejoinFile;
 import io.binnacle.member.start.Remedy;
 import io.binnacle.member.start.StartError;
 import io.binnacle.member.transport.RemoteCluster;
+import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.Metadata;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -48,23 +42,23 @@ import org.slf4j.LoggerFactory;
  *   <li>It moves its old data aside, and starts as that learner. The leader promotes it once it has caught up.
  * </ol>
  */
-public final class Rejoin {
+final class Rejoin implements Placement {
 
     private static final Logger LOG = LoggerFactory.getLogger(Rejoin.class);
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private static final long LOOKUP_NANOS = TimeUnit.SECONDS.toNanos(3);
-    private static final long REMINDER_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private static final int URLS_MAX = 128;
     /** It gives up after this many rounds in which no leader answered, and some voter takes no requests. */
     private static final int UNSUPPORTED_ROUNDS_MAX = 10;
 
     private final MemberSetup setup;
     private final Loss loss;
-    private final Clock clock;
+    private final Obstacle obstacle;
     private final PeerCalls calls;
     private final AddressProof proof;
     private final RejoinFile file;
-    private final MemberFiles oldData;
+    private final OldData oldData;
     private final List<String> urls = new ArrayList<>();
     /** The voters that are left in this round. The first is asked for as long as it leads. */
     private final ArrayDeque<Member> voters = new ArrayDeque<>();
@@ -77,56 +71,47 @@ public final class Rejoin {
     private int lookups;
     private boolean unsupported;
     private int unsupportedRounds;
-    private long remindNanos;
-    private @Nullable NewIdentity identity;
-    private volatile String obstacle = "it has only begun to ask";
 
-    /**
-     * Begins a rejoin, or resumes the one that is noted on the disk.
-     *
-     * @param proof what the caller serves on the peer port meanwhile
-     * @throws IOException if the old data could not be put aside
-     */
-    public Rejoin(MemberSetup setup, Loss loss, Disk disk, Clock clock, PeerCalls calls, AddressProof proof)
+    private @Nullable NewIdentity identity;
+
+    /** Begins a rejoin, or resumes the one that is noted on the disk. */
+    Rejoin(MemberSetup setup, Loss loss, Disk disk, Clock clock, PeerCalls calls, AddressProof proof)
             throws IOException {
         this.setup = setup;
         this.loss = loss;
-        this.clock = clock;
+        this.obstacle = new Obstacle(clock, "to rejoin the cluster");
         this.calls = calls;
         this.proof = proof;
         this.file = new RejoinFile(disk, setup);
-        Path data = setup.storage().dataDir();
-        Path wal = setup.log().walDir();
-        this.oldData = new MemberFiles(disk, data, wal.startsWith(data.resolve(DataLayout.MEMBER)) ? null : wal);
-        oldData.checkMovable();
+        this.oldData = new OldData(setup, disk, clock);
         RejoinFile.Note note = file.read();
         this.replaces = note == null ? 0 : note.replaces();
         this.resumes = replaces != 0;
         this.clusterId = loss.clusterId();
-        this.remindNanos = clock.nanoTime();
         learn(loss.peerUrls());
         LOG.atWarn()
                 .addKeyValue("reason", loss.evidence())
                 .log("this member cannot go on under its id; asking the cluster for a new one");
     }
 
-    /** Blocks until the member has its new identity. */
-    public NewIdentity await() throws StartError, IOException, InterruptedException {
-        BlockingQueue<PeerAnswer> responses = new ArrayBlockingQueue<>(1);
-        while (identity == null) {
-            ask(responses::add);
-            TimeUnit.NANOSECONDS.sleep(onResponse(responses.take()));
-        }
-        return identity;
+    @Override
+    public boolean isDone() {
+        return identity != null;
     }
 
-    /** The new identity, once the old data is aside; until then null. */
+    @Override
+    public HttpHandler peerPort() {
+        return proof;
+    }
+
+    @Override
     public @Nullable NewIdentity identity() {
         return identity;
     }
 
-    /** Sends the next request. Its response must go to {@link #onResponse}. */
-    public void ask(Consumer<PeerAnswer> then) {
+    @Override
+    public void ask(Consumer<Placement.Step> next) {
+        Consumer<PeerAnswer> then = response -> next.accept(() -> onResponse(response));
         Member voter = voters.peek();
         if (voter == null) {
             calls.call(List.of(lookupUrl()), "GET", "/members", Metadata.EMPTY, Bytes.EMPTY, LOOKUP_NANOS, then);
@@ -134,14 +119,7 @@ public final class Rejoin {
         }
         MembershipRequest request = new MembershipRequest.Replace(
                 setup.attributes().name(), ownUrls(), SemVer.SERVER, loss.memberId(), replaces, resumes, proof.nonce());
-        calls.call(
-                voter.peerUrls(),
-                "POST",
-                MembershipRoute.PATH,
-                PeerGuard.headers(clusterId),
-                request.toBytes(),
-                2 * setup.timing().requestTimeoutNanos(),
-                then);
+        request.send(calls, voter.peerUrls(), clusterId, 2 * setup.timing().requestTimeoutNanos(), then);
     }
 
     private String lookupUrl() {
@@ -152,12 +130,7 @@ public final class Rejoin {
         return setup.cluster().advertisePeerUrls();
     }
 
-    /**
-     * Takes a response, and returns how long to pause before the next request.
-     *
-     * @throws StartError if only an operator can bring this member back
-     */
-    public long onResponse(PeerAnswer response) throws StartError, IOException {
+    private long onResponse(PeerAnswer response) throws StartError, IOException {
         Member voter = voters.peek();
         if (voter == null) return onMembers(response);
         MembershipResponse answer = MembershipResponse.in(response);
@@ -171,7 +144,7 @@ public final class Rejoin {
             case ELSEWHERE -> skipVoter(voter, decision.reason(), MembershipResponse.isUnsupported(response));
             case WAIT -> {
                 unsupportedRounds = 0;
-                yield pause(decision.reason());
+                yield obstacle.pause(decision.reason());
             }
             case READY -> {
                 replaces = decision.id();
@@ -181,7 +154,7 @@ public final class Rejoin {
             }
             case GRANTED -> {
                 note();
-                putAside();
+                oldData.putAside();
                 identity = new NewIdentity(decision.id(), clusterId, List.of(), answer.members());
                 yield 0;
             }
@@ -194,9 +167,9 @@ public final class Rejoin {
         lookups++;
         RemoteCluster.Found found =
                 response instanceof PeerAnswer.Answered answered ? HttpRemoteCluster.foundIn(url, answered) : null;
-        if (found == null) return pause("no member answers at " + url);
-        if (clusterId != 0 && found.clusterId() != clusterId) return pause(url + " is of another cluster");
-        if (found.members().stream().noneMatch(this::mayLead)) return pause(url + " knows no other voter");
+        if (found == null) return obstacle.pause("no member answers at " + url);
+        if (clusterId != 0 && found.clusterId() != clusterId) return obstacle.pause(url + " is of another cluster");
+        if (found.members().stream().noneMatch(this::mayLead)) return obstacle.pause(url + " knows no other voter");
         clusterId = found.clusterId();
         for (Member member : found.members()) {
             learn(member.peerUrls());
@@ -225,31 +198,16 @@ public final class Rejoin {
         String reason = "no leader in mode full takes the request " + errors;
         unsupportedRounds = unsupported ? unsupportedRounds + 1 : 0;
         if (unsupportedRounds == UNSUPPORTED_ROUNDS_MAX) throw refusal(reason);
-        return pause(reason);
+        return obstacle.pause(reason);
     }
 
-    /** What the process waits for. Thread-safe. */
+    @Override
     public String waitsFor() {
-        return "it waits to rejoin the cluster: " + obstacle;
-    }
-
-    private long pause(String reason) {
-        obstacle = reason;
-        if (clock.nanoTime() - remindNanos >= 0) {
-            remindNanos = clock.nanoTime() + REMINDER_NANOS;
-            LOG.atWarn().addKeyValue("reason", reason).log("waiting to rejoin the cluster");
-        }
-        return PAUSE_NANOS;
+        return obstacle.text();
     }
 
     private void note() throws StartError, IOException {
         file.write(new RejoinFile.Note(new Loss(clusterId, loss.memberId(), urls, loss.evidence()), replaces));
-    }
-
-    private void putAside() throws IOException {
-        Path kept = oldData.setAside(Instant.ofEpochMilli(clock.wallMillis()));
-        if (kept == null) return;
-        LOG.atWarn().addKeyValue("path", kept.toString()).log("put the old data aside; delete it when you like");
     }
 
     private StartError refusal(String why) {

@@ -5,6 +5,9 @@
  * <p>A member that needs a change sends a {@code MembershipRequest}, from {@code Rejoin} or {@code AddressUpdate}. The
  * receiver's {@code MembershipDuty} does what the pure {@code MembershipRules} say. The package proposes only what an
  * operator could, and knows no sockets or services.
+ *
+ * <p>In a StatefulSet, {@code PodPlacement}, {@code PodGuard} and {@code ScaleWatch} make the members follow
+ * {@code replicas}. docs/adr/0026-statefulset.md has those rules.
  */
 @NullMarked
 package io.binnacle.member.autopilot.membership;

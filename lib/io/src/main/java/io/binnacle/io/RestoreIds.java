@@ -1,0 +1,69 @@
+package io.binnacle.io;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The named restores that a member's data has been through, oldest first, one per line of {@code member/restores}. A
+ * tool that has just restored the data writes {@code member/restores.pending} instead, and the member renames it once
+ * it may start on that data. etcd reads neither.
+ *
+ * @param root the data directory
+ */
+public record RestoreIds(Disk disk, Path root) {
+
+    /** What an id may be, for error messages. */
+    public static final String FORM = "1 to 63 letters, digits, '.', '_' or '-'";
+
+    private static final String DONE = DataLayout.MEMBER + "/restores";
+    private static final String PENDING = DONE + ".pending";
+    private static final int BYTES_MAX = 1 << 20;
+
+    public static boolean isValid(String id) {
+        return id.matches("[\\w.-]{1,63}");
+    }
+
+    /** Whether the data was restored under the last id, and no member has started on it. */
+    public boolean isPending() throws IOException {
+        return disk.exists(root.resolve(PENDING));
+    }
+
+    /** All ids, with a pending one last. */
+    public List<String> read() throws IOException {
+        Path file = root.resolve(isPending() ? PENDING : DONE);
+        return disk.exists(file) ? disk.read(file, BYTES_MAX).toUtf8().lines().toList() : List.of();
+    }
+
+    /** Marks the data in another directory as the outcome of restoring this one under an id. */
+    public void stage(String id, Path other) throws IOException {
+        List<String> ids = new ArrayList<>(read());
+        ids.add(id);
+        write(other.resolve(PENDING), ids);
+    }
+
+    /** Records that a member starts on the pending data. */
+    public void confirm() throws IOException {
+        disk.rename(root.resolve(PENDING), root.resolve(DONE));
+        disk.syncDirectory(root.resolve(DataLayout.MEMBER));
+    }
+
+    /** Takes the ids of the cluster that an empty member is about to join. */
+    public void adopt(List<String> ids) throws IOException {
+        if (ids.isEmpty()) return;
+        disk.createDirectories(root.resolve(DataLayout.MEMBER));
+        write(root.resolve(DONE), ids);
+    }
+
+    /** A crash may cut the file short. It is only written beside data that is not in use yet. */
+    private void write(Path path, List<String> ids) throws IOException {
+        try (DiskFile file = disk.open(path, Disk.Open.CREATE_OR_TRUNCATE)) {
+            file.write(0, Bytes.utf8(String.join("\n", ids) + "\n").asByteBuffer());
+            file.sync();
+        }
+        disk.syncDirectory(Check.present(path.getParent()));
+    }
+}

@@ -1,0 +1,136 @@
+package io.binnacle.sim;
+
+import static io.binnacle.sim.Script.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.base.Seed;
+import io.binnacle.member.health.MemberState;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What pods must not do, and what they say instead. */
+class StatefulSetTest {
+    private final StatefulSet set;
+
+    StatefulSetTest(@TempDir Path temp) throws IOException {
+        set = new StatefulSet(Seed.value(), temp);
+    }
+
+    private void scale(int replicas) throws IOException {
+        set.scale(replicas);
+        set.expectWhole();
+    }
+
+    private void expectWait(int ordinal, String reason) throws IOException {
+        set.pass(60 * SECOND);
+        assertThat(set.ready()).doesNotContain(set.pod(ordinal));
+        assertThat(set.pod(ordinal).waitsFor()).contains(reason);
+    }
+
+    @Test
+    void silenceFoundsNoCluster() throws IOException {
+        set.pending.add(2);
+        set.scale(3);
+        expectWait(0, "etcd-2 does not answer");
+        set.apiDownUntil = set.now() + 65 * SECOND;
+        expectWait(0, "cannot read the StatefulSet");
+        set.pending.clear();
+        set.expectWhole();
+    }
+
+    @Test
+    void itScalesOnOldVolumesWithTheLeaderAmongThoseThatGo() throws IOException {
+        for (int replicas : new int[] {1, 3, 5, 3, 1, 5, 1}) {
+            scale(replicas);
+            set.script.lead(set.pod(replicas - 1));
+        }
+    }
+
+    @Test
+    void neitherASignalNorAScaleToZeroRemovesAMember() throws IOException {
+        scale(3);
+        List<Long> ids = set.ids();
+        set.apiDownUntil = set.now() + 30 * SECOND;
+        set.delete(set.pod(2));
+        set.expectWhole();
+        set.scale(0);
+        set.pass(20 * SECOND);
+        scale(3);
+        assertThat(set.ids()).isEqualTo(ids);
+    }
+
+    @Test
+    void podsThatCouldNotLeaveAreAskedBack() throws IOException {
+        scale(3);
+        set.kill(set.pod(1));
+        set.kill(set.pod(2));
+        set.scale(1);
+        expectWait(0, "Scale up to 3");
+        scale(3);
+        scale(1);
+    }
+
+    @Test
+    void aLeaverKeepsVotingWhileAPodThatStaysIsDown() throws IOException {
+        scale(3);
+        set.pending.add(1);
+        set.loseVolume(set.pod(1));
+        set.scale(2);
+        set.pass(20 * SECOND);
+        assertThat(set.ready()).containsExactly(set.pod(0), set.pod(2));
+        assertThat(set.script.member(set.pod(2)).health().state()).isEqualTo(new MemberState.Leaving());
+    }
+
+    @Test
+    void twoLostVolumesOfThreeServeNoEmptyStoreEvenAtOneReplica() throws IOException {
+        scale(3);
+        set.loseVolume(set.pod(0));
+        set.loseVolume(set.pod(1));
+        expectWait(0, "etcd-2 has data, but no leader");
+        set.scale(1);
+        set.kill(set.pod(2));
+        set.kill(set.pod(0));
+        expectWait(0, "etcd-2 does not answer");
+    }
+
+    @Test
+    void aRestoreHappensOnceEvenIfItsPodLosesItsVolume() throws IOException {
+        scale(3);
+        set.restore("monday");
+        scale(3);
+        set.script.hosts.forEach(set::kill);
+        set.pending.addAll(List.of(1, 2));
+        set.loseVolume(set.pod(0));
+        expectWait(0, "etcd-1 does not answer");
+        set.pending.clear();
+        set.expectWhole();
+    }
+
+    @Test
+    void aRestoreThatIsSetOnARunningClusterWaitsAndCanBeTakenBack() throws IOException {
+        scale(3);
+        List<Long> ids = set.ids();
+        set.restoreId = "monday";
+        set.delete(set.pod(2));
+        expectWait(2, "scale to 0");
+        set.restoreId = "";
+        set.delete(set.pod(2));
+        set.expectWhole();
+        assertThat(set.ids()).isEqualTo(ids);
+    }
+
+    @Test
+    void theVolumesOfAnEarlierClusterAreKeptAndDoNotServe() throws IOException {
+        scale(3);
+        set.giveUpCluster();
+        set.loseVolume(set.pod(0));
+        scale(1);
+        set.scale(3);
+        expectWait(1, "may be the right one");
+        assertThat(set.ready()).containsExactly(set.pod(0));
+        assertThat(set.script.member(set.pod(2)).health().state()).isEqualTo(new MemberState.Held());
+    }
+}

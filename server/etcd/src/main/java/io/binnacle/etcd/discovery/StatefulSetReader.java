@@ -1,0 +1,126 @@
+package io.binnacle.etcd.discovery;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.TextFile;
+import io.binnacle.base.json.BadJson;
+import io.binnacle.base.json.Json;
+import io.binnacle.etcd.net.CertificateWatch;
+import io.binnacle.io.Offload;
+import io.binnacle.member.autopilot.membership.Scale;
+import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.member.peer.PeerRequests;
+import io.binnacle.member.setup.Pod;
+import io.binnacle.member.start.StartError;
+import io.binnacle.rpc.Metadata;
+import io.binnacle.rpc.TlsDialSettings;
+import io.binnacle.rpc.netty.NettyHttpClient;
+import io.binnacle.rpc.netty.RpcLoops;
+import io.binnacle.rpc.netty.TlsDialling;
+import io.binnacle.tls.Authorities;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Reads one StatefulSet from Kubernetes' API server, as the pod's service account. Thread-safe. */
+public final class StatefulSetReader implements Scale.Source {
+
+    /** Where Kubernetes mounts a pod's credentials. */
+    public static final Path SERVICE_ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
+
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private final String url;
+    private final String path;
+    private final Path token;
+    private final PeerRequests requests;
+    private final Offload offload;
+
+    /**
+     * Finds the API server, without calling it.
+     *
+     * @throws StartError if this is no pod with a service account
+     */
+    public StatefulSetReader(
+            String name,
+            Map<String, String> environment,
+            Path account,
+            RpcLoops loops,
+            CertificateWatch watch,
+            Offload offload)
+            throws StartError {
+        String host = environment.getOrDefault("KUBERNETES_SERVICE_HOST", "");
+        if (host.isEmpty())
+            throw new StartError("--statefulset works only in a pod: KUBERNETES_SERVICE_HOST is not set");
+        this.url = "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":"
+                + environment.getOrDefault("KUBERNETES_SERVICE_PORT", "443");
+        this.token = account.resolve("token");
+        this.offload = offload;
+        try {
+            this.path =
+                    "/apis/apps/v1/namespaces/" + TextFile.read(account.resolve("namespace")) + "/statefulsets/" + name;
+            Authorities trusted = watch.authorities(account.resolve("ca.crt").toString());
+            var tls = new TlsDialSettings(
+                    null, null, trusted, false, "", List.of(), List.of(), List.of(), List.of("TLSv1.2", "TLSv1.3"));
+            this.requests = new PeerRequests(
+                    new NettyHttpClient(loops, new TlsDialling(tls)),
+                    List.of(loops.loops().getFirst()));
+        } catch (IOException | GeneralSecurityException unusable) {
+            throw new StartError(
+                    "--statefulset needs the pod's service account (automountServiceAccountToken): "
+                            + unusable.getMessage(),
+                    unusable);
+        }
+    }
+
+    /** The kubelet replaces the token every hour, so it is read each time. */
+    @Override
+    public void read(Consumer<Scale> then) {
+        offload.run(() -> {
+            try {
+                Metadata headers =
+                        Metadata.of("Authorization", "Bearer " + TextFile.read(token), "Accept", "application/json");
+                requests.call(
+                        List.of(url),
+                        "GET",
+                        path,
+                        headers,
+                        Bytes.EMPTY,
+                        TIMEOUT_NANOS,
+                        response -> then.accept(scaleIn(response)));
+            } catch (IOException unreadable) {
+                then.accept(Scale.failed(String.valueOf(unreadable.getMessage())));
+            }
+        });
+    }
+
+    private Scale scaleIn(PeerAnswer response) {
+        return switch (response) {
+            case PeerAnswer.Failed(String why) -> Scale.failed(url + ": " + why);
+            case PeerAnswer.Answered answered -> scaleIn(answered.status(), answered.body());
+        };
+    }
+
+    static Scale scaleIn(int status, Bytes body) {
+        Json json;
+        try {
+            json = Json.parse(body);
+        } catch (BadJson malformed) {
+            return Scale.failed("the API server answers " + status + ", and not in JSON");
+        }
+        if (status != 200)
+            return Scale.failed("the API server answers " + status + ": "
+                    + json.get("message").text());
+        Json spec = json.get("spec");
+        Long replicas = spec.get("replicas").whole();
+        if (replicas == null || replicas < 0 || replicas > Pod.REPLICAS_MAX)
+            return Scale.failed("spec.replicas must be from 0 to " + Pod.REPLICAS_MAX);
+        if (spec.get("ordinals").wholeOrZero("start") != 0) return Scale.failed("spec.ordinals.start must be 0");
+        if (!json.get("metadata").get("deletionTimestamp").text().isEmpty()) return new Scale(0, 0, "");
+        return new Scale(
+                replicas.intValue(), Math.clamp(json.get("status").wholeOrZero("replicas"), 0, Pod.REPLICAS_MAX), "");
+    }
+}

@@ -1,0 +1,39 @@
+package io.binnacle.member.autopilot.membership;
+
+import io.binnacle.io.Clock;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a {@link Placement} waits for, which it logs now and then. Any thread may read it. */
+final class Obstacle {
+    private static final Logger LOG = LoggerFactory.getLogger(Obstacle.class);
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long REMINDER_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private final Clock clock;
+    private final String aim;
+    private long remindNanos;
+    private volatile String reason = "it has only begun to ask";
+
+    /** {@code aim} follows the word "waiting". */
+    Obstacle(Clock clock, String aim) {
+        this.clock = clock;
+        this.aim = aim;
+        this.remindNanos = clock.nanoTime();
+    }
+
+    /** Takes the latest reason, and returns how long to pause. */
+    long pause(String why) {
+        reason = why;
+        if (clock.nanoTime() - remindNanos >= 0) {
+            remindNanos = clock.nanoTime() + REMINDER_NANOS;
+            LOG.atWarn().addKeyValue("reason", why).log("waiting " + aim);
+        }
+        return PAUSE_NANOS;
+    }
+
+    String text() {
+        return "it waits " + aim + ": " + reason;
+    }
+}

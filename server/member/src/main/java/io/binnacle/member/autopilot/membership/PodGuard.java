@@ -1,0 +1,104 @@
+package io.binnacle.member.autopilot.membership;
+
+import io.binnacle.io.Disk;
+import io.binnacle.io.RestoreIds;
+import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Membership;
+import io.binnacle.member.cluster.Duty;
+import io.binnacle.member.cluster.PeerCalls;
+import io.binnacle.member.cluster.PeerHttp;
+import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.guard.AmnesiaGuard;
+import io.binnacle.member.setup.Pod;
+import io.binnacle.raft.NodeId;
+import io.binnacle.rpc.HttpRoutes;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a pod from serving a volume that the StatefulSet's cluster has left behind, as after scaling down and up again.
+ * While its member has no leader, it asks one witness: ordinal 0, which every size includes, or there ordinal 1.
+ *
+ * <ol>
+ *   <li>If the member was removed, or the witness serves a later restore, the pod asks for a new place.
+ *   <li>If the witness serves another cluster, a member that is not ready is held, and a person must choose.
+ *   <li>A silent witness changes nothing, except that it ends the hold with which a member starts.
+ * </ol>
+ */
+public final class PodGuard extends Duty {
+    private static final Logger LOG = LoggerFactory.getLogger(PodGuard.class);
+
+    private final Pod pod;
+    private final int witness;
+    private final PeerCalls calls;
+    private final AmnesiaGuard guard;
+    private final List<String> restores;
+    private boolean foreign;
+
+    public PodGuard(LocalMember member, Pod pod, Disk disk, PeerCalls calls, AmnesiaGuard guard) throws IOException {
+        super("pod-guard", member, member.setup().timing().electionNanos());
+        this.pod = pod;
+        this.witness = pod.ordinal() == 0 ? 1 : 0;
+        this.calls = calls;
+        this.guard = guard;
+        this.restores = new RestoreIds(disk, member.setup().storage().dataDir()).read();
+        member.health().hold(!member.raft().admission().isEmpty(), "");
+        repeatIn(0);
+    }
+
+    @Override
+    protected boolean isNeeded() {
+        return !member.health().isReady() || member.raft().leadership().leader() == NodeId.NONE;
+    }
+
+    @Override
+    protected void round() {
+        Consumer<@Nullable PodReport> then = this.<@Nullable PodReport>await(this::judge);
+        PodReport.ask(calls, pod.peerUrl(witness), then::accept, why -> then.accept(null));
+    }
+
+    private void judge(@Nullable PodReport report) {
+        if (report != null) {
+            if (report.clusterId() == member.clusterId() && report.removed().contains(member.id())) throw removal();
+            if (report.serves()
+                    && report.restores().size() > restores.size()
+                    && report.restores().containsAll(restores)) {
+                throw guard.superseded("its data is from before the restore "
+                        + report.restores().getLast());
+            }
+            boolean was = foreign;
+            foreign = report.clusterId() != 0 && report.clusterId() != member.clusterId() && (was || report.serves());
+            if (foreign && !was) LOG.atWarn().addKeyValue("reason", conflict()).log("the pods hold two clusters");
+        }
+        if (member.health().isReady()) return;
+        if (member.health().hold(foreign, foreign ? conflict() : ""))
+            member.raft().admission().reconsider();
+    }
+
+    private String conflict() {
+        return "this pod's data, of cluster " + Member.hex(member.clusterId()) + ", may be the right one, but "
+                + pod.name(witness) + " serves another cluster. Restore from the pod whose data is to stay";
+    }
+
+    /** Returns what ends a removed member, so that its pod can join again. Core thread only. */
+    public RuntimeException removal() {
+        return guard.superseded("member " + Member.hex(member.id()) + " was removed from its cluster");
+    }
+
+    /** Adds the route on which the other pods ask this one. */
+    public void addTo(HttpRoutes.Builder routes) {
+        routes.exact(PodReport.PATH, PeerHttp.allow("GET", exchange -> report().send(exchange)));
+    }
+
+    private PodReport report() {
+        Membership.State cluster = member.membership();
+        Member leader = cluster.member(member.raft().leadership().leader());
+        List<String> leads = leader != null && member.health().isReady() ? leader.peerUrls() : List.of();
+        return new PodReport(
+                pod.peerUrl(), PodReport.Holds.MEMBER, restores, member.clusterId(), cluster.removed(), leads);
+    }
+}
