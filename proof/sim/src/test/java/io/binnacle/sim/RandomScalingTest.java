@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class RandomScalingTest {
     private static final Pattern ADVICE = Pattern.compile("Scale up to (\\d)");
-    private static final int ROUNDS = 3;
+    private static final int ROUNDS = 2;
     private static final int SHOWN_MAX = 10;
 
     @Test

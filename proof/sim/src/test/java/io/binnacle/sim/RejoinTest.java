@@ -290,4 +290,16 @@ class RejoinTest {
         }
         return kept;
     }
+
+    @Test
+    void aMemberThatNobodyHasAddedFoundsNoClusterBesideTheRunningOne() throws IOException {
+        Host fourth = cluster.newHost();
+        script.start(fourth);
+        assertThat(script.end(fourth)).contains("already runs", "etcdctl member add");
+
+        cluster.addLearner(fourth);
+        script.start(fourth, Script.naming(script.hosts), true);
+        script.until("it votes", fourth::votes);
+        script.converged();
+    }
 }

@@ -93,7 +93,7 @@ class StatefulSetTest {
         set.scale(1);
         set.kill(set.pod(2));
         set.kill(set.pod(0));
-        expectWait(0, "etcd-2 does not answer");
+        expectWait(0, "etcd-2 had data. Scale up to 3");
     }
 
     @Test

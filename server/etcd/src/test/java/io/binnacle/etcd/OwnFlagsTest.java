@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import io.binnacle.base.Check;
 import io.binnacle.base.SharedFolder;
+import io.binnacle.etcd.config.AuthSettings;
+import io.binnacle.etcd.config.ServerConfig;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.EtcdFlags;
 import io.binnacle.etcd.flags.Flags;
@@ -186,5 +189,47 @@ class OwnFlagsTest {
 
     private static String read(String name) throws IOException {
         return Files.readString(SharedFolder.repository().resolve(name));
+    }
+
+    private static ServerConfig pod(String... more) throws Exception {
+        List<String> all = new ArrayList<>(List.of(
+                "--statefulset=db", "--name=db-1", "--initial-advertise-peer-urls=https://db-1.db-1-peers:2380"));
+        all.addAll(List.of(more));
+        return Etcd.configure(Flags.parse(EtcdFlags.all(), all), Map.of(), line -> {});
+    }
+
+    @Test
+    void aPodDerivesItsPeersAndRefusesWhatWouldDecideInItsPlace() throws Exception {
+        assertThat(pod().autopilot().mode()).isEqualTo(Mode.FULL);
+        assertThat(Check.present(pod().cluster().pod()).peerUrl(10)).isEqualTo("https://db-10.db-1-peers:2380");
+        Map.of(
+                        "--name=other-1",
+                        "must be the pod's name",
+                        "--initial-advertise-peer-urls=http://db-11.peers:2380",
+                        "begins with db-1",
+                        "--initial-cluster=a=http://a:1",
+                        "replaces --initial-cluster",
+                        "--force-new-cluster",
+                        "a cluster of each pod",
+                        "--autopilot=self",
+                        "needs the action rejoin",
+                        "--restore-id=a b",
+                        "--restore-id must be")
+                .forEach((wrong, error) -> assertThatThrownBy(() -> pod(wrong)).hasMessageContaining(error));
+    }
+
+    @Test
+    void theFirstPasswordIsOneLineAsItWasSaved(@TempDir Path directory) throws Exception {
+        Path file = directory.resolve("password");
+        AuthSettings auth = pod("--root-password-file=" + file).auth();
+        assertThatThrownBy(auth::rootPassword).hasMessageContainingAll("--root-password-file", file.toString());
+        for (String saved : List.of(" a b ", " a b \n", "\uFEFF a b \r\n")) {
+            Files.writeString(file, saved);
+            assertThat(auth.rootPassword()).isEqualTo(" a b ");
+        }
+        for (String wrong : List.of("", "\n", "a\nb", "a".repeat(73))) {
+            Files.writeString(file, wrong);
+            assertThatThrownBy(auth::rootPassword).hasMessageEndingWith("must hold one line of 1 to 72 bytes");
+        }
     }
 }

@@ -14,6 +14,7 @@ import io.binnacle.command.Console;
 import io.binnacle.command.Output;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
+import io.binnacle.io.RestoreIds;
 import io.binnacle.io.SystemClock;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.member.apply.Member;
@@ -34,6 +35,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -74,12 +76,14 @@ class RecoveryTest {
         }
     }
 
-    private String recover(int expected, Path data, Path wal) {
+    private String recover(int expected, Path data, Path wal, String... more) {
+        List<String> line =
+                new ArrayList<>(List.of("recover", "--data-dir=" + data, "--wal-dir=" + wal, "--bump-revision=1000"));
+        line.addAll(more.length == 0 ? List.of("--lost=q,r") : List.of(more));
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         Output output = new Output(said);
-        int exit = Binnacle.run(
-                List.of("recover", "--data-dir=" + data, "--wal-dir=" + wal, "--lost=q,r", "--bump-revision=1000"),
-                new Console(Map.of(), temp, InputStream.nullInputStream(), output, output, false));
+        int exit =
+                Binnacle.run(line, new Console(Map.of(), temp, InputStream.nullInputStream(), output, output, false));
         String text = said.toString(StandardCharsets.UTF_8);
         assertThat(exit).as(text).isEqualTo(expected);
         return text;
@@ -139,5 +143,22 @@ class RecoveryTest {
                                     .revision())
                             .isOne());
         }
+    }
+
+    @Test
+    void inAStatefulSetEachIdRecoversOnePodOnce() throws Exception {
+        Path data = temp.resolve("data");
+        Path wal = data.resolve(DataLayout.WAL);
+        RestoreIds ids = new RestoreIds(DISK, data);
+        assertThat(recover(0, data, wal, "--once=a", "--name=p", "--only-on=p")).contains("holds no data");
+        makeSurvivor(data, wal);
+        assertThat(recover(1, data, wal, "--once=a")).contains("needs --only-on and --name");
+        assertThat(recover(0, data, wal, "--once=a", "--name=p", "--only-on=q")).contains("Another pod");
+        assertThat(recover(0, data, wal, "--once=a", "--name=p", "--only-on=p")).contains("at revision 1002");
+        ids.confirm();
+        assertThat(recover(0, data, wal, "--once=b", "--name=p", "--only-on=p")).contains("at revision 2002");
+        assertThat(recover(0, data, wal, "--once=a", "--name=p", "--only-on=p")).contains("already done");
+        assertThat(ids.read()).containsExactly("a", "b");
+        assertThat(ids.isPending()).isTrue();
     }
 }

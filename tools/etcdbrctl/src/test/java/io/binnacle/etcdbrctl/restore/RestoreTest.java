@@ -296,4 +296,16 @@ final class RestoreTest {
                 .isZero();
         assertThat(site.root.resolve("d")).doesNotExist();
     }
+
+    @Test
+    void inAStatefulSetOnePodIsRestoredOnce() throws IOException {
+        String once = "restore -d d --bump-revision 0 --once monday --only-on db-0 --name ";
+        assertThat(site.run(once + "db-1").exit()).isZero();
+        assertThat(site.root.resolve("d")).doesNotExist();
+
+        assertThat(site.run(once + "db-0").exit()).isZero();
+        assertThat(site.run(once + "db-0 --to-revision 22").exit()).isZero();
+        site.assertRestored("d", 136);
+        assertThat(site.root.resolve("d/member/restores.pending")).hasContent("monday");
+    }
 }

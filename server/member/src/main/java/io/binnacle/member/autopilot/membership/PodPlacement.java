@@ -141,7 +141,8 @@ final class PodPlacement implements Placement {
         if (!scale.includes(pod.ordinal()))
             return obstacle.pause("replicas is " + scale.replicas() + ", which leaves this pod out");
         for (PodReport each : reports.values()) {
-            if (each.holds() != Holds.NOTHING && holders.add(each.peerUrl()) && own.holds() == Holds.NOTHING) note();
+            boolean counts = each.holds() != Holds.NOTHING && pod.accepts(each.restores());
+            if (counts && holders.add(each.peerUrl()) && own.holds() == Holds.NOTHING) note();
         }
         List<PodReport> serving = reports.values().stream()
                 .filter(each -> each.serves() && pod.accepts(each.restores()))
@@ -153,6 +154,13 @@ final class PodPlacement implements Placement {
         List<String> objections = new ArrayList<>();
         silent.forEach((name, why) -> objections.add(name + " does not answer (" + why + ")"));
         reports.forEach((name, report) -> objection(report).ifPresent(why -> objections.add(name + " " + why)));
+        int needed = 1
+                + holders.stream()
+                        .mapToInt(url -> pod.ordinalAt(List.of(url)))
+                        .max()
+                        .orElse(0);
+        if (needed > scale.replicas() && silent.containsKey(pod.name(needed - 1)))
+            objections.add(pod.name(needed - 1) + " had data. Scale up to " + needed);
         return objections.isEmpty() ? beginCluster() : obstacle.pause(String.join("; ", objections));
     }
 

@@ -1,0 +1,38 @@
+package io.binnacle.etcd.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.member.autopilot.membership.Scale;
+import org.junit.jupiter.api.Test;
+
+/** The calls themselves are proven on a real node. */
+class StatefulSetReaderTest {
+    private static Scale read(int status, String json) {
+        return StatefulSetReader.scaleIn(status, Bytes.utf8(json.replace('\'', '"')));
+    }
+
+    @Test
+    void podsThatAreStillStoppingAreCounted() {
+        assertThat(read(200, "{'spec': {'replicas': 1}, 'status': {'replicas': 3}}"))
+                .isEqualTo(new Scale(1, 3, ""));
+    }
+
+    @Test
+    void oneThatIsBeingDeletedWantsNoPods() {
+        assertThat(read(200, "{'metadata': {'deletionTimestamp': '2026-01-01T00:00:00Z'}, 'spec': {'replicas': 1}}"))
+                .isEqualTo(new Scale(0, 0, ""));
+    }
+
+    @Test
+    void anythingElseIsUnknownAndSaysWhy() {
+        assertThat(read(403, "{'message': 'forbidden'}"))
+                .isEqualTo(Scale.failed("the API server answers 403: forbidden"));
+        assertThat(read(200, "<html>").failure()).endsWith("not in JSON");
+        assertThat(read(200, "{}").failure()).startsWith("spec.replicas");
+        assertThat(read(200, "{'spec': {'replicas': 4294967297}}").failure()).startsWith("spec.replicas");
+        assertThat(read(200, "{'spec': {'replicas': 3, 'ordinals': {'start': 2}}}")
+                        .failure())
+                .startsWith("spec.ordinals");
+    }
+}
