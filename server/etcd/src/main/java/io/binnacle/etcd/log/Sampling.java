@@ -32,7 +32,7 @@ final class Sampling extends Filter<ILoggingEvent> {
     private boolean repeats(ILoggingEvent event) {
         if (!event.getLevel().equals(Level.WARN) || !event.getLoggerName().startsWith(PEERS)) return false;
         int hash = (event.getMessage() + event.getKeyValuePairs()).hashCode();
-        long seen = (event.getTimeStamp() / REPEAT_MILLIS << Integer.SIZE) | Integer.toUnsignedLong(hash);
+        long seen = ((event.getTimeStamp() / REPEAT_MILLIS) << Integer.SIZE) | Integer.toUnsignedLong(hash);
         return warnings.getAndSet(Math.floorMod(hash, WARNINGS), seen) == seen;
     }
 

@@ -141,7 +141,7 @@ record MembershipRules(
                 each -> !each.learner() && activity(each).steadyNanos() > 0 && connected.test(each.id());
         Member next = cluster.members().stream()
                 .filter(each -> scale.excludes(ordinalAt(each.peerUrls())))
-                .min(Comparator.comparing(votes::test).thenComparing(each -> -ordinalAt(each.peerUrls())))
+                .min(Comparator.comparing(votes::test).thenComparingInt(each -> -ordinalAt(each.peerUrls())))
                 .orElse(null);
         if (next == null) return null;
         List<Member> rest = cluster.members().stream()

@@ -58,7 +58,7 @@ public final class PodGuard extends Duty {
     @Override
     protected void round() {
         Consumer<@Nullable PodReport> then = this.<@Nullable PodReport>await(this::judge);
-        PodReport.ask(calls, pod.peerUrl(witness), then::accept, why -> then.accept(null));
+        PodReport.ask(calls, pod.peerUrl(witness), then, why -> then.accept(null));
     }
 
     private void judge(@Nullable PodReport report) {

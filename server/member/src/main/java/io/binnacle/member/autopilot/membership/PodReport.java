@@ -44,7 +44,7 @@ record PodReport(
     }
 
     /** Asks a pod. Calls back once, on any thread: with its report, or with the reason why there is none. */
-    static void ask(PeerCalls calls, String url, Consumer<PodReport> then, Consumer<String> silent) {
+    static void ask(PeerCalls calls, String url, Consumer<? super PodReport> then, Consumer<String> silent) {
         calls.call(List.of(url), "GET", PATH, Metadata.EMPTY, Bytes.EMPTY, TIMEOUT_NANOS, response -> {
             try {
                 then.accept(in(response, url));
