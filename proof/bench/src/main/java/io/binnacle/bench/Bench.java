@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Runs scenarios alternately on two servers (A B A B ...) and records how they compare. The system property
+ * Runs scenarios alternately on two servers (A B B A ...) and records how they compare. The system property
  * {@code bench.root} points to the repository. Exits with 1 if a run failed a check or could not be performed, and with
  * 2 on a usage error.
  */
@@ -117,9 +117,13 @@ public final class Bench {
         long startNanos = System.nanoTime();
         Comparison comparison = new Comparison(a.name(), b.name());
         for (int run = 1; run <= options.runs(); run++) {
-            Figures ofA = runOnce(a, run, scenario);
-            Figures ofB = scenario.compares() ? runOnce(b, run, scenario) : ofA.blank();
-            comparison.add(ofA, ofB);
+            if (run % 2 == 0 && scenario.compares()) { // whoever runs second meets a warmer load generator
+                Figures ofB = runOnce(b, run, scenario);
+                comparison.add(runOnce(a, run, scenario), ofB);
+            } else {
+                Figures ofA = runOnce(a, run, scenario);
+                comparison.add(ofA, scenario.compares() ? runOnce(b, run, scenario) : ofA.blank());
+            }
         }
         StringBuilder body = new StringBuilder(scenario.about()).append(".\n\n").append(comparison.table());
         for (String failure : comparison.failures()) {
