@@ -31,11 +31,11 @@ class RandomScalingTest {
         List<Long> failed = new ArrayList<>();
         long first = Seed.value();
         for (long seed = first; seed - first < Seed.count(12, 200) && failed.size() < SHOWN_MAX; seed++) {
-            StatefulSet set = new StatefulSet(seed, temp);
+            StatefulSet set = new StatefulSet(seed);
             try {
                 set.scale(set.random.nextInt(1, StatefulSet.PODS + 1));
                 disturb(set, 1);
-                for (int round = 0; round < ROUNDS; round++) play(set, round);
+                for (int round = 0; round < ROUNDS; round++) play(set, round, temp);
             } catch (AssertionError | Violation broken) {
                 failed.add(seed);
                 System.out.println("seed " + seed + ": " + set.events);
@@ -47,14 +47,14 @@ class RandomScalingTest {
                 .isEmpty();
     }
 
-    private static void play(StatefulSet set, int round) throws IOException {
+    private static void play(StatefulSet set, int round, Path temp) throws IOException {
         int kind = set.random.nextInt(8);
         if (kind < 3 && set.replicas >= 3) {
             set.loseVolume(set.pod(set.random.nextBoolean() ? 0 : set.random.nextInt(set.replicas)));
             disturb(set, 2); // an empty ordinal 0 that is alone cannot know of the other volumes
             return;
         }
-        if (kind == 3) set.restore("r" + round);
+        if (kind == 3) set.restore("r" + round, temp);
         if (kind == 4) set.restoreId = "";
         set.scale(set.random.nextInt(1, StatefulSet.PODS + 1));
         disturb(set, 1);

@@ -3,6 +3,7 @@ package io.binnacle.sim;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.base.Check;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.io.MemberFiles;
 import io.binnacle.io.RestoreIds;
@@ -61,7 +62,6 @@ final class StatefulSet {
     /** The value of the pods that start from now on. */
     String restoreId = "";
 
-    private final Path temp;
     private final Set<String> acknowledged = new TreeSet<>();
 
     /** The pods that exist, each with the time from which its name resolves. */
@@ -70,11 +70,12 @@ final class StatefulSet {
     /** The pods that have had their signal, each with whether its process has ended its wait. */
     private final Map<Host, BooleanSupplier> stopping = new HashMap<>();
 
+    private @Nullable Path backups;
     private long clusterId;
     private int writes;
 
-    StatefulSet(long seed, Path temp) throws IOException {
-        this.temp = temp;
+    StatefulSet(long seed) throws IOException {
+
         this.random = new SplittableRandom(seed);
         this.script = new Script(seed, 0, random.nextBoolean() ? 10_000 : random.nextInt(10, 40));
         for (int ordinal = 0; ordinal < PODS; ordinal++) {
@@ -164,7 +165,8 @@ final class StatefulSet {
     }
 
     /** Backs up now, goes on for a while, scales to 0, and sets a restore of that backup. */
-    void restore(String id) throws IOException {
+    void restore(String id, Path temp) throws IOException {
+        backups = temp;
         Set<String> saved = Set.copyOf(acknowledged);
         Restores.saveWhileWriting(temp, script);
         pass(2 * SECOND);
@@ -237,7 +239,8 @@ final class StatefulSet {
         host.disk().faults(_ -> null);
         if (new RestoreIds(host.disk(), DATA).read().contains(restoreId)) return;
         Path old = new MemberFiles(host.disk(), DATA, null).setAside(Instant.EPOCH);
-        Restores.restore(temp, host, "etcd-0", url(host), List.of("etcd-0=" + url(host)), 0, "at " + now());
+        Restores.restore(
+                Check.present(backups), host, "etcd-0", url(host), List.of("etcd-0=" + url(host)), 0, "at " + now());
         new RestoreIds(host.disk(), old == null ? DATA : old).stage(restoreId, DATA);
     }
 

@@ -4,20 +4,19 @@ import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Seed;
+import io.binnacle.io.SystemDisk;
 import io.binnacle.member.health.MemberState;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What pods must not do, and what they say instead. */
 class StatefulSetTest {
-    private final StatefulSet set;
+    private final StatefulSet set = new StatefulSet(Seed.value());
 
-    StatefulSetTest(@TempDir Path temp) throws IOException {
-        set = new StatefulSet(Seed.value(), temp);
-    }
+    StatefulSetTest() throws IOException {}
 
     private void scale(int replicas) throws IOException {
         set.scale(replicas);
@@ -98,8 +97,17 @@ class StatefulSetTest {
 
     @Test
     void aRestoreHappensOnceEvenIfItsPodLosesItsVolume() throws IOException {
+        Path temp = Files.createTempDirectory("backup"); // a mutation runs this test without JUnit
+        try {
+            restoreAndLoseTheVolume(temp);
+        } finally {
+            new SystemDisk().deleteTree(temp);
+        }
+    }
+
+    private void restoreAndLoseTheVolume(Path temp) throws IOException {
         scale(3);
-        set.restore("monday");
+        set.restore("monday", temp);
         scale(3);
         set.script.hosts.forEach(set::kill);
         set.pending.addAll(List.of(1, 2));

@@ -88,7 +88,10 @@ public final class OtherMembers {
         try {
             return reading.of(answer);
         } catch (IOException malformed) {
-            return new Reply.Unreachable<>("malformed response: " + malformed.getMessage());
+            String why = answer.status() == 503
+                    ? "the member is not running yet"
+                    : "malformed response: " + malformed.getMessage();
+            return new Reply.Unreachable<>(why);
         }
     }
 
