@@ -3,6 +3,7 @@ package io.binnacle.client;
 import io.binnacle.tls.HostNames;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.UnknownHostException;
@@ -134,7 +135,7 @@ final class Dialer {
             return "error reading server preface: remote error: tls: certificate required";
         }
         if (e instanceof SSLException) return "transport: authentication handshake failed: " + refusal(e);
-        if (e instanceof ConnectException) {
+        if (e instanceof ConnectException || e instanceof NoRouteToHostException) {
             return "transport: Error while dialing: dial " + target + ": connect: " + what.toLowerCase(Locale.ROOT);
         }
         return "error reading server preface: " + what;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.NoRouteToHostException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.util.List;
@@ -60,5 +61,11 @@ class ConnectionTest {
             assertThat(Dialer.trouble(endpoint, why))
                     .isEqualTo("error reading server preface: remote error: tls: certificate required");
         }
+    }
+
+    @Test
+    void aHostThatIsGoneIsNotTakenForAnotherServer() {
+        assertThat(Dialer.trouble(Endpoint.of("127.0.0.1:2379"), new NoRouteToHostException("No route to host")))
+                .endsWith("dial tcp 127.0.0.1:2379: connect: no route to host");
     }
 }
