@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A member's data directory, as the place a restore ends in. */
 public final class DataDirectory {
-    private static final String WORK = "restore.part";
 
     private final Disk disk;
     private final Path root;
@@ -41,7 +40,7 @@ public final class DataDirectory {
         this.disk = disk;
         this.root = root.toAbsolutePath();
         this.member = this.root.resolve(DataLayout.MEMBER);
-        this.work = this.root.resolve(WORK);
+        this.work = this.root.resolve(DataLayout.RESTORE_WORK);
         this.staged = work.resolve(DataLayout.MEMBER);
         this.files = new MemberFiles(disk, root, wal);
     }
@@ -103,7 +102,7 @@ public final class DataDirectory {
     }
 
     private Path stagedLog() throws IOException {
-        return Objects.requireNonNullElse(files.nearLog(WORK), work.resolve(DataLayout.WAL));
+        return Objects.requireNonNullElse(files.nearLog(DataLayout.RESTORE_WORK), work.resolve(DataLayout.WAL));
     }
 
     /** Files that root has made go to the owner of the old ones, or the member could not open them. */

@@ -46,7 +46,7 @@ public record Once(String id, boolean here) {
                     && new RestoreIds(BoltAccess.DISK, dataDir.toAbsolutePath())
                             .read()
                             .contains(id);
-            return done ? "The restore " + id + " is already done." : "";
+            return done ? "The restore " + id + " is already done. Another one needs a new id." : "";
         } catch (IOException unreadable) {
             throw CommandFailure.of(1, String.valueOf(unreadable.getMessage()));
         }

@@ -26,8 +26,11 @@ public final class DataLayout {
     /** Holds the write-ahead log, unless {@code --wal-dir} names another place. */
     public static final String WAL = MEMBER + "/wal";
 
+    /** Where a restore keeps its files until it is done. */
+    public static final String RESTORE_WORK = "restore.part";
+
     /** A marker file that exists while {@code binnacle recover} swaps {@link #MEMBER} for a new one. */
-    public static final String RECOVERY = "restore.part/recovery";
+    public static final String RECOVERY = RESTORE_WORK + "/recovery";
 
     /** Ends the name of a received database. */
     public static final String RECEIVED_SUFFIX = ".snap.db";

@@ -6,10 +6,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The named restores that a member's data has been through, oldest first, one per line of {@code member/restores}. A
- * tool that has just restored the data writes {@code member/restores.pending} instead, and the member renames it once
+ * tool that has just restored the data writes {@code member/restores.pending} instead, and the member replaces it once
  * it may start on that data. etcd reads neither.
  *
  * @param root the data directory
@@ -21,6 +22,7 @@ public record RestoreIds(Disk disk, Path root) {
 
     private static final String DONE = DataLayout.MEMBER + "/restores";
     private static final String PENDING = DONE + ".pending";
+    private static final String OVERTAKEN = DONE + ".overtaken";
     private static final int BYTES_MAX = 1 << 20;
 
     public static boolean isValid(String id) {
@@ -45,9 +47,22 @@ public record RestoreIds(Disk disk, Path root) {
         write(other.resolve(PENDING), ids);
     }
 
-    /** Records that a member starts on the pending data. */
-    public void confirm() throws IOException {
-        disk.rename(root.resolve(PENDING), root.resolve(DONE));
+    /** Whether the old cluster was seen to serve after the pending data was made. */
+    public boolean isOvertaken() throws IOException {
+        return disk.exists(root.resolve(OVERTAKEN));
+    }
+
+    /** Records that, until the next restore replaces the data. */
+    public void markOvertaken() throws IOException {
+        write(root.resolve(OVERTAKEN), read());
+    }
+
+    /** Records that a member starts on the pending data. {@code earlier} are the ids that other volumes remember. */
+    public void confirm(List<String> earlier) throws IOException {
+        write(
+                root.resolve(DONE),
+                Stream.concat(earlier.stream(), read().stream()).distinct().toList());
+        disk.delete(root.resolve(PENDING));
         disk.syncDirectory(root.resolve(DataLayout.MEMBER));
     }
 

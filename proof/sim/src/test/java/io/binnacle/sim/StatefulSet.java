@@ -59,7 +59,9 @@ final class StatefulSet {
     long apiDownUntil;
     long namesDownUntil;
 
-    /** The value of the pods that start from now on. */
+    /** These two hold for the pods that start from now on. */
+    String scheme = "http";
+
     String restoreId = "";
 
     private final Set<String> acknowledged = new TreeSet<>();
@@ -94,8 +96,8 @@ final class StatefulSet {
         return script.host(ordinal + 1);
     }
 
-    private static String url(Host host) {
-        return "http://etcd-" + (host.number() - 1) + ".peers:2380";
+    private String url(Host host) {
+        return scheme + "://etcd-" + (host.number() - 1) + ".peers:2380";
     }
 
     long now() {

@@ -2,8 +2,10 @@ package io.binnacle.sim;
 
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.Seed;
+import io.binnacle.io.DataLayout;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.member.health.MemberState;
 import java.io.IOException;
@@ -11,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What pods must not do, and what they say instead. */
 class StatefulSetTest {
@@ -140,5 +143,62 @@ class StatefulSetTest {
         expectWait(1, "may be the right one");
         assertThat(set.ready()).containsExactly(set.pod(0));
         assertThat(set.script.member(set.pod(2)).health().state()).isEqualTo(new MemberState.Held());
+    }
+
+    @Test
+    void aRestoredPodThatTheOldClusterHasOvertakenDoesNotStart(@TempDir Path temp) throws IOException {
+        scale(3);
+        set.restore("monday", temp);
+        scale(3);
+        set.restoreId = "tuesday";
+        set.delete(set.pod(0));
+        expectWait(0, "those writes would be lost");
+        set.script.hosts.forEach(set::kill);
+        expectWait(0, "those writes would be lost");
+        set.restoreId = "";
+        set.script.hosts.forEach(set::kill);
+        set.expectWhole();
+    }
+
+    @Test
+    void aRollbackToAnEarlierIdRestoresNothing(@TempDir Path temp) throws IOException {
+        scale(3);
+        set.restore("monday", temp);
+        scale(3);
+        set.restore("tuesday", temp);
+        set.loseVolume(set.pod(0));
+        scale(3);
+        set.restoreId = "monday";
+        set.script.hosts.forEach(set::kill);
+        set.expectWhole();
+    }
+
+    @Test
+    void anUnfinishedRestoreIsNoEmptyVolume() throws IOException {
+        set.pod(0).disk().createDirectories(Path.of("/d/data", DataLayout.RESTORE_WORK));
+        set.scale(1);
+        expectWait(0, "a restore is unfinished");
+    }
+
+    @Test
+    void aLonePodThatHasTurnedOnTlsCanBeJoined() throws IOException {
+        scale(1);
+        set.scheme = "https";
+        set.kill(set.pod(0));
+        scale(3);
+    }
+
+    @Test
+    void anEarlierClusterStopsServingOnceItReachesOrdinalZero() throws IOException {
+        scale(3);
+        set.giveUpCluster();
+        set.loseVolume(set.pod(0));
+        scale(1);
+        set.script.isolate(set.pod(0), true);
+        set.scale(3);
+        assertThatThrownBy(() -> set.pass(90 * SECOND)).hasMessageContaining("the cluster of");
+        set.script.isolate(set.pod(0), false);
+        set.script.run(10 * SECOND);
+        expectWait(1, "may be the right one");
     }
 }

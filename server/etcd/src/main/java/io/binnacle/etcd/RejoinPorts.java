@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The ports of a process that has no member yet, because it asks for a new id. They pass liveness probes and say what
+ * The ports of a process that has no member yet, because it looks for its place. They pass liveness probes and say what
  * it waits for. Confined to the startup thread.
  */
 record RejoinPorts(ServerConfig config, RpcLoops loops, HostShares shares, TlsSide peerTls, TlsSide clientTls) {

@@ -17,13 +17,16 @@ import io.binnacle.member.auth.Passwords;
 import io.binnacle.member.consensus.LocalMember;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Publishes the member, but in a new cluster first creates the user root and enables authentication. A cluster is new
- * until one of its members is published, and no member serves before that. So no client finds it open, a crash leaves
- * nothing half done, and what an operator changes later stays. Several founders may take the same steps at once.
+ * Publishes the member, but in a new or restored cluster first creates the user root and enables authentication. A
+ * cluster is new until one of its members is published, and no member serves before that. So no client finds it open,
+ * and a crash leaves nothing half done. Several founders may take the same steps at once.
  */
 public final class FirstPassword extends Duty {
+    private static final Logger LOG = LoggerFactory.getLogger(FirstPassword.class);
     private static final String ROOT = "root";
 
     private final Passwords passwords;
@@ -46,6 +49,9 @@ public final class FirstPassword extends Duty {
     @Override
     protected void round() {
         if (isSettled()) {
+            if (!member.published().auth().enabled())
+                LOG.warn("authentication is off, as --root-password-file applies only to a new cluster; enable it with"
+                        + " etcdctl");
             done = true;
             member.publish();
             return;

@@ -155,7 +155,7 @@ class RecoveryTest {
         assertThat(recover(1, data, wal, "--once=a")).contains("needs --only-on and --name");
         assertThat(recover(0, data, wal, "--once=a", "--name=p", "--only-on=q")).contains("Another pod");
         assertThat(recover(0, data, wal, "--once=a", "--name=p", "--only-on=p")).contains("at revision 1002");
-        ids.confirm();
+        ids.confirm(List.of());
         assertThat(recover(0, data, wal, "--once=b", "--name=p", "--only-on=p")).contains("at revision 2002");
         assertThat(recover(0, data, wal, "--once=a", "--name=p", "--only-on=p")).contains("already done");
         assertThat(ids.read()).containsExactly("a", "b");

@@ -1,15 +1,20 @@
 package io.binnacle.member.autopilot.membership;
 
+import io.binnacle.base.Bytes;
 import io.binnacle.member.apply.Member;
+import io.binnacle.member.apply.Outcome;
+import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.autopilot.membership.MembershipDecision.Kind;
 import io.binnacle.member.autopilot.membership.MembershipDecision.Response;
 import io.binnacle.member.cluster.Duty;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.raft.confchange.ConfChangeType;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,11 +71,25 @@ public final class AddressUpdate extends Duty {
     @Override
     protected void round() {
         List<Member> voters = voters();
-        if (!voters.isEmpty() && !MembershipRules.isSame(from, advertised) && from.equals(listed())) {
+        if (voters.isEmpty() && member.setup().cluster().pod() != null) {
+            updateAlone();
+        } else if (!voters.isEmpty() && !MembershipRules.isSame(from, advertised) && from.equals(listed())) {
             ask(voters.get(Math.floorMod(attempts, voters.size())));
         } else if (wasReady) {
             from = advertised; // whatever is listed from now on is an operator's doing
         }
+    }
+
+    /** A pod that is the sole voter has nobody to ask, and new pods will look for it where it is listed. */
+    private void updateAlone() {
+        if (!leads() || !wasReady || MembershipRules.isSame(listed(), advertised)) return;
+        if (!member.autopilot().take(Action.UPDATE_ADDRESS, "this pod is now at " + advertised.getFirst())) return;
+        Bytes moved = new Member(member.id(), advertised, false, "", List.of()).toJson();
+        long deadlineNanos = member.clock().nanoTime() + member.setup().timing().requestTimeoutNanos();
+        Consumer<Outcome> ended = await(outcome -> {}); // the next round sees what it did
+        member.raft()
+                .proposeConfChange(
+                        ConfChangeType.UPDATE_NODE, member.id(), moved, term(), deadlineNanos, ended::accept);
     }
 
     private List<String> listed() {

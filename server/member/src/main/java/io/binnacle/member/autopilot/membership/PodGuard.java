@@ -9,6 +9,7 @@ import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.cluster.PeerHttp;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.guard.AmnesiaGuard;
+import io.binnacle.member.health.Reopening;
 import io.binnacle.member.setup.Pod;
 import io.binnacle.raft.NodeId;
 import io.binnacle.rpc.HttpRoutes;
@@ -21,16 +22,19 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a pod from serving a volume that the StatefulSet's cluster has left behind, as after scaling down and up again.
- * While its member has no leader, it asks one witness: ordinal 0, which every size includes, or there ordinal 1.
+ * It asks one witness: ordinal 0, which every size includes, or there ordinal 1. It does so while its member has no
+ * leader, and until ordinal 0 has once been seen in the same cluster.
  *
  * <ol>
  *   <li>If the member was removed, or the witness serves a later restore, the pod asks for a new place.
- *   <li>If the witness serves another cluster, a member that is not ready is held, and a person must choose.
- *   <li>A silent witness changes nothing, except that it ends the hold with which a member starts.
+ *   <li>If the witness serves another cluster, the member is held, and a person must choose.
+ *   <li>A silent witness changes nothing, except that it soon ends the hold with which a member starts.
  * </ol>
  */
 public final class PodGuard extends Duty {
     private static final Logger LOG = LoggerFactory.getLogger(PodGuard.class);
+
+    private static final int SILENT_ROUNDS_MAX = 3;
 
     private final Pod pod;
     private final int witness;
@@ -38,11 +42,14 @@ public final class PodGuard extends Duty {
     private final AmnesiaGuard guard;
     private final List<String> restores;
     private boolean foreign;
+    private boolean confirmed;
+    private int silentRounds;
 
     public PodGuard(LocalMember member, Pod pod, Disk disk, PeerCalls calls, AmnesiaGuard guard) throws IOException {
         super("pod-guard", member, member.setup().timing().electionNanos());
         this.pod = pod;
         this.witness = pod.ordinal() == 0 ? 1 : 0;
+        this.confirmed = pod.ordinal() == 0;
         this.calls = calls;
         this.guard = guard;
         this.restores = new RestoreIds(disk, member.setup().storage().dataDir()).read();
@@ -52,31 +59,43 @@ public final class PodGuard extends Duty {
 
     @Override
     protected boolean isNeeded() {
-        return !member.health().isReady() || member.raft().leadership().leader() == NodeId.NONE;
+        return !confirmed
+                || !member.health().isReady()
+                || member.raft().leadership().leader() == NodeId.NONE;
     }
 
     @Override
     protected void round() {
-        Consumer<@Nullable PodReport> then = this.<@Nullable PodReport>await(this::judge);
+        Consumer<@Nullable PodReport> then = this.<@Nullable PodReport>await(this::onAnswer);
         PodReport.ask(calls, pod.peerUrl(witness), then, why -> then.accept(null));
     }
 
-    private void judge(@Nullable PodReport report) {
+    private void onAnswer(@Nullable PodReport report) {
         if (report != null) {
-            if (report.clusterId() == member.clusterId() && report.removed().contains(member.id())) throw removal();
-            if (report.serves()
-                    && report.restores().size() > restores.size()
-                    && report.restores().containsAll(restores)) {
-                throw guard.superseded("its data is from before the restore "
-                        + report.restores().getLast());
-            }
-            boolean was = foreign;
-            foreign = report.clusterId() != 0 && report.clusterId() != member.clusterId() && (was || report.serves());
-            if (foreign && !was) LOG.atWarn().addKeyValue("reason", conflict()).log("the pods hold two clusters");
+            judge(report);
+        } else if (!confirmed && ++silentRounds < SILENT_ROUNDS_MAX) {
+            return;
         }
-        if (member.health().isReady()) return;
-        if (member.health().hold(foreign, foreign ? conflict() : ""))
+        if (member.health().isReady()) {
+            if (foreign && !confirmed) throw new Reopening(conflict()); // it is held at its next start
+        } else if (member.health().hold(foreign, foreign ? conflict() : "")) {
             member.raft().admission().reconsider();
+        }
+    }
+
+    private void judge(PodReport report) {
+        boolean same = report.clusterId() == member.clusterId();
+        if (same && report.removed().contains(member.id())) throw removal();
+        if (report.serves()
+                && report.restores().size() > restores.size()
+                && report.restores().containsAll(restores)) {
+            throw guard.superseded(
+                    "its data is from before the restore " + report.restores().getLast());
+        }
+        boolean was = foreign;
+        foreign = report.clusterId() != 0 && !same && (was || report.serves());
+        confirmed |= same && report.serves();
+        if (foreign && !was) LOG.atWarn().addKeyValue("reason", conflict()).log("the pods hold two clusters");
     }
 
     private String conflict() {

@@ -3,6 +3,7 @@ package io.binnacle.member.autopilot.membership;
 import io.binnacle.base.Check;
 import io.binnacle.base.MemberIds;
 import io.binnacle.io.Clock;
+import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.io.RestoreIds;
 import io.binnacle.member.apply.Member;
@@ -22,6 +23,7 @@ import io.binnacle.rpc.HttpHandler;
 import io.binnacle.rpc.HttpRoutes;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +53,7 @@ final class PodPlacement implements Placement {
     private final MemberSetup setup;
     private final Pod pod;
     private final Loss loss;
+    private final Disk disk;
     private final PeerCalls calls;
     private final Scale.Source source;
     private final AddressProof proof;
@@ -83,6 +86,7 @@ final class PodPlacement implements Placement {
         this.setup = setup;
         this.pod = Check.present(setup.cluster().pod());
         this.loss = loss;
+        this.disk = disk;
         this.calls = calls;
         this.source = source;
         this.proof = proof;
@@ -151,6 +155,10 @@ final class PodPlacement implements Placement {
             guide = serving.get(Math.floorMod(surveys++, serving.size())); // one may name a deposed leader
             return 0;
         }
+        if (own.holds() == Holds.RESTORED_DATA && isOvertaken(reports.values())) {
+            return obstacle.pause("the cluster has served since this pod was restored, and those writes would be lost."
+                    + " Remove the restore, or scale to 0 and restore under a new id");
+        }
         List<String> objections = new ArrayList<>();
         silent.forEach((name, why) -> objections.add(name + " does not answer (" + why + ")"));
         reports.forEach((name, report) -> objection(report).ifPresent(why -> objections.add(name + " " + why)));
@@ -161,7 +169,13 @@ final class PodPlacement implements Placement {
                         .orElse(0);
         if (needed > scale.replicas() && silent.containsKey(pod.name(needed - 1)))
             objections.add(pod.name(needed - 1) + " had data. Scale up to " + needed);
-        return objections.isEmpty() ? beginCluster() : obstacle.pause(String.join("; ", objections));
+        return objections.isEmpty() ? beginCluster(reports.values()) : obstacle.pause(String.join("; ", objections));
+    }
+
+    /** A restore that is set without a stop reaches one pod while the others go on. */
+    private boolean isOvertaken(Collection<PodReport> others) throws IOException {
+        if (!restoreIds.isOvertaken() && others.stream().anyMatch(PodReport::serves)) restoreIds.markOvertaken();
+        return restoreIds.isOvertaken();
     }
 
     /** Why another pod, which does not serve, keeps this one from beginning a cluster. */
@@ -175,15 +189,22 @@ final class PodPlacement implements Placement {
                                 ? "runs without the restore " + pod.restoreId() + ": scale to 0, and then up again"
                                 : "has data, but no leader. If the quorum is lost for good, restore from it or from a"
                                         + " backup");
-            case OLD_DATA, RESTORED_DATA -> superseded ? Optional.empty() : Optional.of("has data, and waits too");
+            case OLD_DATA, RESTORED_DATA ->
+                superseded
+                        ? Optional.empty()
+                        : Optional.of(
+                                own.holds() == Holds.RESTORED_DATA
+                                        ? "has data of the same restore: scale to 0, and restore under a new id"
+                                        : "has data, and waits too");
         };
     }
 
     /** No other pod has a claim to the cluster. */
-    private long beginCluster() throws IOException {
+    private long beginCluster(Collection<PodReport> others) throws IOException {
         if (own.holds() == Holds.RESTORED_DATA) {
             file.delete();
-            restoreIds.confirm();
+            restoreIds.confirm(
+                    others.stream().flatMap(each -> each.restores().stream()).toList());
             LOG.atInfo().addKeyValue("restore-ids", own.restores()).log("all pods wait; starting on the restored data");
         } else if (!pod.accepts(own.restores())) {
             return obstacle.pause(
@@ -192,6 +213,8 @@ final class PodPlacement implements Placement {
             return obstacle.pause(loss.evidence() + ", and no other pod has data: restore from a backup");
         } else if (pod.ordinal() != 0) {
             return obstacle.pause("all pods are empty, and " + pod.name(0) + " has not founded the cluster yet");
+        } else if (disk.exists(setup.storage().dataDir().resolve(DataLayout.RESTORE_WORK))) {
+            return obstacle.pause("a restore is unfinished here: set it again, or delete this volume to begin empty");
         } else {
             found();
         }

@@ -97,6 +97,11 @@ public final class ScaleWatch extends Duty {
         }));
     }
 
+    @Override
+    public void onClose() {
+        mayStop.complete(null);
+    }
+
     private void take(Scale read, long sinceNanos) {
         if (!read.failure().isEmpty() && failure.isEmpty()) {
             LOG.atWarn()
