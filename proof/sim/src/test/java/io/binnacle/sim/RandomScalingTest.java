@@ -55,7 +55,7 @@ class RandomScalingTest {
             return;
         }
         if (kind == 3) set.restore("r" + round, temp);
-        if (kind == 4) set.restoreId = "";
+        if (kind == 4 && !set.hasVolumeFromBeforeTheRestore()) set.restoreId = "";
         set.scale(set.random.nextInt(1, StatefulSet.PODS + 1));
         disturb(set, 1);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Check;
 import io.binnacle.base.json.JsonObject;
+import io.binnacle.io.DataLayout;
 import io.binnacle.io.MemberFiles;
 import io.binnacle.io.RestoreIds;
 import io.binnacle.io.sim.PowerLost;
@@ -176,6 +177,15 @@ final class StatefulSet {
         acknowledged.addAll(saved);
         note("restore " + id);
         restoreId = id;
+    }
+
+    /** Such a volume needs the restore's id to stay set: without it, only ordinal 0 could tell that it is outdated. */
+    boolean hasVolumeFromBeforeTheRestore() throws IOException {
+        for (Host host : script.hosts) {
+            if (host.disk().exists(DATA.resolve(DataLayout.WAL))
+                    && !new RestoreIds(host.disk(), DATA).read().contains(restoreId)) return true;
+        }
+        return false;
     }
 
     /** Scales to 0, after which another cluster may serve. */

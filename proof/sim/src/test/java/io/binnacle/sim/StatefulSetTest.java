@@ -201,4 +201,19 @@ class StatefulSetTest {
         set.script.run(10 * SECOND);
         expectWait(1, "may be the right one");
     }
+
+    @Test
+    void volumesFromBeforeARestoreAreToldByItsIdOrElseByOrdinalZero(@TempDir Path temp) throws IOException {
+        scale(3);
+        set.restore("monday", temp);
+        scale(1);
+        set.script.isolate(set.pod(0), true);
+        set.scale(3);
+        expectWait(1, "etcd-0 does not answer");
+        set.script.isolate(set.pod(0), false);
+        set.restoreId = "";
+        set.kill(set.pod(1));
+        set.kill(set.pod(2));
+        set.expectWhole();
+    }
 }
