@@ -1,0 +1,63 @@
+{{- /* Rules between values, for which the schema could not name the remedy. Renders nothing. */ -}}
+{{- $auth := .Values.auth }}
+{{- $backup := .Values.backup }}
+{{- $name := include "binnacle.fullname" . }}
+{{- if not (regexMatch "^[a-z]([-a-z0-9]{0,50}[a-z0-9])?$" $name) }}
+  {{- fail (print "the name " $name " must be a letter and up to 51 letters, digits or dashes: set fullnameOverride") }}
+{{- end }}
+
+{{- /* On etcd's image, each new pod would found a cluster of its own. */}}
+{{- $image := print .Values.image.repository ":" (.Values.image.tag | default .Chart.AppVersion) }}
+{{- if not (contains "binnacle" $image) }}
+  {{- fail (print "the image " $image " lacks 'binnacle' in its name: set image.repository and image.tag") }}
+{{- end }}
+
+{{- range $side, $tls := pick $auth "client" "peer" }}
+  {{- $sources := list $tls.existingSecret $tls.issuerRef | compact }}
+  {{- if and $tls.secureTransport (ne (len $sources) 1) }}
+    {{- fail (print "auth." $side ".secureTransport needs either existingSecret or issuerRef") }}
+  {{- else if and (not $tls.secureTransport) (or $sources $tls.enableAuthentication) }}
+    {{- fail (print "auth." $side " asks for certificates: set its secureTransport too") }}
+  {{- end }}
+{{- end }}
+
+{{- $passwords := list $auth.rbac.rootPassword $auth.rbac.existingSecret | compact }}
+{{- if not $auth.rbac.create }}
+  {{- if or $passwords $auth.rbac.enabled (not (dig "allowNoneAuthentication" true $auth.rbac)) }}
+    {{- fail "auth.rbac asks for authentication: set auth.rbac.create too" }}
+  {{- end }}
+{{- else if ne (len $passwords) 1 }}
+  {{- fail "auth.rbac.create needs either rootPassword or existingSecret" }}
+{{- else if not $auth.peer.secureTransport }}
+  {{- fail "auth.rbac.create needs auth.peer.secureTransport: a new member proves itself by its certificate" }}
+{{- end }}
+
+{{- if and $backup.store $backup.existingClaim }}
+  {{- fail "set either backup.store or backup.existingClaim" }}
+{{- end }}
+{{- with .Values.restore }}
+  {{- if or (not .id) (ne (len (omit . "id" "extraArgs")) 1) }}
+    {{- fail "restore needs an id, and one of toTime, toRevision, latest and fromMember" }}
+  {{- else if not (or (hasKey . "fromMember") $backup.store $backup.existingClaim) }}
+    {{- fail "a restore from a backup needs backup.store or backup.existingClaim" }}
+  {{- else if and (hasKey . "fromMember") .extraArgs }}
+    {{- fail "restore.fromMember takes no extraArgs" }}
+  {{- else if and $.Values.replicaCount (ge (int .fromMember) (int $.Values.replicaCount)) }}
+    {{- fail "restore.fromMember must be below replicaCount. If that restore is over, remove the value" }}
+  {{- end }}
+{{- end }}
+
+{{- if and .Values.metrics.prometheusRule.enabled (not .Values.metrics.podMonitor.enabled) }}
+  {{- fail "metrics.prometheusRule needs metrics.podMonitor.enabled" }}
+{{- end }}
+{{- range $key, $_ := include "binnacle.members" . | fromYaml }}
+  {{- if hasKey $.Values.podLabels $key }}
+    {{- fail (print "remove " $key " from podLabels: the chart selects its pods by it") }}
+  {{- end }}
+{{- end }}
+{{- $settings := include "binnacle.settings" . | fromYaml }}
+{{- range .Values.extraEnvVars }}
+  {{- if or (hasKey $settings .name) (regexMatch "^ETCD_(NAME|CONFIG_FILE|INITIAL_CLUSTER.*)$" .name) }}
+    {{- fail (print "remove " .name " from extraEnvVars: the chart derives it from its other values") }}
+  {{- end }}
+{{- end }}

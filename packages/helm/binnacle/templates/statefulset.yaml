@@ -1,0 +1,120 @@
+{{- $auth := .Values.auth }}
+{{- $members := include "binnacle.members" . | fromYaml }}
+{{- $settings := include "binnacle.settings" . | fromYaml }}
+{{- $restore := .Values.restore | default dict }}
+{{- $fromBackup := and $restore (not (hasKey $restore "fromMember")) -}}
+apiVersion: apps/v1
+kind: StatefulSet
+{{ include "binnacle.metadata" (list . "") }}
+spec:
+  replicas: {{ .Values.replicaCount }}
+  serviceName: {{ include "binnacle.fullname" . }}-headless
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels: {{ toJson $members }}
+  template:
+    metadata:
+      labels: {{ merge (dict) $members .Values.podLabels | toJson }}
+      annotations: {{ toJson .Values.podAnnotations }}
+    spec:
+      {{- include "binnacle.pod" . | nindent 6 }}
+      automountServiceAccountToken: true
+      terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
+      {{- with .Values.topologySpreadConstraints }}
+      topologySpreadConstraints: {{ toJson . }}
+      {{- end }}
+      {{- $apart := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" (dict "matchLabels" $members) }}
+      {{- if .Values.affinity }}
+      affinity: {{ toJson .Values.affinity }}
+      {{- else if .Values.podAntiAffinityPreset }}
+      affinity:
+        podAntiAffinity:
+          {{- if eq .Values.podAntiAffinityPreset "hard" }}
+          requiredDuringSchedulingIgnoredDuringExecution: [{{ toJson $apart }}]
+          {{- else }}
+          preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, podAffinityTerm: {{ toJson $apart }}}]
+          {{- end }}
+      {{- end }}
+      {{- with $restore }}
+      {{- $once := list "--name=$(ETCD_NAME)" (print "--data-dir=" $settings.ETCD_DATA_DIR) (print "--once=" .id)
+            (print "--only-on=" $settings.BINNACLE_STATEFULSET "-" (int .fromMember)) }}
+      initContainers:
+        - name: restore
+          env: [{name: ETCD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
+          {{- if $fromBackup }}
+          {{- $moment := "--latest" }}
+          {{- with .toTime }}{{ $moment = print "--to-time=" . }}{{ end }}
+          {{- with .toRevision }}{{ $moment = print "--to-revision=" (int64 .) }}{{ end }}
+          {{- $peer := print "--initial-advertise-peer-urls=" $settings.ETCD_INITIAL_ADVERTISE_PEER_URLS }}
+          {{- $args := concat (list "restore" $moment $peer) $once (.extraArgs | default list) }}
+          {{- include "binnacle.etcdbrctl" (list $ $args) | nindent 10 }}
+          {{- else }}
+          {{- include "binnacle.container" (list $ $.Values) | nindent 10 }}
+          command: [binnacle, recover]
+          args: {{ toJson $once }}
+          volumeMounts:
+            - {name: scratch, mountPath: /tmp}
+          {{- end }}
+            - {name: data, mountPath: /var/lib/etcd}
+      {{- end }}
+      containers:
+        - name: etcd
+          {{- include "binnacle.container" (list . .Values) | nindent 10 }}
+          env:
+            - {name: ETCD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            {{- range $name, $value := $settings }}
+            - {name: {{ $name }}, value: {{ quote $value }}}
+            {{- end }}
+            {{- range .Values.extraEnvVars }}
+            - {{ toJson . }}
+            {{- end }}
+          ports:
+            - {name: client, containerPort: 2379}
+            - {name: peer, containerPort: 2380}
+            - {name: metrics, containerPort: 2381}
+          {{- range $kind, $path := dict "startupProbe" "/livez" "livenessProbe" "/livez" "readinessProbe" "/readyz" }}
+          {{- $probe := get $.Values $kind }}
+          {{- if $probe.enabled }}
+          {{ $kind }}: {{ set (omit $probe "enabled") "httpGet" (dict "path" $path "port" "metrics") | toJson }}
+          {{- end }}
+          {{- end }}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/etcd}
+            - {name: scratch, mountPath: /tmp}
+            {{- range list (and $auth.client.secureTransport "client") (and $auth.peer.secureTransport "peer")
+                  (and $auth.rbac.create "password") | compact }}
+            - {name: {{ . }}, mountPath: /etc/binnacle/{{ . }}}
+            {{- end }}
+            {{- range .Values.extraVolumeMounts }}
+            - {{ toJson . }}
+            {{- end }}
+      volumes:
+        - {name: scratch, emptyDir: {}}
+        {{- if $auth.client.secureTransport }}
+        {{- $authority := and $auth.client.enableAuthentication "ca.crt" }}
+        {{- include "binnacle.certificateVolume" (list . "client" "tls.crt" "tls.key" $authority) | nindent 8 }}
+        {{- end }}
+        {{- if $auth.peer.secureTransport }}
+        {{- include "binnacle.certificateVolume" (list . "peer" "tls.crt" "tls.key" "ca.crt") | nindent 8 }}
+        {{- end }}
+        {{- if $auth.rbac.create }}
+        {{- include "binnacle.passwordVolume" . | nindent 8 }}
+        {{- end }}
+        {{- if $fromBackup }}
+        {{- include "binnacle.storeVolumes" . | indent 8 }}
+        {{- end }}
+        {{- range .Values.extraVolumes }}
+        - {{ toJson . }}
+        {{- end }}
+  {{- if not .Values.persistence.enabled }}
+        - {name: data, emptyDir: {}}
+  {{- else }}
+  volumeClaimTemplates:
+    - metadata: {name: data}
+      spec:
+        accessModes: [{{ .Values.persistence.accessMode }}]
+        resources: {requests: {storage: {{ quote .Values.persistence.size }}}}
+        {{- with or .Values.global.storageClass .Values.persistence.storageClass .Values.global.defaultStorageClass }}
+        storageClassName: {{ trimPrefix "-" . | quote }}
+        {{- end }}
+  {{- end }}
