@@ -67,6 +67,7 @@ enum Proof {
     ROLLING(4, 1),
     PARTITION(10, 1),
     KUBERNETES(KubernetesProof.SCENARIOS, 1),
+    NODE(1, 1),
     INCIDENTS(1, 1),
     TWINS(200, 1),
     ROTATION(100, 100),
@@ -147,6 +148,7 @@ enum Proof {
                 case ROLLING -> rolling(server, seed, directory);
                 case PARTITION -> partitions(newer, server, directory);
                 case KUBERNETES -> KubernetesProof.run(server, seed);
+                case NODE -> command("proof/node/run");
                 case INCIDENTS ->
                     IncidentsProof.run(IncidentsProof.rows(), List.of(server, newer.server()), newer, directory);
                 case ROTATION -> new RotationProof(server, directory).run(count);

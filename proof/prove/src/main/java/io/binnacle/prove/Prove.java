@@ -38,6 +38,7 @@ public final class Prove {
                 leader (100 dead leaders), mixed (300 migrations from real etcd), peers (8 clusters with real etcd),
                 rolling (4 swaps of all members), partition (10 rounds of cut networks),
                 kubernetes (seeds 1 to 5: stacked, move, external, figures, watch progress),
+                node [SCENARIO…] (kubeadm and the Helm chart under a real kubelet; with names it records nothing),
                 rotation (100 new certificates), extremes (1000000 requests), backup (1000 restored revisions),
                 incidents (20 of them on both servers), twins (200 scripts of mishaps beside etcd); without it, all
           --ordinary-network runs in a separate network namespace, with 1,500-byte packets and small buffers

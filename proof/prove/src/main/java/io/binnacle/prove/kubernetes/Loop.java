@@ -4,11 +4,11 @@ import io.binnacle.prove.process.Waiting;
 import java.time.Duration;
 
 /** Repeats a task on a thread of its own. If the task throws, the process ends with a failure. Thread-safe. */
-final class Loop implements AutoCloseable {
+public final class Loop implements AutoCloseable {
     private final Thread thread;
     private volatile boolean closed;
 
-    Loop(String name, Duration between, Runnable task) {
+    public Loop(String name, Duration between, Runnable task) {
         thread = Thread.ofPlatform()
                 .name(name)
                 .daemon()

@@ -6,13 +6,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Waits for conditions, long enough for three control planes on two busy cores. Thread-safe. */
-final class Patience {
+public final class Patience {
     private static final Duration MOST = Duration.ofMinutes(5);
     private static final Duration BETWEEN = Duration.ofMillis(250);
 
     private Patience() {}
 
-    static void until(String what, BooleanSupplier condition) {
+    public static void until(String what, BooleanSupplier condition) {
         Waiting.until(what, MOST, BETWEEN, condition);
     }
 

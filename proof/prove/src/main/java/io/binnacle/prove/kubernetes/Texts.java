@@ -12,12 +12,12 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 /** Reads and writes files, resources, JSON and YAML. Any failure ends the proof. Thread-safe. */
-final class Texts {
+public final class Texts {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private Texts() {}
 
-    static String read(Path file) {
+    public static String read(Path file) {
         try {
             return Files.readString(file);
         } catch (IOException e) {
@@ -26,7 +26,7 @@ final class Texts {
     }
 
     /** Also creates the directory. */
-    static Path write(Path file, String text) {
+    public static Path write(Path file, String text) {
         try {
             Files.createDirectories(file.resolveSibling(""));
             return Files.writeString(file, text);
@@ -43,7 +43,7 @@ final class Texts {
         }
     }
 
-    static JsonNode json(String text) {
+    public static JsonNode json(String text) {
         try {
             return JSON.readTree(text);
         } catch (IOException e) {

@@ -1,0 +1,117 @@
+package io.binnacle.prove.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.binnacle.base.Check;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/** Scenarios in which data is lost, restored or piled up. */
+final class DataScenarios {
+    private final Release release;
+    private final Namespace namespace;
+
+    DataScenarios(Release release) {
+        this.release = release;
+        namespace = release.namespace();
+    }
+
+    void loseVolumes() {
+        release.start(3);
+        for (String pod : List.of("etcd-1", "etcd-2", "etcd-0")) {
+            release.makeLeader("etcd-2");
+            release.deleteVolume(pod);
+            release.check("the volume of " + pod + " lost while etcd-2 leads");
+        }
+
+        release.stop();
+        namespace.kubectl("delete pvc data-etcd-0");
+        String volumes = namespace.kubectl("get pvc data-etcd-{1,2} -o 'jsonpath={..volumeName}'");
+        Shell.run("cd " + namespace.folder() + "; mkdir away; mv " + volumes + " away");
+        release.helm(3);
+        release.checkNobodyServes(1, Duration.ofSeconds(20));
+        Shell.run("cd " + namespace.folder() + "; mv away/* .");
+        release.check("the volume of etcd-0 lost while the others cannot start");
+    }
+
+    void loseQuorum() {
+        release.start(3);
+        release.makeLeader("etcd-2"); // only the leader is sure to have every acknowledged write
+        release.deleteVolume("etcd-{0,1}");
+        release.checkNobodyServes(3, Duration.ofSeconds(40));
+        release.stop();
+        release.witness().expectNewCluster(Long.MAX_VALUE);
+        release.set("restore.id=monday,restore.fromMember=2");
+        release.helm(3);
+        release.check("two volumes lost, and restored from the third");
+        checkRestoreIsOver("etcd-2");
+    }
+
+    void restore() {
+        enableBackups();
+        release.start(3);
+        long before = backUp("before");
+        Instant moment = Instant.now();
+        backUp("accident");
+        release.stop();
+        release.witness().expectNewCluster(before);
+        release.set("restore.id=monday,restore.toTime=" + moment);
+        release.helm(3);
+        release.check("a moment restored");
+        Check.that(
+                call("kv/range", "before").has("kvs")
+                        && !call("kv/range", "accident").has("kvs"),
+                "wrong moment");
+        backUp("after");
+        checkRestoreIsOver("etcd-0");
+        backUp("last");
+    }
+
+    private void checkRestoreIsOver(String source) {
+        release.deletePods();
+        release.check("all pods deleted, with the value still set");
+        release.deleteVolume(source);
+        release.check("the volume of " + source + " lost, with the value still set");
+        release.set("restore=null");
+        release.helm(3);
+        release.check("the value removed");
+    }
+
+    void enableBackups() {
+        namespace.add("""
+            ---
+            {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: backups},
+             spec: {storageClassName: %s, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+            """.formatted(namespace.name()));
+        release.set("backup.existingClaim=backups,backup.extraArgs={--delta-snapshot-period=2s}");
+    }
+
+    /** Puts the key, and returns its revision once it is in the backup. */
+    long backUp(String key) {
+        long revision = call("kv/put", key).requiredAt("/header/revision").asLong();
+        namespace.awaitBackup("deployment/etcd-backup", key);
+        return revision;
+    }
+
+    private JsonNode call(String path, String key) {
+        return release.ask("etcd-0", path, "{'key': '" + JsonClient.base64(key) + "'}");
+    }
+
+    /** Overwrites 128 values of 1 KiB until 2.25 GiB are written. The default quota is 2 GiB. */
+    void fillQuota() {
+        release.start(3);
+        var puts = Kv.txn();
+        for (int key = 0; key < 128; key++) puts.addSuccess(Kv.op(Kv.putZeros("history" + key, 1024)));
+        try (EtcdClient client = new EtcdClient(namespace.pod("etcd-0").address() + ":2379", "")) {
+            for (int round = 1; round <= 18 * 1024; round++) {
+                EtcdClient.await("round " + round, () -> client.txn(puts.build()));
+                if (round % 3072 == 0)
+                    System.out.println("  " + round / 8 + " MiB written: "
+                            + namespace.pod("etcd-0").memory());
+            }
+        }
+        release.check("more history than the quota holds");
+    }
+}
