@@ -45,7 +45,7 @@ auth:
     existingSecretPasswordKey: etcd-root-password
   client:
     secureTransport: false
-    enableAuthentication: false # clients need a certificate
+    enableAuthentication: false # clients need a certificate. Needs peer.secureTransport
     existingSecret: ""
     certFilename: cert.pem
     certKeyFilename: key.pem

@@ -28,8 +28,9 @@
   {{- end }}
 {{- else if ne (len $passwords) 1 }}
   {{- fail "auth.rbac.create needs either rootPassword or existingSecret" }}
-{{- else if not $auth.peer.secureTransport }}
-  {{- fail "auth.rbac.create needs auth.peer.secureTransport: a new member proves itself by its certificate" }}
+{{- end }}
+{{- if and (or $auth.rbac.create $auth.client.enableAuthentication) (not $auth.peer.secureTransport) }}
+  {{- fail "authenticating clients needs auth.peer.secureTransport: a new member proves itself by its certificate" }}
 {{- end }}
 
 {{- if and $backup.store $backup.existingClaim }}

@@ -37,7 +37,9 @@ final class DataScenarios {
     }
 
     void loseQuorum() {
+        enableBackups();
         release.start(3);
+        backUp("before");
         release.makeLeader("etcd-2"); // only the leader is sure to have every acknowledged write
         release.deleteVolume("etcd-{0,1}");
         release.checkNobodyServes(3, Duration.ofSeconds(40));
@@ -64,16 +66,17 @@ final class DataScenarios {
                 call("kv/range", "before").has("kvs")
                         && !call("kv/range", "accident").has("kvs"),
                 "wrong moment");
-        backUp("after");
+        Check.that(call("kv/put", "later").at("/header/revision").asLong() > 1_000_000_000, "revisions are reused");
         checkRestoreIsOver("etcd-0");
-        backUp("last");
     }
 
     private void checkRestoreIsOver(String source) {
+        backUp("after");
         release.deletePods();
         release.check("all pods deleted, with the value still set");
         release.deleteVolume(source);
         release.check("the volume of " + source + " lost, with the value still set");
+        backUp("last");
         release.set("restore=null");
         release.helm(3);
         release.check("the value removed");
