@@ -53,9 +53,9 @@ record Namespace(String name) implements AutoCloseable {
         add(volumes.toString());
     }
 
-    /** Counts the restarts of containers, in deleted pods too. A container's first log is 0.log. */
+    /** Counts the restarts in the members' pods, deleted ones too. A container's first log is 0.log. */
     long restarts() {
-        return Shell.run("find /var/log/kept/" + name + "_* -name '[1-9]*.log'")
+        return Shell.run("find /var/log/kept/" + name + "_etcd-[0-9]* -name '[1-9]*.log'")
                 .lines()
                 .count();
     }
