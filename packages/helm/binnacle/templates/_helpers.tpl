@@ -80,7 +80,7 @@ imagePullSecrets:
 {{- end }}
 {{- end -}}
 
-{{/* Takes the root, "client" or "peer", and the wanted files, which get these names whatever the Secret calls them. */}}
+{{/* Takes the root, "client" or "peer", and the files, which get these names whatever the Secret calls them. */}}
 {{- define "binnacle.certificateVolume" -}}
 {{- $side := index . 1 -}}
 {{- $tls := get (first .).Values.auth $side -}}
