@@ -73,7 +73,7 @@ backup:
     limits: {memory: 512Mi}
 
 # Happens once for each id. Beside the id, give toTime, toRevision, "latest: true" or fromMember.
-# Its extraArgs go to "etcdbrctl restore".
+# Afterwards, keep only the id. Its extraArgs go to "etcdbrctl restore".
 restore: {}
 
 service:

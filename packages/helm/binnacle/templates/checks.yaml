@@ -37,14 +37,14 @@
   {{- fail "set either backup.store or backup.existingClaim" }}
 {{- end }}
 {{- with .Values.restore }}
-  {{- if or (not .id) (ne (len (omit . "id" "extraArgs")) 1) }}
-    {{- fail "restore needs an id, and one of toTime, toRevision, latest and fromMember" }}
-  {{- else if not (or (hasKey . "fromMember") $backup.store $backup.existingClaim) }}
+  {{- if or (not .id) (gt (len (omit . "id" "extraArgs")) 1) }}
+    {{- fail "restore needs an id, and at most one of toTime, toRevision, latest and fromMember" }}
+  {{- else if and (or .toTime .toRevision .latest) (not (or $backup.store $backup.existingClaim)) }}
     {{- fail "a restore from a backup needs backup.store or backup.existingClaim" }}
   {{- else if and (hasKey . "fromMember") .extraArgs }}
     {{- fail "restore.fromMember takes no extraArgs" }}
   {{- else if and $.Values.replicaCount (ge (int .fromMember) (int $.Values.replicaCount)) }}
-    {{- fail "restore.fromMember must be below replicaCount. If that restore is over, remove the value" }}
+    {{- fail "restore.fromMember must be below replicaCount. If that restore is over, keep only its id" }}
   {{- end }}
 {{- end }}
 

@@ -2,7 +2,7 @@
 {{- $members := include "binnacle.members" . | fromYaml }}
 {{- $settings := include "binnacle.settings" . | fromYaml }}
 {{- $restore := .Values.restore | default dict }}
-{{- $fromBackup := and $restore (not (hasKey $restore "fromMember")) -}}
+{{- $fromBackup := or $restore.toTime $restore.toRevision $restore.latest -}}
 apiVersion: apps/v1
 kind: StatefulSet
 {{ include "binnacle.metadata" (list . "") }}
@@ -35,7 +35,7 @@ spec:
           preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, podAffinityTerm: {{ toJson $apart }}}]
           {{- end }}
       {{- end }}
-      {{- with $restore }}
+      {{- with and (omit $restore "id" "extraArgs") $restore }}
       {{- $once := list "--name=$(ETCD_NAME)" (print "--data-dir=" $settings.ETCD_DATA_DIR) (print "--once=" .id)
             (print "--only-on=" $settings.BINNACLE_STATEFULSET "-" (int .fromMember)) }}
       initContainers:

@@ -77,9 +77,10 @@ final class DataScenarios {
         release.deleteVolume(source);
         release.check("the volume of " + source + " lost, with the value still set");
         backUp("last");
-        release.set("restore=null");
+        release.unset("restore.fromMember");
+        release.unset("restore.toTime");
         release.helm(3);
-        release.check("the value removed");
+        release.check("only the id kept");
     }
 
     void enableBackups() {

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** The Helm release "etcd" of a namespace, and the checks after each step. */
 final class Release implements AutoCloseable {
@@ -40,6 +41,10 @@ final class Release implements AutoCloseable {
     /** Adds values, in the form of {@code --set}, to all later runs of Helm. */
     void set(String more) {
         values += "," + more;
+    }
+
+    void unset(String name) {
+        values = values.replaceAll("," + Pattern.quote(name) + "=[^,]*", "");
     }
 
     /** The first step of most scenarios. */
