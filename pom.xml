@@ -1,14 +1,22 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>io.binnacle</groupId>
   <artifactId>binnacle</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Binnacle</name>
   <description>etcd on the JVM: a strongly consistent, replicated, multi-version key-value store.</description>
+  <url>${release.url}</url>
+  <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false"
+       child.scm.developerConnection.inherit.append.path="false">
+    <url>${release.url}</url>
+    <connection>scm:git:${release.url}</connection>
+    <developerConnection>scm:git:${release.url}</developerConnection>
+  </scm>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -71,6 +79,9 @@
   </modules>
 
   <properties>
+    <!-- The version of a checkout. packages/release sets these two. -->
+    <revision>0.1.0-SNAPSHOT</revision>
+    <release.url/>
     <!-- What can be embedded runs on Java 21. Tools and proofs set 25. -->
     <java.release>21</java.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -92,6 +103,7 @@
     <dist.phase>none</dist.phase>
     <!-- Only the modules with a supported API have Javadoc pages. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <doclint>all</doclint>
     <test.args/>
     <!-- Tests and the servers they start exit before the optimising compiler pays off. bin/prove, bin/cases and etcd's
          suites run the server with its production flags. bin/test repeats these options. -->
@@ -467,6 +479,29 @@
             </execution>
           </executions>
         </plugin>
+        <!-- The pom that is installed or published stands alone: it has no parent, and a plain version. -->
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>flatten-maven-plugin</artifactId>
+          <version>1.8.0</version>
+          <configuration>
+            <flattenMode>ossrh</flattenMode>
+            <pomElements>
+              <distributionManagement>keep</distributionManagement>
+            </pomElements>
+            <updatePomFile>true</updatePomFile>
+            <outputDirectory>${project.build.directory}</outputDirectory>
+            <flattenedPomFilename>${project.artifactId}-${project.version}.pom</flattenedPomFilename>
+          </configuration>
+          <executions>
+            <execution>
+              <phase>package</phase>
+              <goals>
+                <goal>flatten</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
@@ -490,6 +525,22 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <executions>
+          <!-- This pom itself keeps its versions, for builds that import it. -->
+          <execution>
+            <inherited>false</inherited>
+            <configuration>
+              <pomElements>
+                <properties>keep</properties>
+                <dependencyManagement>keep</dependencyManagement>
+              </pomElements>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
@@ -556,9 +607,9 @@
               </execution>
             </executions>
             <configuration>
-              <doclint>all</doclint>
               <failOnWarnings>true</failOnWarnings>
               <quiet>true</quiet>
+              <notimestamp>true</notimestamp>
               <additionalOptions>--no-fonts</additionalOptions>
               <detectOfflineLinks>false</detectOfflineLinks>
               <excludePackageNames>io.binnacle.embedded.log</excludePackageNames>

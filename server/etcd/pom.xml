@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.binnacle</groupId>
     <artifactId>binnacle</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -16,6 +16,9 @@
 
   <properties>
     <dist.phase>package</dist.phase>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
+    <doclint>all,-missing</doclint>
+    <subpackages>io.binnacle.server.boot</subpackages> <!-- those with Javadoc pages -->
   </properties>
 
   <dependencies>

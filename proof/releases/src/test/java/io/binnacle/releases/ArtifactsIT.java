@@ -55,9 +55,8 @@ class ArtifactsIT {
     @Test
     void aFormerNameResolvesToTheJarOfItsSuccessor(@TempDir Path temp) throws Exception {
         String version =
-                all(ROOT.resolve("pom.xml"), "\n  <version>(.+)</version>").getFirst();
+                all(ROOT.resolve("pom.xml"), "<revision>(.+)</revision>").getFirst();
         Path repository = temp.resolve("repository");
-        install(repository, "binnacle", version, "pom");
         StringBuilder dependencies = new StringBuilder();
         List<String> jars = new ArrayList<>();
         for (Map.Entry<String, Path> former : POMS.entrySet()) {
@@ -65,7 +64,6 @@ class ArtifactsIT {
                 install(repository, former.getKey(), version, "pom");
                 install(repository, successor, version, "pom");
                 jars.add(install(repository, successor, version, "jar").toString());
-                assertThat(all(former.getValue(), "<version>(.+)</version>")).containsExactly(version);
                 dependencies.append(dependency(former.getKey(), version));
             }
         }
@@ -99,7 +97,7 @@ class ArtifactsIT {
         String name = artifact + "-" + version + "." + type;
         Path pom = Objects.requireNonNull(POMS.get(artifact), artifact);
         Path folder = Files.createDirectories(repository.resolve("io/binnacle", artifact, version));
-        return Files.copy(type.equals("pom") ? pom : pom.resolveSibling("target/" + name), folder.resolve(name));
+        return Files.copy(pom.resolveSibling("target/" + name), folder.resolve(name));
     }
 
     /** The class path of the dependencies. Maven is offline, and copies its plugin from this build's downloads. */
