@@ -1,13 +1,13 @@
 /*
  * Takes the place of a program's launcher script in an image without a shell. The packager compiles it for each
- * program, and defines the strings PROGRAM, JAVA, OPTIONS, CACHE, CLASS_PATH and MAIN_CLASS.
+ * program, and defines the strings PROGRAM, JAVA, OPTIONS, CACHE, CLASS_PATH, MAIN_CLASS and CONSOLE.
  */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-enum { FIXED_WORDS = 8, CANNOT_RUN = 126 };
+enum { FIXED_WORDS = 9, CANNOT_RUN = 126 };
 
 static const char *variable(const char *name) {
     const char *value = getenv(name);
@@ -24,9 +24,23 @@ static void default_for(char **arguments, const char *flag, const char *name, co
     if (!*variable(name)) setenv(name, value, 1);
 }
 
+/* As in bin/binnacle. */
+static int needs_console(const char *word) {
+    static const char *const commands[] = {"console", "get", "put-back", "export", "import", NULL};
+    const char *const *command = commands;
+    while (*command && strcmp(*command, word) != 0) command++;
+    return *command != NULL;
+}
+
 int main(int count, char **arguments) {
     setenv("LC_ALL", "C.UTF-8", 1); /* the image's only locale */
-    if (strcmp(PROGRAM, "etcdbrctl") == 0) setenv("MALLOC_ARENA_MAX", "2", 0); /* as in bin/etcdbrctl */
+    for (int at = 1; at < count && strcmp(PROGRAM, "binnacle") == 0; at++) {
+        if (!needs_console(arguments[at])) continue;
+        execv(CONSOLE, arguments);
+        perror(PROGRAM ": cannot run " CONSOLE);
+        return CANNOT_RUN;
+    }
+    if (strcmp(PROGRAM, "etcdbrctl") == 0 || strstr(PROGRAM, "console")) setenv("MALLOC_ARENA_MAX", "2", 0);
     if (strcmp(PROGRAM, "etcd") == 0) {
         default_for(arguments, "data-dir", "ETCD_DATA_DIR", "/var/lib/etcd");
         default_for(arguments, "listen-client-urls", "ETCD_LISTEN_CLIENT_URLS", "http://0.0.0.0:2379");
@@ -48,6 +62,7 @@ int main(int count, char **arguments) {
     *next++ = "-cp";
     *next++ = CLASS_PATH;
     *next++ = MAIN_CLASS;
+    if (strcmp(PROGRAM, "binnacle-console") == 0 && (count < 2 || *arguments[1] == '-')) *next++ = "console";
     for (int at = 1; at < count; at++) *next++ = arguments[at];
     execv(JAVA, line);
     perror(PROGRAM ": cannot run " JAVA);

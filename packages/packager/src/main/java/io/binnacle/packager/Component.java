@@ -1,7 +1,12 @@
 package io.binnacle.packager;
 
+import java.io.IOException;
+import java.io.StringReader;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Properties;
 
 /**
  * Software of others within a package.
@@ -11,15 +16,17 @@ import java.nio.charset.StandardCharsets;
  * @param texts its licence texts and notices, relative to the directory {@code licenses}
  */
 record Component(String name, String version, String purl, String license, String attribution, Tree texts) {
-    /** The runtime is linked from the JDK that runs this program, and brings its texts in {@code jre/legal}. */
-    static Component javaRuntime() {
-        String version = Runtime.version().toString();
+    /** The runtime that is linked from this JDK. It brings its texts in {@code jre/legal}. */
+    static Component javaRuntime(Path jdk) throws IOException {
+        Properties release = new Properties();
+        release.load(new StringReader(Files.readString(jdk.resolve("release")).replace("\"", "")));
+        String version = release.getProperty("JAVA_RUNTIME_VERSION");
         return new Component(
                 "openjdk",
                 version,
                 purl("generic/openjdk", version),
                 "GPL-2.0-only WITH Classpath-exception-2.0",
-                System.getProperty("java.vendor") + "; source: " + System.getProperty("java.vendor.url"),
+                "built by " + release.getProperty("IMPLEMENTOR") + ", which also publishes the source",
                 new Tree());
     }
 

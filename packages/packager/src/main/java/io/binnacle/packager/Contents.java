@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,10 +23,12 @@ final class Contents {
     private final List<Component> components;
     private @Nullable Tree share;
 
-    Contents(Workshop shop, Product product) throws IOException {
+    /** Without Debian's packages, it is for this host and trusts the certificate authorities of this JDK. */
+    Contents(Workshop shop, Product product, Optional<Debian> debian) throws IOException {
         this.shop = shop;
         this.product = product;
-        stamp = Stamp.of(shop);
+        String host = Stamp.hostArchitecture();
+        stamp = Stamp.of(shop, debian.map(Debian::architecture).orElse(host));
         directory = shop.newPath();
         List<String> refresh = new ArrayList<>(List.of("packages/.refresh"));
         for (Program program : product.programs()) refresh.add(program.module);
@@ -32,18 +36,24 @@ final class Contents {
 
         System.err.println("binnacle: assembling the runtime ...");
         List<String> build = new ArrayList<>(List.of("env", "BINNACLE_AOT=off", "packages/runtime/build"));
-        if (!product.isServer()) build.add("--etcdbrctl");
+        Path jdk = Path.of(System.getProperty("java.home"));
+        if (!stamp.architecture().equals(host)) {
+            jdk = debian.orElseThrow().jdk();
+            build.addAll(List.of("--jdk", jdk.toString()));
+        }
+        if (!product.isServer()) build.add(product.name().replace("binnacle-", "--"));
         build.add(directory.toString());
         shop.run(build);
         Files.delete(directory.resolve(".made")); // packages/runtime/build must not take an installation for its own
-        runtime = Tree.of(directory);
 
         Libraries libraries = new Libraries(shop.root());
         for (Program program : product.programs()) {
             for (String jar : jars(program)) libraries.add(program, directory.resolve(jar));
         }
         components = new ArrayList<>(libraries.components());
-        components.add(Component.javaRuntime());
+        components.add(Component.javaRuntime(jdk));
+        if (debian.isPresent()) components.addAll(debian.orElseThrow().installAuthorities(jre()));
+        runtime = Tree.of(directory);
     }
 
     Product product() {
@@ -81,7 +91,7 @@ final class Contents {
             for (String jar : jars(program)) {
                 Files.setLastModifiedTime(directory.resolve(jar), FileTime.from(stamp.time()));
             }
-            caches.copy(cache(program), directory.resolve(cache(program)));
+            if (program != Program.CONSOLE) caches.copy(cache(program), directory.resolve(cache(program)));
         }
         shop.run(List.of("env", "BINNACLE_AOT=on", directory.resolve("train").toString()));
         return caches;
@@ -107,8 +117,9 @@ final class Contents {
         Path systemd = shop.root().resolve("packages/systemd");
         Tree tree = commands(product, "..")
                 .add(product.home(), runtime().add(legal(List.of())))
-                .add("share", share())
-                .copy("lib/sysusers.d/" + product.name() + ".conf", systemd.resolve("etcd.conf"));
+                .add("share", share());
+        if (!product.units().isEmpty())
+            tree.copy("lib/sysusers.d/" + product.name() + ".conf", systemd.resolve("etcd.conf"));
         String program = product.home() + "/bin/" + product.main().command;
         String quoted = "\"" + prefix.resolve(program).toString().replace("%", "%%") + "\"";
         for (String unit : product.units()) {
@@ -122,7 +133,7 @@ final class Contents {
     /** A directory {@code bin} with links to the launchers under the given prefix. */
     static Tree commands(Product product, String prefix) {
         Tree tree = new Tree();
-        for (Program program : product.programs()) {
+        for (Program program : product.commands()) {
             tree.link("bin/" + program.command, prefix + "/" + product.home() + "/bin/" + program.command);
         }
         return tree;
@@ -131,12 +142,31 @@ final class Contents {
     private Tree share() throws IOException {
         if (share != null) return share;
         Tree tree = new Tree();
-        for (Program program : product.programs()) tree.add(new Manual(shop, directory, program).files(stamp));
+        for (Program program : product.commands()) {
+            tree.add(new Manual(shop, onHost(program == Program.BINNACLE ? Program.CONSOLE : program), program)
+                    .files(stamp));
+        }
         for (String name : EXAMPLES) {
             Path example = shop.root().resolve("packages/" + name);
-            if (Files.isDirectory(example)) tree.add("doc/" + product.name() + "/examples/" + name, Tree.of(example));
+            for (Map.Entry<String, Tree.Node> named : Tree.of(example).nodes().entrySet()) {
+                if (!(named.getValue() instanceof Tree.File file)) continue;
+                String text = Files.readString(example.resolve(named.getKey()))
+                        .replaceAll("[\\d.]+-binnacle\\.\\S+", stamp.imageTag());
+                tree.text("doc/" + product.name() + "/examples/" + name + "/" + named.getKey(), text, file.mode());
+            }
         }
         share = tree;
         return tree;
+    }
+
+    /** Runs a program with this JVM, since the runtime's may be for another processor. */
+    private List<String> onHost(Program program) throws IOException {
+        String at = directory + "/";
+        return List.of(
+                System.getProperty("java.home") + "/bin/java",
+                "@" + at + program.library + ".options",
+                "-cp",
+                at + String.join(":" + at, jars(program)),
+                program.mainClass);
     }
 }

@@ -12,12 +12,11 @@ import org.apache.commons.compress.archivers.ar.ArArchiveEntry;
 import org.apache.commons.compress.archivers.ar.ArArchiveOutputStream;
 
 /** A Debian package. Its scripts are in {@code packages/deb}. */
-record Deb(Workshop shop, Contents contents) {
+record Deb(Workshop shop, Debian debian, Contents contents) {
     private static final int REGULAR_FILE = 0100000;
 
     Path write() throws IOException {
         Product product = contents.product();
-        String settings = product.main().command + ".env";
         Tree data = new Tree();
         // Debian's zsh does not look in the usual directory.
         contents.installed(Path.of("/usr"))
@@ -27,10 +26,8 @@ record Deb(Workshop shop, Contents contents) {
         data.text(
                 "usr/share/doc/" + product.name() + "/copyright",
                 source("NOTICE") + "\nThese files are in /usr/" + product.home() + ".\n");
-        // The backup's settings may come to hold a store's password.
-        data.text(
-                "etc/etcd/" + settings, source("packages/systemd/" + settings), product.isServer() ? Tree.PLAIN : 0600);
-        Tree control = control(data).text("conffiles", "/etc/etcd/" + settings + "\n");
+        Tree control = control(data);
+        if (!product.units().isEmpty()) addService(data, control);
 
         Path file = shop.newPath();
         try (ArArchiveOutputStream archive = new ArArchiveOutputStream(Files.newOutputStream(file))) {
@@ -42,7 +39,6 @@ record Deb(Workshop shop, Contents contents) {
     }
 
     private Tree control(Tree data) throws IOException {
-        Product product = contents.product();
         StringBuilder sums = new StringBuilder();
         long kibibytes = 0;
         for (Map.Entry<String, Tree.Node> named : data.nodes().entrySet()) {
@@ -52,7 +48,16 @@ record Deb(Workshop shop, Contents contents) {
                 kibibytes += Math.ceilDiv(bytes.length, 1024);
             }
         }
-        Tree control = new Tree().text("md5sums", sums.toString()).text("control", fields(kibibytes));
+        return new Tree().text("md5sums", sums.toString()).text("control", fields(kibibytes));
+    }
+
+    private void addService(Tree data, Tree control) throws IOException {
+        Product product = contents.product();
+        String settings = product.main().command + ".env";
+        // The backup's settings may come to hold a store's password.
+        data.text(
+                "etc/etcd/" + settings, source("packages/systemd/" + settings), product.isServer() ? Tree.PLAIN : 0600);
+        control.text("conffiles", "/etc/etcd/" + settings + "\n");
         if (product.isServer()) control.text("preinst", source("packages/deb/preinst"), Tree.EXECUTABLE);
         for (String script : List.of("postinst", "prerm", "postrm")) {
             String text = source("packages/deb/" + script)
@@ -61,7 +66,6 @@ record Deb(Workshop shop, Contents contents) {
                     .replace("@UNITS@", String.join(" ", product.units()));
             control.text(script, text, Tree.EXECUTABLE);
         }
-        return control;
     }
 
     private String fields(long kibibytes) throws IOException {
@@ -74,7 +78,8 @@ record Deb(Workshop shop, Contents contents) {
                 "Section: database",
                 "Priority: optional",
                 "Installed-Size: " + kibibytes,
-                "Depends: " + new HostFiles(shop, contents.jre()).depends() + ", systemd | systemd-sysusers"));
+                "Depends: " + new SystemFiles(shop, debian, contents.jre()).depends()
+                        + (product.units().isEmpty() ? "" : ", systemd | systemd-sysusers")));
         if (product.isServer()) {
             fields.add("Conflicts: etcd-client, etcd-server");
             fields.add("Provides: etcd-client (= %1$s), etcd-server (= %1$s)".formatted(Release.ETCD));

@@ -18,18 +18,20 @@ final class Image {
             "bash cat chmod chown cp cut date df du env grep head id ls mkdir mv rm sed sh sleep tail tr wc";
 
     private final Workshop shop;
+    private final Debian debian;
     private final Contents contents;
     private final Product product;
     private final String home;
     private final List<Tarball> common = new ArrayList<>();
 
-    Image(Workshop shop, Contents contents, Optional<Tree> caches) throws IOException {
+    Image(Workshop shop, Debian debian, Contents contents, Optional<Tree> caches) throws IOException {
         this.shop = shop;
+        this.debian = debian;
         this.contents = contents;
         product = contents.product();
         home = "usr/" + product.home();
         Tree runtime = contents.runtime();
-        for (Program program : product.programs()) runtime.copy("bin/" + program.command, launcher(program));
+        for (Program program : product.programs()) runtime.copy(program.launcher(), launcher(program));
         common.add(layer(new Tree().add(home, runtime).add("usr/local", Contents.commands(product, "/usr"))));
         if (caches.isPresent()) common.add(layer(new Tree().add(home, caches.orElseThrow())));
     }
@@ -46,14 +48,14 @@ final class Image {
 
     /** There is no data directory, because a new volume would take on its owner rather than the container's user. */
     private Tree system(boolean shell) throws IOException {
-        HostFiles host = new HostFiles(shop, contents.jre());
-        host.addUnicodeLocale();
-        if (product.isServer()) host.addCommand("stty"); // etcdctl hides a typed password with it
+        SystemFiles system = new SystemFiles(shop, debian, contents.jre());
+        system.addUnicodeLocale();
+        if (!product.equals(Product.BACKUP)) system.addCommand("stty"); // hides a typed password
         if (shell) {
-            for (String command : SHELL_COMMANDS.split(" ", -1)) host.addCommand(command);
+            for (String command : SHELL_COMMANDS.split(" ", -1)) system.addCommand(command);
         }
-        return host.tree()
-                .add(home, contents.legal(host.components()))
+        return system.tree()
+                .add(home, contents.legal(system.components()))
                 .text("etc/passwd", "root:x:0:0::/:/bin/sh\nnonroot:x:65532:65532::/:/bin/sh\n")
                 .text("etc/group", "root:x:0:\nnonroot:x:65532:\n")
                 .text("etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files dns\n")
@@ -83,13 +85,19 @@ final class Image {
         String at = "/" + home + "/";
         Path file = shop.newPath();
         shop.ask(List.of(
-                "cc",
+                debian.triplet() + "-gcc",
+                "--sysroot=" + debian.root(),
+                // A cross compiler would prefer its own C library.
+                "-B" + debian.root().resolve("usr/lib/" + debian.triplet()),
+                "-I=/usr/include",
+                "-I=/usr/include/" + debian.triplet(),
                 "-Os",
                 "-s",
                 "-o",
                 file.toString(),
                 "packages/oci/launcher.c",
                 define("PROGRAM", program.command),
+                define("CONSOLE", at + Program.CONSOLE.launcher()),
                 define("JAVA", at + "jre/bin/java"),
                 define("OPTIONS", at + program.library + ".options"),
                 define("CACHE", at + contents.cache(program)),

@@ -18,6 +18,8 @@ final class Libraries {
     private static final String TABLE = "packages/licenses/libraries.tsv";
     private static final Pattern LEGAL = Pattern.compile("META-INF/((license/)?[\\w.-]*(LICENSE|NOTICE)[\\w.-]*)");
 
+    private static final Pattern SCRIPT = Pattern.compile("META-INF/npm/(.+)/(.+)/LICENSE");
+
     private record Group(String name, String license, String attribution) {}
 
     private final Path root;
@@ -40,8 +42,12 @@ final class Libraries {
 
     void add(Program program, Path jar) throws IOException {
         String file = String.valueOf(jar.getFileName());
+        if (file.startsWith("binnacle-pages-")) addScripts(jar);
         if (file.startsWith("binnacle-") || byJar.containsKey(file)) return;
         String resolved = Files.readString(root.resolve(program.module + "/target/classpath"));
+        if (program == Program.BINNACLE_CONSOLE) { // its demo runs on the server's jars
+            resolved += ":" + Files.readString(root.resolve(Program.ETCD.module + "/target/classpath"));
+        }
         for (Group group : groups) {
             Matcher place = Pattern.compile(
                             "/" + group.name.replace('.', '/') + "/([^/:]+)/([^/:]+)/" + Pattern.quote(file))
@@ -56,7 +62,34 @@ final class Libraries {
                             artifact, version, purl, group.license, group.attribution, texts(group, artifact, jar)));
             return;
         }
-        throw new PackagingFailure("the licence of " + file + " is unknown: add its group to " + TABLE);
+        throw unknown(file);
+    }
+
+    /** The npm packages that are bundled into the console's pages. */
+    private void addScripts(Path jar) throws IOException {
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            for (ZipEntry entry : zip.stream().toList()) {
+                Matcher script = SCRIPT.matcher(entry.getName());
+                if (!script.matches()) continue;
+                String name = script.group(1);
+                String version = script.group(2);
+                String path = "npm/" + name;
+                Group group = groups.stream()
+                        .filter(one -> one.name.equals(path))
+                        .findAny()
+                        .orElseThrow(() -> unknown(path));
+                byte[] bytes = zip.getInputStream(entry).readAllBytes();
+                Tree texts = new Tree().put(name + "/LICENSE", new Tree.File(Tree.PLAIN, () -> bytes));
+                byJar.put(
+                        path,
+                        new Component(
+                                name, version, Component.purl(path, version), group.license, group.attribution, texts));
+            }
+        }
+    }
+
+    private static PackagingFailure unknown(String library) {
+        return new PackagingFailure("the licence of " + library + " is unknown: add its group to " + TABLE);
     }
 
     /** The standard text of each licence, and whatever the jar itself carries. */

@@ -1,7 +1,6 @@
 package io.binnacle.packager;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -13,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A program's manual page and completion scripts, made from what the program itself prints. */
-record Manual(Workshop shop, Path runtime, Program program) {
+record Manual(Workshop shop, List<String> command, Program program) {
     private static final Pattern SERVER_FLAG = Pattern.compile("(?m)^ +(--[a-z0-9-]+)");
     /** A flag, and its description if that is on the same line. */
     private static final Pattern FLAG = Pattern.compile("(?: {2}| {6})(-\\S.*?)(?: {2,}(\\S.*))?");
@@ -39,6 +38,9 @@ record Manual(Workshop shop, Path runtime, Program program) {
             for (String proxy : List.of("gateway", "grpc-proxy")) {
                 help.append("\fetcd " + proxy + " start\n").append(ask(proxy, "start", "--help"));
             }
+        } else if (program == Program.BINNACLE_CONSOLE) {
+            help.append("\f" + name + "\nTakes the commands of binnacle. Without one, it runs console.\n")
+                    .append(ask("__manual"));
         } else {
             help.append(ask("__manual"));
             if (program == Program.ETCDCTL) help.append("\fglobal options\n").append(ask("options"));
@@ -50,16 +52,17 @@ record Manual(Workshop shop, Path runtime, Program program) {
     }
 
     private String ask(String... arguments) throws IOException {
-        return shop.ask(Stream.concat(
-                        Stream.of(runtime.resolve("bin/" + program.command).toString()), Stream.of(arguments))
-                .toList());
+        return shop.ask(Stream.concat(command.stream(), Stream.of(arguments)).toList());
     }
 
     /** Sets help in roff. Each of its sections begins with a form feed and a title. */
     static String page(Program program, Stamp stamp, String help) {
         List<String> page = new ArrayList<>(List.of(
                 ".TH %s 1 %s \"Binnacle %s\""
-                        .formatted(program, LocalDate.ofInstant(stamp.time(), ZoneOffset.UTC), stamp.version()),
+                        .formatted(
+                                program.command.toUpperCase(Locale.ROOT),
+                                LocalDate.ofInstant(stamp.time(), ZoneOffset.UTC),
+                                stamp.version()),
                 ".nh",
                 ".ad l",
                 ".SH NAME",

@@ -38,14 +38,15 @@ final class Packager {
 
     private static void build(Workshop shop, Request.Build request) throws IOException {
         Set<Request.Format> formats = request.formats();
-        if (!formats.equals(Set.of(Request.Format.TAR))) {
-            Workshop.require("dpkg-query", "use Debian or Ubuntu, or run packages/build tar");
-        }
+        boolean plain = formats.equals(Set.of(Request.Format.TAR))
+                && request.architecture().equals(Stamp.hostArchitecture());
+        if (!plain) Workshop.require("readelf", "install binutils, or run packages/build tar");
+        Optional<Debian> debian = plain ? Optional.empty() : Optional.of(Debian.download(shop, request.architecture()));
         if (formats.contains(Request.Format.IMAGE)) {
-            Workshop.require("cc", "install gcc and libc6-dev, or run packages/build tar deb");
+            Workshop.require(debian.orElseThrow().triplet() + "-gcc", "install it, or run packages/build tar deb");
         }
         Path out = Files.createDirectories(request.out());
-        Contents contents = new Contents(shop, request.product());
+        Contents contents = new Contents(shop, request.product(), debian);
         Stamp stamp = contents.stamp();
         String name = request.product().name();
         String stem = name + "-" + stamp.version() + "-linux-" + stamp.architecture();
@@ -58,12 +59,12 @@ final class Packager {
         }
         if (formats.contains(Request.Format.DEB)) {
             publish(
-                    new Deb(shop, contents).write(),
+                    new Deb(shop, debian.orElseThrow(), contents).write(),
                     out,
                     name + "_" + stamp.version() + "_" + stamp.architecture() + ".deb");
         }
         if (formats.contains(Request.Format.IMAGE)) {
-            Image image = new Image(shop, contents, caches);
+            Image image = new Image(shop, debian.orElseThrow(), contents, caches);
             publish(image.write(false), out, stem + variant + ".oci.tar");
             publish(image.write(true), out, stem + variant + "-shell.oci.tar");
         }
@@ -80,7 +81,7 @@ final class Packager {
     private static void install(Workshop shop, Product product, Path directory) throws IOException {
         Prefix prefix = new Prefix(directory, product);
         prefix.requireFree(Contents.commands(product, "..")); // the likely conflict, found before the long part
-        Contents contents = new Contents(shop, product);
+        Contents contents = new Contents(shop, product, Optional.empty());
         prefix.install(contents.installed(directory), contents.stamp().time());
         if (product.isServer()) {
             shop.run(List.of(directory.resolve(product.home() + "/train").toString()));

@@ -6,12 +6,19 @@ import java.util.List;
 record Product(String name, List<Program> programs, List<String> units) {
     static final Product SERVER = new Product(
             "binnacle",
-            List.of(Program.ETCD, Program.ETCDCTL, Program.ETCDUTL, Program.BINNACLE),
+            List.of(Program.ETCD, Program.ETCDCTL, Program.ETCDUTL, Program.BINNACLE, Program.CONSOLE),
             List.of("etcd.service"));
     static final Product BACKUP = new Product(
             "binnacle-etcdbrctl",
             List.of(Program.ETCDBRCTL),
             List.of("etcdbrctl.service", "etcdbrctl-once.service", "etcdbrctl-once.timer"));
+
+    static final Product CONSOLE = new Product("binnacle-console", List.of(Program.BINNACLE_CONSOLE), List.of());
+
+    /** The programs that users call by name. */
+    List<Program> commands() {
+        return programs.stream().filter(program -> program != Program.CONSOLE).toList();
+    }
 
     Program main() {
         return programs.getFirst();

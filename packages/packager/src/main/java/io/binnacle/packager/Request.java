@@ -12,10 +12,12 @@ import java.util.Set;
 /** What a command line asks for. */
 sealed interface Request {
     String USAGE = """
-        usage: packages/build [--etcdbrctl] [--trained] [--out DIR] [tar] [deb] [image]
-               packages/install [--etcdbrctl] [--uninstall] --prefix DIR
-          tar, deb, image  what to make (default: all); deb and image need a Debian-like host, image also a C compiler
+        usage: packages/build [--etcdbrctl | --console] [--arm64] [--trained] [--out DIR] [tar] [deb] [image]
+               packages/install [--etcdbrctl | --console] [--uninstall] --prefix DIR
+          tar, deb, image  what to make (default: all); deb and image need mmdebstrap and binutils, image also gcc
           --etcdbrctl      the backup program, instead of etcd and its tools
+          --console        the console alone, with the clients of the object stores
+          --arm64          for Arm, on an x86-64 host; image then needs gcc-aarch64-linux-gnu
           --trained        put AOT caches into the archive and the images: quicker starts, but no two builds are equal
           --out DIR        where the packages go (default: target/packages)
           --prefix DIR     install into DIR/bin, DIR/lib and DIR/share; BINNACLE_AOT=off skips the caches
@@ -30,7 +32,8 @@ sealed interface Request {
 
     record Help() implements Request {}
 
-    record Build(Product product, Set<Format> formats, boolean trained, Path out) implements Request {}
+    record Build(Product product, Set<Format> formats, String architecture, boolean trained, Path out)
+            implements Request {}
 
     record Install(Product product, Path prefix) implements Request {}
 
@@ -41,25 +44,34 @@ sealed interface Request {
         Deque<String> words = new ArrayDeque<>();
         for (String word : line) words.addAll(word.startsWith("--") ? List.of(word.split("=", 2)) : List.of(word));
         Product product = words.remove("--etcdbrctl") ? Product.BACKUP : Product.SERVER;
+        if (words.remove("--console")) {
+            if (!product.isServer()) throw new PackagingFailure("give either --etcdbrctl or --console");
+            product = Product.CONSOLE;
+        }
         return script.equals("build") ? build(root, product, words) : install(product, words);
     }
 
     private static Request build(Path root, Product product, Deque<String> words) throws PackagingFailure {
         Set<Format> formats = EnumSet.noneOf(Format.class);
         boolean trained = false;
+        String architecture = Stamp.hostArchitecture();
         Path out = root.resolve("target/packages");
         while (!words.isEmpty()) {
             String word = words.pop();
             switch (word) {
                 case "tar", "deb", "image" -> formats.add(Format.valueOf(word.toUpperCase(Locale.ROOT)));
+                case "--arm64" -> architecture = "arm64";
                 case "--trained" -> trained = true;
                 case "--out" -> out = directory(word, words);
                 default -> throw unknown(word);
             }
         }
         if (trained && !product.isServer())
-            throw new PackagingFailure("etcdbrctl has no AOT cache: leave out --trained");
-        return new Build(product, formats.isEmpty() ? EnumSet.allOf(Format.class) : formats, trained, out);
+            throw new PackagingFailure(product.main().command + " has no AOT cache: leave out --trained");
+        if (trained && !architecture.equals(Stamp.hostArchitecture()))
+            throw new PackagingFailure("only an Arm host can train for Arm: leave out --trained");
+        return new Build(
+                product, formats.isEmpty() ? EnumSet.allOf(Format.class) : formats, architecture, trained, out);
     }
 
     private static Request install(Product product, Deque<String> words) throws PackagingFailure {

@@ -17,14 +17,17 @@ import java.util.concurrent.TimeUnit;
  * @param architecture the processor, as Debian and OCI name it
  */
 record Stamp(String version, String commit, Instant time, String architecture) {
-    static Stamp of(Workshop shop) throws IOException {
+    static String hostArchitecture() throws PackagingFailure {
         String processor = System.getProperty("os.arch");
-        String architecture = switch (processor) {
+        return switch (processor) {
             case "amd64" -> "amd64";
             case "aarch64" -> "arm64";
             default ->
                 throw new PackagingFailure("there are no packages for " + processor + ": use packages/runtime/build");
         };
+    }
+
+    static Stamp of(Workshop shop, String architecture) throws IOException {
         Release release = Release.running();
         return new Stamp(release.version(), release.commit(), time(shop), architecture);
     }

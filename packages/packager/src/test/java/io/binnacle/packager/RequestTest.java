@@ -29,6 +29,7 @@ final class RequestTest {
         assertThatThrownBy(() -> parse("build", "rpm")).hasMessageContaining("unknown argument rpm");
         assertThatThrownBy(() -> parse("build", "--out", "--trained")).hasMessage("--out needs a directory");
         assertThatThrownBy(() -> parse("build", "--out", file + "/x")).hasMessageContaining(file + " is not a dir");
+        assertThatThrownBy(() -> parse("build", "--console", "--etcdbrctl")).hasMessageContaining("either");
         assertThatThrownBy(() -> parse("install")).hasMessageContaining("--prefix DIR");
         assertThatThrownBy(() -> parse("install", "--prefix=")).hasMessage("--prefix needs a directory");
         assertThatThrownBy(() -> parse("install", "--prefix=~/x")).hasMessageContaining("$HOME");

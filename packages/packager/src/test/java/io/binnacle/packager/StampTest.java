@@ -18,6 +18,6 @@ class StampTest {
         Files.setLastModifiedTime(Files.createFile(root.resolve("pom.xml")), FileTime.from(time));
         Files.writeString(root.resolve(".git"), "gitdir: " + root.resolve("unreadable"));
 
-        assertThat(Stamp.of(new Workshop(root, scratch)).time()).isEqualTo(time);
+        assertThat(Stamp.of(new Workshop(root, scratch), "amd64").time()).isEqualTo(time);
     }
 }

@@ -126,6 +126,10 @@ public enum StoreFlags {
                 return open(folder, prefix, mustExist || (this == SOURCE && url != null));
             };
         } else {
+            if (StoreFlags.class.getResource("/software/amazon/awssdk/services/s3/S3Client.class") == null) {
+                throw Options.invalid("the server's packages read backups only from folders: for " + provider.label()
+                        + ", install binnacle-console and run that");
+            }
             CloudSettings settings = cloud(values, console, container, prefix, url == null ? "" : url.endpoint());
             opener = _ -> CloudStore.open(provider, settings);
         }
