@@ -60,7 +60,7 @@ enum Proof {
     SIM(10_000, 10_000), // one process, since each needs minutes of JIT warm-up
     SOAK(60, 60),
     MUTATIONS(1, 1),
-    PACKAGES(2, 1),
+    PACKAGES(PackagesProof.PARTS, 1),
     LEADER(100, 10),
     MIXED(300, 1),
     PEERS(8, 1),

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 /** A container, which may be started several times. */
 record Container(Podman podman, String id) {
-    private static final Duration WAIT_MAX = Duration.ofMinutes(5);
-    private static final Duration BETWEEN = Duration.ofMillis(250);
+    static final Duration WAIT_MAX = Duration.ofMinutes(5);
+    static final Duration BETWEEN = Duration.ofMillis(250);
 
     ToolRun attempt(String... command) {
         return podman.attempt(
@@ -80,11 +80,11 @@ record Container(Podman podman, String id) {
         return Files.readString(Path.of("/proc", state("Pid"), file));
     }
 
-    private boolean isRunning() {
+    boolean isRunning() {
         return state("Running").equals("true");
     }
 
-    private String state(String field) {
+    String state(String field) {
         return podman.run("inspect", "--format={{.State." + field + "}}", id);
     }
 
@@ -94,7 +94,7 @@ record Container(Podman podman, String id) {
                 .count();
     }
 
-    private String log() {
+    String log() {
         ToolRun logs = podman.attempt(List.of("logs", id));
         return logs.output() + logs.stderr();
     }

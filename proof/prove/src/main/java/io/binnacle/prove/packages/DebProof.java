@@ -1,40 +1,41 @@
 package io.binnacle.prove.packages;
 
 import io.binnacle.prove.process.ToolRun;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Both Debian packages from installation to purge, on a system that runs systemd and had Debian's own etcd. */
+/** The Debian packages from installation to purge, on a system that runs systemd and had Debian's own etcd. */
 final class DebProof {
-    private static final String INSTALL = "dpkg -i /mnt/binnacle_*.deb";
+    private static final String INSTALL = "dpkg -i /mnt/binnacle_*amd64.deb";
     private static final String OTHERS_FILES = "find /etc /usr -xdev ! -type d ! -name '*-' | sort";
 
     private final Container system;
 
     DebProof(Podman podman, Path root, Path packages) {
-        // The units' sandboxes and priorities need the two capabilities.
-        system = podman.create(
-                "--systemd=always",
-                "--cap-add=SYS_ADMIN,SYS_NICE",
-                "--volume=" + packages + ":/mnt:ro",
-                "--rootfs",
-                root.toString(),
-                "/lib/systemd/systemd",
-                "--unit=basic.target");
-        podman.run("start", system.id());
-        system.await("systemctl is-active basic.target");
+        system = podman.boot(root, "--volume=" + packages + ":/mnt:ro");
     }
 
-    void run(String commit) {
+    void run(String commit) throws IOException {
+        consoleBesideDebiansEtcd();
         replaceDebiansEtcd();
         system.sh(OTHERS_FILES + " >/run/before");
         serve(commit);
         checkManuals();
         backUp();
+        Operator operator = new Operator(system);
+        operator.backUpAndRestore("/tmp", line -> operator.exec("etcdbrctl " + line));
+        operator.openConsole("binnacle-console", "The member is healthy");
         upgrade();
         purge();
         system.podman().run("stop", system.id());
+    }
+
+    private void consoleBesideDebiansEtcd() {
+        system.sh("dpkg -i /mnt/binnacle-console_*amd64.deb; systemctl start etcd; etcdctl put greeting theirs");
+        Claim.equal("the value in Debian's etcd", new Operator(system).exec("binnacle-console get greeting"), "theirs");
+        Claim.contains("man binnacle-console", manual("binnacle-console"), "--allow-writes");
     }
 
     private void replaceDebiansEtcd() {
@@ -66,6 +67,7 @@ final class DebProof {
                 "man binnacle",
                 manual("binnacle"),
                 "BINNACLE STATUS",
+                "--allow-writes",
                 "BINNACLE MEMBER REPLACE",
                 "BINNACLE CHECK TAKEOVER");
         String completions = system.sh("for file in /usr/share/bash-completion/completions/etcd*"
@@ -82,7 +84,7 @@ final class DebProof {
     }
 
     private void backUp() {
-        system.sh("dpkg -i /mnt/binnacle-etcdbrctl_*.deb; systemctl start etcdbrctl-once.service");
+        system.sh("dpkg -i /mnt/binnacle-etcdbrctl_*amd64.deb; systemctl start etcdbrctl-once.service");
         system.sh("runuser -u etcd -- etcdbrctl verify --store-folder /var/lib/etcdbrctl");
         system.sh("systemctl enable etcdbrctl.service etcdbrctl-once.timer");
     }

@@ -13,11 +13,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Installs each package on a minimal Debian without Java, where it must start, put, restart and get as its own user.
- * Needs root, podman, mmdebstrap and groff.
+ * Makes a release, and installs each of its packages on a minimal Debian without Java. Needs root, and what
+ * {@code .ci/install --all} installs.
  */
 public final class PackagesProof {
-    private static final String STRANGER = "--user=4321";
+    /** The first part makes the release, which the others use. */
+    public static final int PARTS = 10;
+
     private static final String NEEDS_CACHE = "--env=BINNACLE_JAVA_OPTS=-XX:AOTMode=on";
     /** Makes a minimal system of this machine's release, from this machine's package sources. */
     private static final String BOOTSTRAP = """
@@ -28,6 +30,7 @@ public final class PackagesProof {
         """;
 
     private final Path checkout = Repository.root();
+    private final Built release = new Built(checkout.resolve("proof/prove/target/release"));
     private final Path directory;
     private final Path debian;
     private final Podman podman;
@@ -38,32 +41,48 @@ public final class PackagesProof {
         debian = directory.resolve("debian");
     }
 
-    /**
-     * Returns what is wrong, if anything. An odd part tries every package. An even part builds in a fresh clone,
-     * compares the bytes, and tries the trained packages.
-     */
+    /** Returns what is wrong, if anything. */
     public static Optional<String> run(Path directory, long part) throws IOException {
-        if (ToolRun.of("bash", "-c", "[ $UID = 0 ] && hash podman mmdebstrap groff")
+        if (ToolRun.of("bash", "-c", "[ $UID = 0 ] && hash podman mmdebstrap groff chromium")
                         .exit()
                 != 0) {
-            return Optional.of("this proof needs root, and Debian's packages podman, mmdebstrap and groff-base");
+            return Optional.of("this proof needs root, and what .ci/install --all installs");
         }
         Path store = Files.createTempDirectory(Path.of("/tmp"), ""); // podman accepts only a short path
         try (Podman podman = new Podman(store)) {
-            PackagesProof proof = new PackagesProof(directory, podman);
-            proof.unpackDebian();
-            if (part % 2 != 0) {
-                proof.everyPackage();
-            } else {
-                proof.freshClone();
-                proof.trainedPackages();
-            }
+            new PackagesProof(directory, podman).run(Math.floorMod(part, PARTS));
             return Optional.empty();
         } catch (IllegalStateException refuted) {
             return Optional.of(String.valueOf(refuted.getMessage()));
         } finally {
             Directories.delete(store);
         }
+    }
+
+    private void run(int part) throws IOException {
+        ReleaseProof owner = new ReleaseProof(directory, release);
+        Claim.that(part == 1 || Files.isDirectory(release.directory()), "there is no release yet: run part 1 first");
+        unpackDebian();
+        switch (part) {
+            case 1 -> owner.buildTwice(Files.createTempDirectory(podman.store(), ""));
+            case 2 -> new DebProof(podman, debian, release.directory()).run(commit());
+            case 3 -> new ImageProof(podman, release).run();
+            case 4 -> archives();
+            case 5 -> new UpgradeProof(podman, debian, release).run(commit());
+            case 6 -> new ImageProof(podman, release).onArm(directory);
+            case 7 -> owner.useFromJava();
+            case 8 -> owner.push();
+            case 9 -> freshClone();
+            default -> {
+                prefix();
+                trainedPackages();
+            }
+        }
+    }
+
+    private String commit() throws IOException {
+        return "(commit "
+                + Files.readString(Path.of(release.directory() + ".commit")).substring(0, 7);
     }
 
     private void unpackDebian() throws IOException {
@@ -73,34 +92,37 @@ public final class PackagesProof {
             host("bash", "-euc", BOOTSTRAP, made.toString());
             Files.move(made, kept, StandardCopyOption.REPLACE_EXISTING);
         }
-        host(
-                "tar",
-                "-xf",
-                kept.toString(),
-                "--numeric-owner",
-                "-C",
-                Files.createDirectory(debian).toString());
+        Shell.run("mkdir \"$2\" && tar -xf \"$1\" --numeric-owner -C \"$2\"", kept, debian);
     }
 
-    private void everyPackage() throws IOException {
-        Built packages = buildAll(checkout, "packages", Map.of());
-        new DebProof(podman, debian, packages.directory())
-                .run("(commit " + host("git", "rev-parse", "HEAD").substring(0, 7));
-        new ImageProof(podman, packages).run();
-
+    private void archives() throws IOException {
         long started = System.nanoTime();
-        Path unpacked = unpack(packages.server(".tar.gz"), "an archive");
-        Container member =
-                memberFrom(unpacked, "--volume=" + unpack(packages.backup(".tar.gz"), "backup") + ":/mnt:ro");
+        Path unpacked = unpack(release.server(".tar.gz"), "an archive");
+        Container member = memberFrom(
+                unpacked,
+                "--volume=" + unpack(release.backup(".tar.gz"), "backup") + ":/mnt:ro",
+                "--volume=" + unpack(release.console(".tar.gz"), "console") + ":/media:ro");
         member.doMainJob("archive", started);
-        member.exec("/mnt/bin/etcdbrctl", "snapshot", "--once", "--store-folder=backups");
+        Operator operator = new Operator(member);
+        operator.backUpAndRestore("/srv", line -> operator.exec("/mnt/bin/etcdbrctl " + line));
+        String bucket = " --store=s3://bucket --store-endpoint-override=http://127.0.0.1:1";
+        Claim.contains(
+                "a bucket in the server's console",
+                member.sh("! timeout 300 binnacle console 2>&1" + bucket),
+                "install binnacle-console");
+        String login = "env AWS_ACCESS_KEY_ID=a AWS_SECRET_ACCESS_KEY=b AWS_REGION=c ";
+        operator.openConsole(login + "/media/bin/binnacle-console" + bucket, "127.0.0.1:1: connection refused");
+        operator.openConsole("binnacle console --demo", "Voters serving: 3 of 3");
+        operator.openConsole("/media/bin/binnacle-console --demo", "Voters serving: 3 of 3");
         member.stopMember();
+    }
 
-        started = System.nanoTime();
+    private void prefix() throws IOException {
+        long started = System.nanoTime();
         Path prefix = directory.resolve("a prefix");
         String install = checkout.resolve("packages/install").toString();
         host("env", "BINNACLE_AOT=off", install, "--prefix", prefix.toString());
-        member = memberFrom(prefix);
+        Container member = memberFrom(prefix);
         member.doMainJob("prefix", started);
         member.stopMember();
         host(install, "--uninstall", "--prefix", prefix.toString());
@@ -108,24 +130,17 @@ public final class PackagesProof {
     }
 
     private void freshClone() throws IOException {
-        Claim.equal("the list of uncommitted changes", host("git", "status", "--porcelain", "--", ":!*.md"), "");
         long started = System.nanoTime();
         Path clone = directory.resolve("a clone");
         host("git", "clone", "--quiet", "file://" + checkout, clone.toString());
         String first = host("sh", "-c", "cd / && BINNACLE_AOT=off \"$0/bin/etcd\" --version 2>&1", clone.toString());
         Claim.contains("the first start", first, "] Binnacle server\n", "etcd Version: ");
+        host(clone + "/bin/binnacle", "console", "--help"); // builds it, and etcdbrctl
         Container member = memberFrom(clone, "--volume=" + System.getProperty("java.home") + ":/opt/jdk:ro");
         member.doMainJob("read-only clone", started);
+        Operator operator = new Operator(member);
+        operator.backUpAndRestore("/srv", line -> operator.exec("etcdbrctl " + line));
         member.stopMember();
-
-        Built here = buildAll(checkout, "here", Map.of());
-        Built there = buildAll(clone, "there", Map.of("TZ", "Asia/Tokyo", "LC_ALL", "POSIX"));
-        host(
-                "diff",
-                "--recursive",
-                here.directory().toString(),
-                there.directory().toString());
-        System.out.println("the clone's packages have the same bytes");
     }
 
     /** Every JVM here fails unless it can use its cache. */
@@ -139,20 +154,10 @@ public final class PackagesProof {
         member.stopMember();
 
         started = System.nanoTime();
-        member = podman.create(STRANGER, NEEDS_CACHE, podman.load(packages.server("-trained.oci.tar")));
+        member = podman.create(Operator.USER, NEEDS_CACHE, podman.load(packages.server("-trained.oci.tar")));
         member.doMainJob("trained image", started);
         member.exec("etcdutl", "version");
         member.stopMember();
-    }
-
-    private Built buildAll(Path sources, String name, Map<String, String> variables) {
-        Path out = directory.resolve(name);
-        String build = sources.resolve("packages/build").toString();
-        for (List<String> line :
-                List.of(List.of(build, "--out=" + out), List.of(build, "--etcdbrctl", "--out=" + out))) {
-            System.out.print(ToolRun.of(line, "", variables, Podman.STEP_MAX).output());
-        }
-        return new Built(out);
     }
 
     private Path unpack(Path archive, String name) throws IOException {
@@ -165,7 +170,7 @@ public final class PackagesProof {
     private Container memberFrom(Path installed, String... options) throws IOException {
         List<String> words = new ArrayList<>(List.of(options));
         words.addAll(List.of(
-                STRANGER,
+                Operator.USER,
                 "--volume=" + installed + ":/opt/a b:ro",
                 "--env=PATH=/opt/a b/bin:/usr/bin",
                 "--volume=" + Files.createTempDirectory(directory, "data") + ":/srv:U",

@@ -13,13 +13,17 @@ record Podman(Path store) implements AutoCloseable {
     static final Duration STEP_MAX = Duration.ofMinutes(30);
 
     ToolRun attempt(List<String> words) {
+        return ToolRun.of(line(words), "", Map.of(), STEP_MAX);
+    }
+
+    List<String> line(List<String> words) {
         List<String> line = new ArrayList<>(
                 List.of("podman", "--storage-driver=vfs", "--cgroup-manager=cgroupfs", "--events-backend=none"));
         for (String part : List.of("root", "runroot", "tmpdir", "network-config-dir")) {
             line.add("--" + part + "=" + store.resolve(part));
         }
         line.addAll(words);
-        return ToolRun.of(line, "", Map.of(), STEP_MAX);
+        return line;
     }
 
     String run(String... words) {
@@ -41,6 +45,17 @@ record Podman(Path store) implements AutoCloseable {
         return new Container(this, attempt(line).output().strip());
     }
 
+    /** Starts systemd in a root directory. The units' sandboxes and priorities need the two capabilities. */
+    Container boot(Path root, String... options) {
+        List<String> words = new ArrayList<>(List.of(options));
+        words.addAll(List.of("--systemd=always", "--cap-add=SYS_ADMIN,SYS_NICE", "--rootfs", root.toString()));
+        words.addAll(List.of("/lib/systemd/systemd", "--unit=basic.target"));
+        Container system = create(words.toArray(String[]::new));
+        run("start", system.id());
+        system.await("systemctl is-active basic.target");
+        return system;
+    }
+
     /** Returns the name under which the archive's image was loaded. */
     String load(Path archive) {
         String said = run("load", "--quiet", "--input", archive.toString());
@@ -49,6 +64,9 @@ record Podman(Path store) implements AutoCloseable {
 
     @Override
     public void close() {
-        run("rm", "--all", "--force", "--time=0");
+        // With --all, a container is left behind if others share its network.
+        run("ps", "--all", "--quiet")
+                .lines()
+                .forEach(id -> run("rm", "--depend", "--ignore", "--force", "--time=0", id));
     }
 }
