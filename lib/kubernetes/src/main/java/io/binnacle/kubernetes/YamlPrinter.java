@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Writes a tree as the YAML that kubectl prints, byte for byte. */
-final class YamlPrinter {
+public final class YamlPrinter {
     /** A text folds at its first single space after this column. */
     private static final int WIDTH = 80;
 
@@ -27,7 +27,8 @@ final class YamlPrinter {
 
     private YamlPrinter() {}
 
-    static String print(Node node) {
+    /** One document. */
+    public static String print(Node node) {
         YamlPrinter printer = new YamlPrinter();
         printer.value(node, 0);
         printer.newLine(0);
