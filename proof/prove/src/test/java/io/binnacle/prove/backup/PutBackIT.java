@@ -250,4 +250,20 @@ final class PutBackIT {
         assertThat(actual).as(text).isEqualTo(exit);
         return text;
     }
+
+    @Test
+    void aKeyOnALivingLeaseIsWrittenOnlyOnRequest() {
+        put("/pg/leader", "dead");
+        Map<String, String> old = everything();
+        backUp();
+        client.grant(8, 9000).orThrow();
+        client.put(Kv.put("/pg/leader", "living").setLease(8).build()).orThrow();
+        Map<String, String> held = everything();
+
+        String line = "put-back -o json --prefix /pg/ --latest --yes";
+        assertThat(run(0, line)).contains("\"heldOmitted\":1", "--with-held");
+        assertThat(everything()).isEqualTo(held);
+        run(0, line + " --with-held");
+        assertThat(everything()).isEqualTo(old);
+    }
 }

@@ -11,7 +11,6 @@ import io.binnacle.archive.history.DeletionSearch;
 import io.binnacle.archive.history.Scope;
 import io.binnacle.archive.journal.Fact;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.Threads;
 import io.binnacle.command.Command;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
@@ -20,9 +19,11 @@ import io.binnacle.command.Invocation;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.restore.LeaseChanges;
 import io.binnacle.restore.OrderedPairs;
+import io.binnacle.toolkit.cli.Confirmation;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.Options;
 import io.binnacle.toolkit.restore.ArchiveHistory;
+import io.binnacle.toolkit.restore.Difference;
 import io.binnacle.toolkit.restore.KeySelection;
 import io.binnacle.toolkit.restore.LeasePolicy;
 import io.binnacle.toolkit.restore.LiveCluster;
@@ -35,13 +36,8 @@ import io.binnacle.toolkit.restore.RestoreProgress;
 import io.binnacle.toolkit.store.ArchiveFlags;
 import io.binnacle.toolkit.store.Scratch;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 
 /** {@code put-back}: writes a part of the past into the live cluster. */
@@ -49,7 +45,6 @@ public final class PutBackCommand {
     private static final String ALLOW_UNUSED = "allow-unused-encryption-key";
     private static final String ALLOW_OTHER = "allow-other-cluster";
     private static final String BEFORE_DELETION = "before-deletion";
-    private static final int ANSWER_BYTES_MAX = 64;
     private static final int NAMED_MAX = 5;
 
     private final Invocation call;
@@ -101,6 +96,7 @@ public final class PutBackCommand {
                                 "use the state just before their deletion began, up to --to-revision or --to-time"),
                         Flag.bool(ALLOW_OTHER, "write although the backup is of another cluster"),
                         Flag.bool("yes", "write without asking").letter('y'),
+                        PutBack.WITH_HELD,
                         Flag.bool("dry-run", "only show the differences"),
                         Flag.bool("delete-newer", "also delete the selected keys that did not exist at that moment"),
                         Flag.bool(ALLOW_UNUSED, "write values whose Kubernetes encryption key no live value uses"))
@@ -124,7 +120,10 @@ public final class PutBackCommand {
                             new PutBack(scope, flags.bool("delete-newer"), leases.drop(), scratch.path(), log::warn)) {
                 try (OrderedPairs old = past.pairs(keys, scratch.path())) {
                     writes.compare(
-                            new LivePairs(cluster, keys), old, one -> call.out().line(rows.line(one)));
+                            new LivePairs(cluster, keys),
+                            old,
+                            this::admit,
+                            one -> call.out().line(rows.line(one)));
                 } catch (PutBack.Incomplete e) {
                     throw new IOException(e.getMessage() + ": use --before-deletion, or an earlier moment", e);
                 }
@@ -135,6 +134,7 @@ public final class PutBackCommand {
                         .counts(writes::count)
                         .put("newerKept", writes.newerKept())
                         .put("leasedOmitted", writes.leasedOmitted())
+                        .put("heldOmitted", writes.declined())
                         .print(call.out());
                 checkEncryption(writes.danger(cluster));
                 if (flags.bool("dry-run") || writes.changes() == 0) return;
@@ -142,6 +142,13 @@ public final class PutBackCommand {
                 write(cluster, past, writes);
             }
         }
+    }
+
+    /** A key on a living lease is often a lock, which its holder would lose. */
+    private boolean admit(Difference write) {
+        if (write.from() == null || write.from().lease() == 0 || flags.bool(PutBack.WITH_HELD.name())) return true;
+        call.out().line(rows.skipped(write.key(), "it is on a living lease: --with-held writes it"));
+        return false;
     }
 
     /** A cluster that was restored from this archive has another id, but is no stranger. */
@@ -198,9 +205,7 @@ public final class PutBackCommand {
     private void confirm(long clusterId, LiveCluster cluster, long count)
             throws IOException, CommandFailure, InterruptedException {
         String changes = count == 1 ? "this change" : "these " + count + " changes";
-        if (!ask("Write %s to cluster %x at %s?".formatted(changes, clusterId, cluster.endpoints()))) {
-            throw CommandFailure.of(1, "nothing was written: answer yes, or add --yes");
-        }
+        Confirmation.require(call, "Write %s to cluster %x at %s?".formatted(changes, clusterId, cluster.endpoints()));
     }
 
     private void write(LiveCluster cluster, Replayed past, PutBack writes) throws IOException, CommandFailure {
@@ -212,27 +217,6 @@ public final class PutBackCommand {
         if (skipped > 0) {
             throw CommandFailure.of(1, "some keys were skipped: run the command again to see their new state");
         }
-    }
-
-    private boolean ask(String question) throws IOException, InterruptedException {
-        call.err().print(question + " [y/N] ").flush();
-        // A read of standard input cannot be interrupted, but the wait for it can.
-        FutureTask<String> answer =
-                new FutureTask<>(() -> readLine(call.console().in()));
-        Threads.platform("answer", log::error).daemon().start(answer);
-        try {
-            return Set.of("y", "yes").contains(answer.get());
-        } catch (ExecutionException e) {
-            throw new IOException("cannot read the answer from standard input: add --yes", e);
-        }
-    }
-
-    private static String readLine(InputStream in) throws IOException {
-        StringBuilder line = new StringBuilder();
-        for (int read; line.length() < ANSWER_BYTES_MAX && (read = in.read()) >= 0 && read != '\n'; ) {
-            line.append((char) read);
-        }
-        return line.toString().strip().toLowerCase(Locale.ROOT);
     }
 
     /** Searches back from a plan's end for the deletion that {@code --before-deletion} means. Fails if in doubt. */

@@ -5,6 +5,7 @@ import io.binnacle.archive.history.ObjectMeta;
 import io.binnacle.archive.history.Scope;
 import io.binnacle.archive.history.WriteOrder;
 import io.binnacle.base.Bytes;
+import io.binnacle.command.Flag;
 import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.restore.OrderedPairs;
 import io.binnacle.toolkit.cli.Log;
@@ -45,6 +46,9 @@ public final class PutBack implements Closeable {
         long of(long lease) throws IOException;
     }
 
+    public static final Flag WITH_HELD =
+            Flag.bool("with-held", "also change keys on a living lease, which may take a lock from its holder");
+
     private final Scope scope;
     private final boolean deleteNewer;
     private final boolean dropLeased;
@@ -74,12 +78,7 @@ public final class PutBack implements Closeable {
         encryption = new EncryptionKeys(scope.kubernetesPrefix());
     }
 
-    /** Compares the scope's keys now and then, and shows each difference that is to be written. */
-    public void compare(OrderedPairs live, OrderedPairs past, Difference.Visitor planned) throws IOException {
-        compare(live, past, _ -> true, planned);
-    }
-
-    /** The same, but {@code wanted} is asked once for each write, and may decline it. */
+    /** Compares the scope's keys now and then, and shows each write that {@code wanted} does not decline. */
     public void compare(OrderedPairs live, OrderedPairs past, Predicate<Difference> wanted, Difference.Visitor planned)
             throws IOException {
         Difference.each(live, past, difference -> {
@@ -147,6 +146,10 @@ public final class PutBack implements Closeable {
     /** The number of keys that did not exist then, and stay. */
     public long newerKept() {
         return newerKept;
+    }
+
+    public long declined() {
+        return declined;
     }
 
     public long leasedOmitted() {
