@@ -1,10 +1,14 @@
+import { useState } from "preact/hooks";
+import { call } from "../api/client";
 import type { Lease } from "../api/contract";
+import { useAction } from "../api/useAction";
 import { useApi } from "../api/useApi";
-import { useLive } from "../app/about";
+import { useAbout, useLive } from "../app/about";
 import { changed, link, moment, param } from "../app/router";
 import { Await } from "../ui/Await";
 import { Button } from "../ui/Button";
 import { Card } from "../ui/Card";
+import { Confirm } from "../ui/Dialog";
 import { count, duration, plural } from "../ui/format";
 import { KeyName } from "../ui/KeyName";
 import { Meter } from "../ui/Meter";
@@ -18,6 +22,8 @@ const FOLLOWED_MAX = 25;
 
 export function LeasesPage() {
   const live = useLive();
+  const { writable } = useAbout();
+  const [revoked, revoke] = useState<Lease>();
   const few = param("more") === undefined;
   const asked = { at: moment(), id: param("id"), limit: few ? FOLLOWED_MAX : undefined };
   const leases = useApi("GET /api/leases", asked, { again: () => live && few && 5000 });
@@ -47,12 +53,45 @@ export function LeasesPage() {
                 { title: "Granted for", look: "figure", cell: ({ grantedSeconds }) => duration(grantedSeconds) },
                 { title: "Ends in", look: "figure", cell: (lease) => <Remaining lease={lease} /> },
                 { title: "Keys", look: "wide", cell: (lease) => <Keys lease={lease} /> },
+                ...(writable && live
+                  ? [
+                      {
+                        title: "Actions",
+                        cell: (lease: Lease) => <Button onClick={() => revoke(lease)}>Revoke</Button>,
+                      },
+                    ]
+                  : []),
               ]}
             />
           </Card>
         )}
       </Await>
+      {revoked && (
+        <Revoke
+          lease={revoked}
+          onClose={() => {
+            revoke(undefined);
+            leases.retry();
+          }}
+        />
+      )}
     </Page>
+  );
+}
+
+function Revoke({ lease, onClose }: { lease: Lease; onClose: () => void }) {
+  const action = useAction(() => call("POST /api/revoke", { id: lease.id, keys: lease.keyCount }).then(onClose));
+  return (
+    <Confirm
+      title={`Revoke lease ${lease.id}?`}
+      verb={`Revoke, and delete ${plural(lease.keyCount, "key")}`}
+      look="danger"
+      action={action}
+      onClose={onClose}
+    >
+      <p>Its holder loses these keys, and any lock that they stand for:</p>
+      <Keys lease={lease} />
+    </Confirm>
   );
 }
 

@@ -1,6 +1,7 @@
 import { sentence } from "../ui/format";
-import type { Failure, Preparing, Progress, Routes, SearchLine } from "./contract";
+import type { Failure, Preparing, Progress, SearchLine } from "./contract";
 import { type Query, queryOf } from "./query";
+import type { Routes } from "./routes";
 
 export type Route = keyof Routes;
 export type Takes<R extends Route> = Routes[R][0];

@@ -1,8 +1,8 @@
 // Generated from Contract.java, which documents the fields. To regenerate it, build the console and run:
 //   bin/test -Dcontract.write=true contract.ContractTest
-import type { Key, Status, Time, Traffic } from "./routes";
+import type { Key, Status, Time, Traffic } from "./basics";
 
-export type * from "./routes";
+export type * from "./basics";
 
 export type About = {
   version: string;
@@ -41,6 +41,7 @@ export type Burst = {
   last: number;
   time: Time | null;
   count: number;
+  partial: boolean;
 };
 export type Change = {
   revision: number;
@@ -53,9 +54,11 @@ export type Change = {
 };
 export type Changes = {
   revision: number;
-  changes: Change[];
+  changes: Revision[];
   more: boolean;
   unlisted: number;
+  folded: number;
+  pending: boolean;
   stalled: string | null;
 };
 export type Child = {
@@ -65,6 +68,7 @@ export type Child = {
   keys: number | null;
   bytes: number | null;
   revision?: number;
+  time: Time | null;
 };
 export type Choices = {
   held: number;
@@ -82,7 +86,13 @@ export type Cluster = {
   space: Space | null;
   syncMillis: Record<string, number>;
   actions: Action[];
+  events: ClusterEvent[];
   backup: LastBackup | null;
+};
+export type ClusterEvent = {
+  from: Time;
+  to: Time;
+  text: string;
 };
 export type Column = {
   first: number;
@@ -118,6 +128,19 @@ export type Diff = {
   truncated: boolean;
   hunks: Hunk[];
 };
+export type Download = {
+  shown: Shown;
+  count: number;
+  notes: Record<string, number>;
+  withheld: Key[];
+  text: string;
+};
+export type Exported = {
+  shown: Shown;
+  count: number;
+  notes: Record<string, number>;
+  withheld: Key[];
+};
 export type Failure = {
   error: string;
   code: "invalid" | "session" | "forbidden" | "missing" | "conflict" | "gone" | "busy" | "internal" | "unsupported" | "unavailable";
@@ -146,6 +169,7 @@ export type Folder = {
 export type Group = {
   namespace: string;
   kind: string;
+  plain: boolean;
   added: number;
   changed: number;
   removed: number;
@@ -160,6 +184,7 @@ export type History = {
   revisions: Revision[];
   next: number | null;
   compacted: boolean;
+  audit: string | null;
 };
 export type Hunk = {
   fromLine: number;
@@ -169,6 +194,17 @@ export type Hunk = {
 export type Interval = {
   from: Time;
   to: Time;
+};
+export type Kind = {
+  resource: Key;
+  group: string;
+  prefix: Key;
+  count: number;
+};
+export type Kinds = {
+  namespaces: Key[];
+  kinds: Kind[];
+  more: boolean;
 };
 export type LargeKey = {
   key: Key;
@@ -216,6 +252,21 @@ export type ObjectName = {
   namespace: string;
   name: string;
   uid: string;
+};
+export type ObjectRow = {
+  key: Key;
+  namespace: Key;
+  name: Key;
+  cells: string[];
+  trouble: string | null;
+  created: Time | null;
+  bytes: number;
+};
+export type ObjectTable = {
+  shown: Shown;
+  columns: string[];
+  rows: ObjectRow[];
+  next: Key | null;
 };
 export type OtherPod = {
   uid: string;
@@ -280,6 +331,12 @@ export type Row = {
   name: Key;
   rest: boolean;
   writes: number[];
+};
+export type SavedSnapshot = {
+  name: string;
+  revision: number;
+  time: Time;
+  bytes: number;
 };
 export type SearchEnd = {
   type: "end";
@@ -372,6 +429,7 @@ export type Timeline = {
   spans: Span[];
   buckets: Bucket[];
   bursts: Burst[];
+  snapshots: SavedSnapshot[];
   reading: Progress | null;
   notes: string[];
 };
@@ -388,6 +446,7 @@ export type UndoPlan = {
   id: string | null;
   warnings: string[];
   danger: string | null;
+  command: string | null;
 };
 export type UndoResult = {
   written: number;

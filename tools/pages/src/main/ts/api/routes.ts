@@ -1,4 +1,4 @@
-// The routes of the console's server, and the types that contract.ts cannot take from the server's records.
+// The routes of the console's server.
 //
 // Session. The printed URL is http://127.0.0.1:PORT/#token=TOKEN. The page posts the token to /api/session, removes it
 // from the address, keeps the answer in localStorage and sends it with every other call as "Authorization: Bearer …".
@@ -10,80 +10,7 @@
 // from 400 on carries a Failure. Any GET may answer 202 with Preparing: show it, and ask again at once.
 
 import type * as api from "./contract";
-
-/** A key or prefix, fit to show and to send back. A backslash is doubled; other bytes that are no plain text are \xNN. */
-export type Key = string;
-/** RFC 3339, in UTC. */
-export type Time = string;
-/** A member, cluster or lease, in hexadecimal. */
-export type Id = string;
-/** A revision or a Time. Without one, a route shows the present, or the end of a snapshot. */
-export type Moment = number | Time;
-
-export type Verdict = api.Cluster["verdict"];
-/** "terminating" is a put of a Kubernetes object that is marked for deletion. */
-export type ChangeKind = api.Change["kind"];
-
-export interface Member {
-  id: Id | null;
-  name: string;
-  endpoint: string;
-  learner: boolean;
-  state: "healthy" | "unchecked" | "stalled" | "leaderless" | "unreachable" | "hidden" | "unstarted";
-  error: string;
-  // The rest is absent if it did not answer.
-  server?: "binnacle" | "etcd" | "unknown";
-  version?: string;
-  committedIndex?: number;
-  appliedIndex?: number;
-  lag?: number;
-  fileBytes?: number;
-  inUseBytes?: number;
-  /** What counts against the quota. */
-  chargedBytes?: number;
-  quotaBytes?: number | null;
-}
-
-export interface Certificate {
-  subject: string;
-  notBefore: Time;
-  notAfter: Time;
-  state: "early" | "valid" | "expiring" | "expired";
-  holders: string[];
-}
-
-/** What "binnacle status -w json" prints. */
-export interface Status {
-  verdict: Verdict;
-  time: Time;
-  clusterId: Id | null;
-  leader: Id | null;
-  voters: number | null;
-  healthyVoters: number;
-  /** How many more voters may fail. */
-  tolerance: number | null;
-  members: Member[];
-  alarms: { type: string; member: Id | null }[];
-  certificates: Certificate[];
-}
-
-/** A member's /debug/traffic. Each list has the worst twenty over the last seconds. */
-export interface Traffic {
-  seconds: number;
-  clients: {
-    address: string;
-    user: string;
-    agent: string;
-    requests: number;
-    failures: number;
-    receivedBytes: number;
-    sentBytes: number;
-  }[];
-  /** The address is the last caller's. */
-  reads: { key: string; rangeEnd: string; address: string; requests: number; keys: number; sentBytes: number }[];
-  /** Behind by revisions, because the client does not read, or because it catches up from the history. */
-  watchers: { address: string; key: string; rangeEnd: string; behind: number; cause: "client" | "history" }[];
-}
+import type { ChangeKind, Id, Key, Moment, Time } from "./contract";
 
 /** Which of the differing keys an undo writes. */
 export interface UndoChoice {
@@ -94,6 +21,28 @@ export interface UndoChoice {
   /** One on each line, as are the kinds. */
   withoutKeys?: string;
   withoutKinds?: string;
+}
+
+/** One of: a prefix to delete, a prefix to copy to another, and the text of an exported file. */
+export interface Bulk {
+  remove?: Key;
+  copy?: Key;
+  to?: Key;
+  import?: string;
+}
+
+interface ChangeFilter {
+  after?: number;
+  /** Leaves out what is known to be older than this time. */
+  since?: string;
+  prefix?: Key;
+  kind?: ChangeKind;
+  namespace?: string;
+  resource?: string;
+  /** Only counts Kubernetes' leases, events and changes of status. */
+  fold?: boolean;
+  /** Reads values for the summaries that are not known yet. */
+  summaries?: boolean;
 }
 
 interface At {
@@ -111,13 +60,13 @@ export interface Routes {
   "GET /api/tree": [At & { prefix?: Key; from?: Key; limit?: number }, api.Folder];
   /** 404 if the key does not exist at that moment; its history may. */
   "GET /api/key": [
-    At & { key: Key; reveal?: boolean; managedFields?: boolean; as?: "yaml" | "json" | "hex" },
+    At & { key: Key; reveal?: boolean; managedFields?: boolean; as?: "yaml" | "json" | "hex" | "base64" },
     api.Pair,
   ];
   /** Plain text, in any case. Secrets are not searched. At most 200 matches. */
   "GET /api/search": [At & { q: string; prefix?: Key; from?: Key; in?: "keys" | "all" }, api.SearchLine];
   /** Changes after a revision and up to the moment. kind=deleted finds deleted keys. The limit is as for the tree. */
-  "GET /api/changes": [At & { after?: number; prefix?: Key; kind?: ChangeKind; limit?: number }, api.Changes];
+  "GET /api/changes": [At & ChangeFilter & { limit?: number }, api.Changes];
   /** The one with this id, and the first others up to the limit, which is 500 at most. */
   "GET /api/leases": [At & { id?: Id; limit?: number }, api.Leases];
   "GET /api/access": [At, api.Access];
@@ -126,7 +75,7 @@ export interface Routes {
   "GET /api/diff": [{ key: Key; from: Moment; to?: Moment; reveal?: boolean; managedFields?: boolean }, api.Diff];
   /** The pod that had this key at the moment, or last before it. */
   "GET /api/life": [At & { key: Key }, api.Life];
-  "GET /api/timeline": [Record<string, never>, api.Timeline];
+  "GET /api/timeline": [{ since?: string }, api.Timeline];
   /** Turns a time into a revision, and a revision into a time. With after, finds the first moment known since. */
   "GET /api/moment": [At & { after?: Time }, api.Shown];
   "GET /api/compare": [{ from: Moment; to?: Moment; namespace?: string; kind?: string }, api.Comparison];
@@ -148,6 +97,15 @@ export interface Routes {
     At & { by?: "prefix" | "kind" | "namespace"; prefix?: Key; kind?: string; namespace?: string },
     api.Usage,
   ];
+  /** Plans as an undo does, and the same route applies it. */
+  "POST /api/bulk/plan": [Bulk & UndoChoice, api.UndoPlan];
+  "POST /api/bulk/diff": [Bulk & { key: Key; reveal?: boolean }, api.Diff];
+  /** 409 unless the lease still has this number of keys. */
+  "POST /api/revoke": [{ id: Id; keys: number }, api.Written];
+  /** A namespace as YAML, or a prefix as JSON. */
+  "GET /api/export": [At & { namespace?: string; prefix?: Key; reveal?: boolean }, api.Download];
+  "GET /api/kinds": [At & { namespace?: string }, api.Kinds];
+  "GET /api/objects": [At & { prefix: Key; from?: Key; troubled?: boolean }, api.ObjectTable];
   "GET /api/heat": [At & { prefix?: Key }, api.Heat];
   "GET /api/load": [Record<string, never>, api.Load];
 }

@@ -1,5 +1,7 @@
+import type { ComponentChildren } from "preact";
 import { useEffect, useErrorBoundary, useRef, useState } from "preact/hooks";
 import { SIGNED_OUT } from "../api/client";
+import type { About } from "../api/contract";
 import { useApi } from "../api/useApi";
 import { MomentBar } from "../time/MomentBar";
 import { Await } from "../ui/Await";
@@ -7,7 +9,7 @@ import { Empty } from "../ui/Empty";
 import { Notice } from "../ui/Notice";
 import { AboutContext } from "./about";
 import { PAGES, type Page } from "./pages";
-import { moment, useRouter } from "./router";
+import { moment, param, useRouter } from "./router";
 import { Sidebar } from "./Sidebar";
 
 export function App() {
@@ -16,6 +18,7 @@ export function App() {
   const [signedOut, setSignedOut] = useState(false);
   const main = useRef<HTMLElement>(null);
   const page = PAGES.find((one) => one.path === path);
+  const ownSlider = path === "/time" || (path === "/history" && param("key") === undefined);
 
   useEffect(() => addEventListener(SIGNED_OUT, () => setSignedOut(true)), []);
   useEffect(() => {
@@ -34,7 +37,7 @@ export function App() {
     );
   }
   return (
-    <AboutContext.Provider value={about.data}>
+    <Setting about={about.data}>
       <div class="shell">
         <button type="button" class="skip" onClick={() => main.current?.focus()}>
           Skip to the page
@@ -42,7 +45,7 @@ export function App() {
         <Sidebar current={page} />
         <main ref={main} tabIndex={-1}>
           {/* On its own page the bar always stands, or it would push the slider from under the pointer. */}
-          {(moment() !== undefined || path === "/time") && <MomentBar slider={path !== "/time"} />}
+          {(moment() !== undefined || ownSlider) && <MomentBar slider={!ownSlider} />}
           {about.data.source === "snapshot" && path !== "/" && <Damage />}
           {about.data.visiblePrefix && (
             <Notice>
@@ -52,8 +55,15 @@ export function App() {
           <Guarded key={path} page={page} />
         </main>
       </div>
-    </AboutContext.Provider>
+    </Setting>
   );
+}
+
+/** The pages do not wait for this answer, since the cluster may give none. */
+function Setting({ about, children }: { about: About; children: ComponentChildren }) {
+  const namespaces = useApi("GET /api/tree", { prefix: `${about.kubernetesPrefix}namespaces/`, limit: 1 });
+  const kubernetes = Boolean(namespaces.data?.children.length);
+  return <AboutContext.Provider value={{ ...about, kubernetes }}>{children}</AboutContext.Provider>;
 }
 
 function Damage() {

@@ -1,11 +1,10 @@
 import { useEffect, useState } from "preact/hooks";
 import { IconButton } from "../ui/Button";
 import { Dialog } from "../ui/Dialog";
-import { PAGES } from "./pages";
+import { PAGES, usePages } from "./pages";
 import { changed, go, link } from "./router";
 
 const LIST: [keys: string[], what: string][] = [
-  ...PAGES.map((page): [string[], string] => [["g", page.letter], page.title]),
   [["/"], "Search keys and values"],
   [["n"], "Return to now"],
   [["↑", "↓", "←", "→"], "Move in the tree and on the slider"],
@@ -13,7 +12,8 @@ const LIST: [keys: string[], what: string][] = [
 ];
 
 function isTyping(event: KeyboardEvent): boolean {
-  const inField = event.target instanceof Element && event.target.closest("input:not([type=range]), textarea, dialog");
+  const inField =
+    event.target instanceof Element && event.target.closest("input:not([type=range]), select, textarea, dialog");
   return Boolean(inField) || event.ctrlKey || event.metaKey || event.altKey;
 }
 
@@ -24,6 +24,7 @@ function focusSearch(): void {
 
 /** Listens for the keyboard's shortcuts, and lists them on request. */
 export function Shortcuts() {
+  const pages = usePages().map((page): [string[], string] => [["g", page.letter], page.title]);
   const [open, setOpen] = useState(false);
   useEffect(() => {
     let previous = "";
@@ -47,7 +48,7 @@ export function Shortcuts() {
       {open && (
         <Dialog title="Keyboard shortcuts" onClose={() => setOpen(false)}>
           <dl class="shortcuts">
-            {LIST.map(([keys, what]) => (
+            {[...pages, ...LIST].map(([keys, what]) => (
               <div key={what}>
                 <dt>{what}</dt>
                 <dd>

@@ -3,9 +3,12 @@ import { useContext } from "preact/hooks";
 import type { About } from "../api/contract";
 import { moment } from "./router";
 
-export const AboutContext = createContext<About | null>(null);
+/** How the console was started, and whether its store serves Kubernetes. */
+type Setting = About & { kubernetes: boolean };
 
-export function useAbout(): About {
+export const AboutContext = createContext<Setting | null>(null);
+
+export function useAbout(): Setting {
   const about = useContext(AboutContext);
   if (!about) throw new Error("a page is rendered outside the application");
   return about;

@@ -86,7 +86,7 @@ export function Chart({ series, lines, format }: Props) {
         ))}
       </ul>
       <div ref={host} aria-hidden="true" />
-      {!measured && <p class="nothing">Waiting for the members' first figures</p>}
+      {!measured && <p class="nothing">The members report no such figures</p>}
     </div>
   );
 }

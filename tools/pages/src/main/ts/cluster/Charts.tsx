@@ -18,6 +18,7 @@ const LATENCY: Line[] = [
 
 export function Charts() {
   const series = useApi("GET /api/series", {}, { again: () => 2000 });
+  if (!series.error && !series.data?.reads.some((rate) => rate !== null)) return null;
   return (
     <div class="columns">
       <Card title="Requests" hint="Per second, over all members">

@@ -1,10 +1,10 @@
 import type { Cluster, Verdict } from "../api/contract";
 import { useApi } from "../api/useApi";
 import { useAbout } from "../app/about";
-import { moment } from "../app/router";
+import { link, moment } from "../app/router";
 import { Await } from "../ui/Await";
 import type { Tone } from "../ui/Badge";
-import { CopyButton } from "../ui/Button";
+import { Command } from "../ui/Button";
 import { Card } from "../ui/Card";
 import { sentence } from "../ui/format";
 import { Icon } from "../ui/Icon";
@@ -12,6 +12,7 @@ import { Notice, TONE_ICONS } from "../ui/Notice";
 import { Page } from "../ui/Page";
 import { When } from "../ui/When";
 import { Charts } from "./Charts";
+import { Events } from "./Events";
 import { Figures } from "./Figures";
 import { Members } from "./Members";
 import { Actions, Certificates } from "./Records";
@@ -39,6 +40,25 @@ export function ClusterPage() {
   );
 }
 
+const WORDS: Record<Verdict, string> = {
+  healthy: "Healthy",
+  unknown: "Health unknown",
+  degraded: "Needs attention",
+  critical: "In trouble",
+};
+
+/** The verdict in a word, for every page. */
+export function Health() {
+  const { data, error } = useApi("GET /api/cluster", {}, { again: () => 5000 });
+  const verdict = (!error && data?.verdict) || "unknown";
+  return (
+    <a class={`health ${TONES[verdict]}`} href={link("/")} title={error?.message ?? data?.sentence}>
+      <Icon name={TONE_ICONS[TONES[verdict]]} />
+      {WORDS[verdict]}
+    </a>
+  );
+}
+
 function Overview({ cluster }: { cluster: Cluster }) {
   const { status } = cluster;
   const tone = TONES[cluster.verdict];
@@ -53,6 +73,7 @@ function Overview({ cluster }: { cluster: Cluster }) {
       {status && (
         <>
           <Members status={status} syncMillis={cluster.syncMillis} />
+          <Events events={cluster.events} />
           <Charts />
           <div class="columns">
             <Actions actions={cluster.actions} members={status.members} />
@@ -77,10 +98,7 @@ function Findings({ cluster }: { cluster: Cluster }) {
               <div>
                 <p>{named ? `${text}.` : sentence(text)}</p>
                 {cure.map((command) => (
-                  <div key={command} class="command">
-                    <code>{command}</code>
-                    <CopyButton what="the command" text={command} />
-                  </div>
+                  <Command key={command} text={command} />
                 ))}
               </div>
             </li>

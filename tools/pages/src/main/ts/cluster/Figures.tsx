@@ -1,7 +1,8 @@
 import type { Cluster, Status } from "../api/contract";
 import { link } from "../app/router";
+import { useTimeline } from "../time/timeline";
 import type { Tone } from "../ui/Badge";
-import { bytes, count, percent, relative, UNKNOWN } from "../ui/format";
+import { bytes, count, percent, plural, relative, UNKNOWN } from "../ui/format";
 import { Meter } from "../ui/Meter";
 import { Stat } from "../ui/Stat";
 
@@ -38,7 +39,11 @@ export function Figures({ cluster: { status, snapshot, space, backup } }: { clus
 function Quorum({ status: { verdict, tolerance, healthyVoters, voters } }: { status: Status }) {
   const lost = verdict === "critical" && voters !== null && healthyVoters <= voters / 2;
   return (
-    <Stat label="May still fail" value={lost ? "No quorum" : count(tolerance)} tone={lost ? "bad" : undefined}>
+    <Stat
+      label="Can lose"
+      value={lost ? "No quorum" : tolerance === null ? UNKNOWN : plural(tolerance, "member")}
+      tone={lost ? "bad" : undefined}
+    >
       Voters serving: {healthyVoters} of {count(voters)}
     </Stat>
   );
@@ -66,7 +71,12 @@ function Space({ space }: Pick<Cluster, "space">) {
           "The quota is not known"
         )}
       </Stat>
-      <Stat label="Full" value={fullAt ? relative(fullAt) : bytesPerHour === null ? UNKNOWN : "Not in sight"}>
+      <Stat
+        label="Quota runs out"
+        value={
+          fullAt ? relative(fullAt) : bytesPerHour === null || bytesPerHour > 0 ? "Not known yet" : "Not at this rate"
+        }
+      >
         {bytesPerHour === null ? "The trend needs a few minutes" : growth}
       </Stat>
     </>
@@ -74,10 +84,17 @@ function Space({ space }: Pick<Cluster, "space">) {
 }
 
 function Backup({ backup }: Pick<Cluster, "backup">) {
+  const saved = useTimeline().data?.snapshots.at(-1);
+  if (!backup && saved)
+    return (
+      <Stat label="Newest snapshot" value={relative(saved.time)}>
+        {saved.name}
+      </Stat>
+    );
   if (!backup) {
     return (
       <Stat label="Newest backup" value={UNKNOWN}>
-        Add <code>--store-folder</code> to see it
+        Add <code>--snapshot</code> or a store
       </Stat>
     );
   }

@@ -35,7 +35,11 @@ export function Certificates({ certificates }: { certificates: Certificate[] }) 
         empty="None were seen. They appear when the members use TLS."
         columns={[
           { title: "Subject", look: "wide", cell: ({ subject }) => subject },
-          { title: "Held by", look: "wide", cell: ({ holders }) => holders.join(", ") },
+          {
+            title: "Held by",
+            look: "wide",
+            cell: ({ holders }) => <span title={holders.join("\n")}>{holders.join(", ").replace(/\S*\//g, "")}</span>,
+          },
           { title: "State", cell: ({ state }) => <Badge tone={TONES[state]}>{state}</Badge> },
           { title: "Ends", cell: ({ notAfter }) => <span title={notAfter}>{relative(notAfter)}</span> },
         ]}

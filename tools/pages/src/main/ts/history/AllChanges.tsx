@@ -1,63 +1,110 @@
+import type { Changes, Timeline } from "../api/contract";
+import type { Query } from "../api/query";
 import { useApi } from "../api/useApi";
-import { useLive } from "../app/about";
-import { changed, choice, go, link, moment, param } from "../app/router";
+import { useAbout, useLive } from "../app/about";
+import { changed, choice, go, moment, param } from "../app/router";
+import { since } from "../time/timeline";
 import { Await } from "../ui/Await";
 import { Button } from "../ui/Button";
-import { Field, Form } from "../ui/Form";
-import { plural, sentence } from "../ui/format";
+import { Field, Form, Select } from "../ui/Form";
+import { count, plural, sentence } from "../ui/format";
 import { Notice } from "../ui/Notice";
-import { Page } from "../ui/Page";
-import { Tabs } from "../ui/Tabs";
+import { isDated } from "../ui/When";
 import { ChangeTable } from "./ChangeTable";
 
-const KINDS = { created: "Created", updated: "Updated", terminating: "Terminating", deleted: "Deleted" };
+const KINDS = ["created", "updated", "terminating", "deleted"] as const;
 
-export function AllChanges() {
-  const prefix = param("prefix");
-  const kind = choice("kind", ["created", "updated", "terminating", "deleted"]);
+const narrow = (filter: Query) => go(changed({ ...filter, until: null }));
+
+export function AllChanges({ timeline }: { timeline: Timeline }) {
+  const { kubernetes } = useAbout();
+  const filter = {
+    prefix: param("prefix"),
+    kind: choice("kind", KINDS),
+    namespace: param("namespace"),
+    resource: param("resource"),
+  };
   const until = moment("until");
   const live = useLive() && until === undefined;
-  const changes = useApi("GET /api/changes", { prefix, kind, at: until ?? moment() }, { again: () => live && 2000 });
-  const tab = (title: string, one?: string) => ({
-    title,
-    href: changed({ kind: one, until: null }),
-    current: one === kind,
-  });
+  const fold = kubernetes && !param("routine");
+  const changes = useApi(
+    "GET /api/changes",
+    { ...filter, fold, summaries: true, since: since(), at: until ?? moment(), limit: 100 },
+    { again: ({ pending }) => (pending || live) && 2000 },
+  );
+  const { data } = changes;
   return (
-    <Page title="History" hint="Every change that is still known, newest first" fills>
-      <section class="card" aria-label="Changes">
-        <div class="toolbar">
-          <Tabs
-            label="Kind of change"
-            tabs={[tab("All"), ...Object.entries(KINDS).map(([one, title]) => tab(title, one))]}
+    <section class="card" aria-label="Changes">
+      <div class="toolbar">
+        <Select
+          label="Type of change"
+          all="All changes"
+          value={filter.kind}
+          options={KINDS.filter((one) => kubernetes || one !== "terminating")}
+          onChange={(kind) => narrow({ kind })}
+        />
+        {kubernetes && <ObjectFilter />}
+        <Form label="Filter" onSubmit={(text) => narrow({ prefix: text("prefix") })}>
+          <Field
+            name="prefix"
+            type="search"
+            label="Prefix"
+            placeholder="Only keys that begin with…"
+            value={filter.prefix}
           />
-          <Form label="Filter" onSubmit={(text) => go(changed({ prefix: text("prefix"), until: null }))}>
-            <Field name="prefix" type="search" label="Prefix" placeholder="Only keys that begin with…" value={prefix} />
-          </Form>
-          <div class="actions">
-            {until !== undefined && <Button href={changed({ until: null })}>Newest</Button>}
-            {changes.data?.more && <Button href={changed({ until: olderThan(changes.data.changes) })}>Older</Button>}
-          </div>
+        </Form>
+        {kubernetes && (
+          <label class="row">
+            <input type="checkbox" checked={!fold} onChange={() => narrow({ routine: fold ? 1 : null })} />
+            Leases, events and status {fold && data && <span class="muted">{count(data.folded)} folded</span>}
+          </label>
+        )}
+      </div>
+      {data && <Gaps changes={data} />}
+      <Await for={changes}>
+        {(one) => <ChangeTable key={changes.loading} changes={one.changes} timeline={timeline} />}
+      </Await>
+      {(until !== undefined || data?.more) && (
+        <div class="toolbar pager">
+          {until !== undefined && <Button href={changed({ until: null })}>Newest</Button>}
+          {data?.more && <Button href={changed({ until: olderThan(data.changes) })}>Older</Button>}
         </div>
-        {changes.data?.stalled && (
-          <Notice tone="warn">Changes do not arrive just now. {sentence(changes.data.stalled)}</Notice>
-        )}
-        {changes.data && changes.data.unlisted > 0 && (
-          <Notice>
-            This list lacks {plural(changes.data.unlisted, "key")} of <a href={link("/undo")}>large deletions</a>.
-          </Notice>
-        )}
-        <Await for={changes}>
-          {(data) => (
-            <ChangeTable
-              key={changes.loading}
-              changes={data.changes}
-              empty="No such change is known. Compacted revisions are seen only with the backups (--store-folder)."
-            />
-          )}
-        </Await>
-      </section>
-    </Page>
+      )}
+    </section>
+  );
+}
+
+function ObjectFilter() {
+  const { data } = useApi("GET /api/kinds", { at: moment() });
+  return (
+    <>
+      <Select
+        label="Namespace"
+        all="All namespaces"
+        value={param("namespace")}
+        options={data?.namespaces ?? []}
+        onChange={(namespace) => narrow({ namespace })}
+      />
+      <Select
+        label="Kind"
+        all="All kinds"
+        value={param("resource")}
+        options={data?.kinds.map(({ resource }) => resource) ?? []}
+        onChange={(resource) => narrow({ resource })}
+      />
+    </>
+  );
+}
+
+function Gaps({ changes: { stalled, unlisted, changes } }: { changes: Changes }) {
+  return (
+    <>
+      {stalled && <Notice tone="warn">Changes do not arrive just now. {sentence(stalled)}</Notice>}
+      {unlisted > 0 && <Notice>This list lacks {plural(unlisted, "key")} of large deletions.</Notice>}
+      {since() && !changes.every(isDated) && (
+        <Notice>Changes without a time were made before the console started, and may be older than this span.</Notice>
+      )}
+    </>
   );
 }
 

@@ -1,11 +1,14 @@
 import { useState } from "preact/hooks";
-import type { Change, ChangeKind, Counts } from "../api/contract";
+import type { ChangeKind, Counts, Revision, Timeline } from "../api/contract";
+import { useAbout } from "../app/about";
 import { link } from "../app/router";
+import { shownBy } from "../time/timeline";
 import { Badge, type Tone } from "../ui/Badge";
-import { bytes } from "../ui/format";
+import { Button } from "../ui/Button";
 import { KeyName } from "../ui/KeyName";
 import { type Column, Table } from "../ui/Table";
 import { type Dated, isDated, When } from "../ui/When";
+import { lostWith } from "../undo/subject";
 
 const TONES: Record<ChangeKind | keyof Counts, Tone> = {
   created: "good",
@@ -29,15 +32,30 @@ export function timeColumn<T extends Dated>(rows: T[]): Column<T>[] {
 }
 
 /** Rows that move cannot be clicked, so the list stands still while the pointer is on it. */
-export function ChangeTable({ changes: newest, empty }: { changes: Change[]; empty: string }) {
-  const [held, hold] = useState<Change[]>();
+export function ChangeTable({ changes: newest, timeline }: { changes: Revision[]; timeline: Timeline }) {
+  const { source, kubernetesPrefix } = useAbout();
+  const undo = ({ key, kind, revision }: Revision) => {
+    // Deleting an object behind the API server's back would skip its finalizers.
+    if (kind === "created" && key.startsWith(kubernetesPrefix)) return null;
+    // An object's deletion began with its mark, which the server finds.
+    const marked = kind === "terminating" || (kind === "deleted" && key.startsWith(kubernetesPrefix));
+    const subject = marked
+      ? { ...lostWith(key, kubernetesPrefix), at: null }
+      : { key, at: shownBy(timeline, revision - 1), deleteNewer: kind === "created" ? 1 : null };
+    return (
+      <Button icon="undo" href={link("/undo", subject)}>
+        Undo
+      </Button>
+    );
+  };
+  const [held, hold] = useState<Revision[]>();
   const changes = held ?? newest;
   return (
     <div class="answer" onPointerMove={() => hold(changes)} onPointerLeave={() => hold(undefined)}>
       <Table
         label="Latest changes"
         rows={changes}
-        empty={empty}
+        empty="No such change is known."
         columns={[
           { title: "Revision", look: "figure", cell: ({ revision }) => revision },
           ...timeColumn(changes),
@@ -45,9 +63,17 @@ export function ChangeTable({ changes: newest, empty }: { changes: Change[]; emp
           {
             title: "Key",
             look: "wide",
-            cell: ({ key, revision }) => <KeyName name={key} href={link("/history", { key, revision })} />,
+            cell: ({ key, revision, summary }) => (
+              <>
+                <KeyName name={key} href={link("/history", { key, revision })} />
+                {summary && <p class="key muted">{summary}</p>}
+              </>
+            ),
           },
-          { title: "Size", look: "figure", cell: (change) => change.kind !== "deleted" && bytes(change.bytes) },
+          ...(changes.some(({ manager }) => manager)
+            ? [{ title: "Program", cell: ({ manager }: Revision) => manager }]
+            : []),
+          ...(source === "snapshot" ? [] : [{ title: "Actions", cell: undo }]),
         ]}
       />
     </div>

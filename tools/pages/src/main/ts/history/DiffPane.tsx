@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import type { Key, Moment } from "../api/contract";
+import type { Bulk } from "../api/routes";
 import { useApi } from "../api/useApi";
 import { useAbout } from "../app/about";
 import { ManagedFieldsButton, RevealButton, showsManagedFields } from "../keys/Toggles";
@@ -11,19 +12,25 @@ interface Props {
   name: Key;
   from: Moment;
   to?: Moment;
+  /** Shows what this would write instead. */
+  bulk?: Bulk;
   title: ComponentChildren;
   /** Further buttons. */
   children?: ComponentChildren;
 }
 
 /** How a key differs between two moments. */
-export function DiffPane({ name, from, to, title, children }: Props) {
-  const { kubernetesPrefix } = useAbout();
+export function DiffPane({ name, from, to, bulk, title, children }: Props) {
+  const { kubernetes, kubernetesPrefix } = useAbout();
   // Secrets are revealed for one diff, and masked again in the next.
   const subject = `${from} ${to} ${name}`;
   const [revealedFor, setRevealedFor] = useState<string>();
   const reveal = revealedFor === subject;
-  const diff = useApi("GET /api/diff", { key: name, from, to, reveal, managedFields: showsManagedFields() });
+  const diff = useApi(bulk ? "POST /api/bulk/diff" : "GET /api/diff", {
+    key: name,
+    reveal,
+    ...(bulk ?? { from, to, managedFields: showsManagedFields() }),
+  });
   return (
     <section class="card" aria-label="Difference">
       <header>
@@ -32,7 +39,7 @@ export function DiffPane({ name, from, to, title, children }: Props) {
           {(diff.data?.masked || reveal) && (
             <RevealButton revealed={reveal} onChange={(on) => setRevealedFor(on ? subject : undefined)} />
           )}
-          {name.startsWith(kubernetesPrefix) && <ManagedFieldsButton />}
+          {kubernetes && name.startsWith(kubernetesPrefix) && <ManagedFieldsButton />}
           {children}
         </div>
       </header>

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import type { Counts, Key } from "../api/contract";
+import type { Bulk } from "../api/routes";
 import { changed, link, param } from "../app/router";
 import { Button } from "../ui/Button";
 import { plural } from "../ui/format";
@@ -15,6 +16,7 @@ interface Props {
   more: boolean;
   from: number;
   to: number;
+  bulk?: Bulk;
   /** What stands before each key. */
   control?: (key: Key) => ComponentChildren;
   /** Buttons above the list. */
@@ -22,7 +24,7 @@ interface Props {
 }
 
 /** Keys that differ between two revisions, and the diff of the chosen one. */
-export function Differences({ keys, more, from, to, control, children }: Props) {
+export function Differences({ keys, more, from, to, bulk, control, children }: Props) {
   const chosen = (keys.find(({ key }) => key === param("diff")) ?? keys[0])?.key;
   if (chosen === undefined) return null;
   return (
@@ -46,7 +48,7 @@ export function Differences({ keys, more, from, to, control, children }: Props) 
           </ul>
         </Scroller>
       </section>
-      <DiffPane name={chosen} from={from} to={to} title={<KeyName name={chosen} />}>
+      <DiffPane name={chosen} from={from} to={to} bulk={bulk} title={<KeyName name={chosen} />}>
         <Button icon="history" href={link("/history", { key: chosen, at: null })}>
           Revisions
         </Button>

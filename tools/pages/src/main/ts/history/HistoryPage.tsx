@@ -2,13 +2,13 @@ import { link, param } from "../app/router";
 import { KeyTabs } from "../keys/KeyTabs";
 import { Crumbs } from "../ui/Crumbs";
 import { Page } from "../ui/Page";
-import { AllChanges } from "./AllChanges";
+import { Past } from "./Past";
 import { PodLife } from "./PodLife";
 import { Revisions } from "./Revisions";
 
 export function HistoryPage() {
   const key = param("key");
-  if (key === undefined) return <AllChanges />;
+  if (key === undefined) return <Past />;
   const life = param("view") === "life";
   return (
     <Page

@@ -12,6 +12,7 @@ import { Scroller } from "../ui/Scroller";
 import { isDated, When } from "../ui/When";
 import { lostWith } from "../undo/subject";
 import { ChangeBadge } from "./ChangeTable";
+import { Deleter, startOfDeletion } from "./Deleter";
 import { DiffPane } from "./DiffPane";
 
 /** A key's revisions, and what the chosen one changed. */
@@ -29,10 +30,13 @@ export function Revisions({ name }: { name: Key }) {
         const chosen = Number(param("revision")) || data.revisions[0]?.revision;
         if (chosen === undefined) return nothing;
         return (
-          <div class="panes">
-            <RevisionList history={data} chosen={chosen} />
-            <Change name={name} revision={chosen} all={data.revisions} />
-          </div>
+          <>
+            <Deleter history={data} chosen={chosen} />
+            <div class="panes">
+              <RevisionList history={data} chosen={chosen} />
+              <Change name={name} revision={chosen} all={data.revisions} />
+            </div>
+          </>
         );
       }}
     </Await>
@@ -71,7 +75,7 @@ function RevisionList({ history: { revisions, next, compacted }, chosen }: { his
                     <When {...dated} />
                   </small>
                 )}
-                {summary && <code class="muted">{summary}</code>}
+                {summary && <span class="key muted">{summary}</span>}
               </a>
             </li>
           ))}
@@ -86,9 +90,7 @@ function Change({ name, revision, all }: { name: Key; revision: number; all: Rev
   const { source, kubernetesPrefix } = useAbout();
   const kind = all.find((one) => one.revision === revision)?.kind;
   const deleted = kind === "deleted";
-  // A deletion begins with the first mark. Kubernetes would delete a marked object again.
-  const whole = all.find((one) => one.revision < revision && one.kind !== "terminating")?.revision ?? 0;
-  const began = all.findLast((one) => one.revision > whole)?.revision ?? revision;
+  const began = startOfDeletion(all, revision)?.revision ?? revision;
   const undo =
     deleted || kind === "terminating"
       ? { ...lostWith(name, kubernetesPrefix), at: began - 1 }

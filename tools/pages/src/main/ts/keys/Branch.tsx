@@ -3,6 +3,7 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Child, Folder, Key } from "../api/contract";
 import { useApi } from "../api/useApi";
 import { link, moment } from "../app/router";
+import { foldersOf } from "../ui/Crumbs";
 import { bytes, compact } from "../ui/format";
 import { Icon } from "../ui/Icon";
 import type { Feed } from "./useFeed";
@@ -67,7 +68,7 @@ export function Branch({ prefix, level, tree }: Place & { prefix: Key }) {
 /** The child that leads to the selection, if another page has it. */
 function childOutside({ prefix, children, next }: Folder, selected: Key, later: boolean): Key | undefined {
   if (selected === prefix || !selected.startsWith(prefix) || (next === null && !later)) return undefined;
-  const child = selected.slice(0, selected.indexOf("/", prefix.length) + 1 || undefined);
+  const child = foldersOf(selected).find((folder) => folder.length > prefix.length) ?? selected;
   return children.some(({ key }) => key === child) ? undefined : child;
 }
 

@@ -6,6 +6,7 @@ import { go, link } from "../app/router";
 import { Button } from "../ui/Button";
 import { Confirm } from "../ui/Dialog";
 import { KeyName } from "../ui/KeyName";
+import { Notice } from "../ui/Notice";
 
 /** A dialog keeps the pair as it was when it opened, so a change by someone else is never overwritten. */
 export function EditButtons({ pair, onWritten }: { pair: Pair; onWritten: () => void }) {
@@ -32,6 +33,7 @@ export function EditButtons({ pair, onWritten }: { pair: Pair; onWritten: () => 
 export function EditDialog({ pair, prefix = "", onClose }: { pair?: Pair; prefix?: Key; onClose: () => void }) {
   const [key, setKey] = useState(pair?.key ?? prefix);
   const [value, setValue] = useState(pair?.editable ?? "");
+  const fault = (pair ? pair.value.format === "json" : /^\s*[{[]/.test(value)) && jsonFault(value);
   const save = useAction(async () => {
     await call("POST /api/put", { key, value, modRevision: pair?.modRevision ?? 0 });
     onClose();
@@ -51,11 +53,30 @@ export function EditDialog({ pair, prefix = "", onClose }: { pair?: Pair; prefix
         <span>Value</span>
         <textarea rows={12} spellcheck={false} value={value} onInput={(event) => setValue(event.currentTarget.value)} />
       </label>
+      {fault && (
+        <>
+          <Notice tone="warn">This is not valid JSON: {fault}</Notice>
+          <label class="row">
+            <input type="checkbox" required />
+            Save it all the same
+          </label>
+        </>
+      )}
       <p class="muted">
+        {" "}
         It is saved only if the key {pair ? `is still at revision ${pair.modRevision}` : "does not exist yet"}.
       </p>
     </Confirm>
   );
+}
+
+function jsonFault(text: string): string | undefined {
+  try {
+    JSON.parse(text);
+    return undefined;
+  } catch (thrown) {
+    return (thrown as SyntaxError).message;
+  }
 }
 
 function DeleteDialog({ pair: { key, modRevision }, onClose }: { pair: Pair; onClose: () => void }) {

@@ -1,47 +1,109 @@
-import type { Key } from "../api/contract";
+import type { Folder, Key } from "../api/contract";
 import { useApi } from "../api/useApi";
-import { link, moment } from "../app/router";
-import { ChangeTable } from "../history/ChangeTable";
+import { useAbout, useLive } from "../app/about";
+import { changed, go, link, moment, param } from "../app/router";
+import { Objects } from "../kubernetes/Objects";
 import { Await } from "../ui/Await";
 import { Button } from "../ui/Button";
 import { Crumbs } from "../ui/Crumbs";
-import { bytes, count } from "../ui/format";
+import { Field, Form } from "../ui/Form";
+import { age, bytes, count, plural } from "../ui/format";
+import { Pager } from "../ui/Pager";
+import { Table } from "../ui/Table";
 import { Working } from "../ui/Working";
+import { ExportButton } from "./Export";
 
 export function FolderPane({ prefix, version }: { prefix: Key; version: number }) {
-  const at = moment();
-  const again = ({ counting }: { counting: unknown }) => counting !== null && 1000;
-  const folder = useApi("GET /api/tree", { prefix, at, limit: 1 }, { version, again }).data;
-  const changes = useApi("GET /api/changes", { prefix, at, limit: 50 }, { version });
+  const { writable, kubernetes, kubernetesPrefix } = useAbout();
+  const live = useLive();
+  const from = param("start");
+  const again = ({ counting }: Folder) => counting !== null && 1000;
+  const folder = useApi("GET /api/tree", { prefix, from, at: moment() }, { version, again });
+  const children = folder.data?.children ?? [];
+  const ofKubernetes = kubernetes && prefix.startsWith(kubernetesPrefix);
+  const ofObjects =
+    ofKubernetes && prefix !== kubernetesPrefix && children.length > 0 && children.every((child) => !child.folder);
+  if (!prefix && children[0]?.keys === folder.data?.keys && children.length === 1 && children[0]?.folder)
+    return <FolderPane prefix={children[0].key} version={version} />;
   return (
     <>
       <header>
         <h2>{prefix ? <Crumbs name={prefix} href={(above) => link("/keys", { prefix: above })} /> : "All keys"}</h2>
+        {folder.data?.keys != null && (
+          <p class="muted">
+            {plural(folder.data.keys, "key")}, {bytes(folder.data.bytes)}
+          </p>
+        )}
         <div class="actions">
-          <Button icon="history" href={link("/history", { prefix: prefix || null, kind: "deleted" })}>
-            Deleted keys
+          <Button icon="history" href={link("/history", { prefix: prefix || null })}>
+            Changes
           </Button>
           <Button icon="treemap" href={link("/space", { prefix: prefix || null })}>
             What fills it
           </Button>
         </div>
       </header>
-      <dl class="facts">
-        <dt>Keys</dt>
-        <dd>{count(folder?.keys)}</dd>
-        <dt>Size</dt>
-        <dd>{bytes(folder?.bytes)}</dd>
-      </dl>
-      {folder?.counting && <Working progress={folder.counting} />}
-      <Await for={changes}>
-        {(data) => (
-          <ChangeTable
-            key={changes.loading}
-            changes={data.changes}
-            empty="The history that is kept has no change here."
+      <div class="toolbar">
+        <Form label="Go to a name" onSubmit={(text) => go(changed({ start: text("start") && prefix + text("start") }))}>
+          <Field
+            name="start"
+            type="search"
+            label="Go to"
+            placeholder="Go to a name…"
+            value={from?.slice(prefix.length)}
           />
+        </Form>
+        {!ofKubernetes && (
+          <div class="actions">
+            <ExportButton prefix={prefix} at={moment()} />
+            {writable && live && prefix && !(kubernetes && kubernetesPrefix.startsWith(prefix)) && (
+              <>
+                <Button icon="copy" href={link("/keys", { copy: prefix })}>
+                  Copy all
+                </Button>
+                <Button icon="trash" href={link("/keys", { remove: prefix })}>
+                  Delete all
+                </Button>
+              </>
+            )}
+          </div>
         )}
-      </Await>
+      </div>
+      {folder.data?.counting && <Working progress={folder.data.counting} />}
+      {ofObjects ? <Objects prefix={prefix} /> : <Await for={folder}>{(data) => <Children folder={data} />}</Await>}
+    </>
+  );
+}
+
+function Children({ folder: { children, next, shown } }: { folder: Folder }) {
+  const now = useLive() ? new Date().toISOString() : shown.time;
+  return (
+    <>
+      <Table
+        label="Content"
+        rows={children}
+        empty="There are no keys here."
+        columns={[
+          {
+            title: "Name",
+            look: "wide",
+            cell: ({ key, name, folder }) => (
+              <a class="key" href={link("/keys", folder ? { prefix: key } : { key })}>
+                {name || key}
+              </a>
+            ),
+          },
+          { title: "Keys", look: "figure", cell: ({ folder, keys }) => folder && count(keys) },
+          {
+            title: "Changed",
+            look: "figure",
+            cell: ({ time, revision }) =>
+              time && now ? `about ${age(time, now)} ago` : revision && `in revision ${revision}`,
+          },
+          { title: "Size", look: "figure", cell: (child) => bytes(child.bytes) },
+        ]}
+      />
+      <Pager next={next} />
     </>
   );
 }

@@ -13,6 +13,7 @@ import { bytes, sentence } from "../ui/format";
 import { Notice } from "../ui/Notice";
 import { Tabs } from "../ui/Tabs";
 import { EditButtons } from "./Editing";
+import { BytesButton } from "./Export";
 import { KeyTabs } from "./KeyTabs";
 import { ManagedFieldsButton, RevealButton, showsManagedFields } from "./Toggles";
 
@@ -54,6 +55,7 @@ export function KeyPane({ name, version }: { name: Key; version: number }) {
                     Put back
                   </Button>
                 )}
+                {!data.value.masked && <BytesButton pair={data} reveal={reveal} />}
                 <CopyButton what="the value" text={data.value.text} />
               </div>
             </div>
@@ -85,10 +87,10 @@ function Facts({ pair }: { pair: Pair }) {
       <dd>
         {bytes(pair.bytes)} of {value.format} {value.encryption && <Badge tone="info">{value.encryption}</Badge>}
       </dd>
-      <dt>Created</dt>
-      <dd>{revision(pair.createRevision)}</dd>
-      <dt>Changed</dt>
-      <dd>{revision(pair.modRevision)}</dd>
+      <dt>Revisions</dt>
+      <dd title="In which it was created, and last changed">
+        {revision(pair.createRevision)} to {revision(pair.modRevision)}
+      </dd>
       <dt>Version</dt>
       <dd>{pair.version}</dd>
       {lease && (
@@ -109,7 +111,7 @@ function Syntaxes({ pair: { value } }: { pair: Pair }) {
     href: changed({ as }),
     current: value.syntax === syntax,
   });
-  const structured = [tab("YAML", "yaml"), tab("JSON", "json")];
+  const structured = [...(value.object ? [tab("YAML", "yaml")] : []), tab("JSON", "json")];
   const readable = { protobuf: structured, json: structured, cbor: structured, text: [tab("Text", null, "text")] };
   const others = value.format === "binary" || value.format === "encrypted" ? [] : readable[value.format];
   return <Tabs label="Syntax" tabs={value.masked ? others : [...others, tab("Hex", "hex")]} />;

@@ -1,12 +1,13 @@
 import { useState } from "preact/hooks";
 import { useAbout, useLive } from "../app/about";
-import { changed, go, param } from "../app/router";
+import { changed, go, link, param } from "../app/router";
 import { Badge } from "../ui/Badge";
 import { Button } from "../ui/Button";
 import { Field, Form } from "../ui/Form";
 import { sentence } from "../ui/format";
 import { Notice } from "../ui/Notice";
 import { Page } from "../ui/Page";
+import { BulkPage } from "../undo/BulkPage";
 import { EditDialog } from "./Editing";
 import { FolderPane } from "./FolderPane";
 import { KeyPane } from "./KeyPane";
@@ -15,6 +16,10 @@ import { Tree } from "./Tree";
 import { useFeed } from "./useFeed";
 
 export function KeysPage() {
+  return ["remove", "copy", "import"].some((name) => param(name)) ? <BulkPage /> : <Browser />;
+}
+
+function Browser() {
   const { writable } = useAbout();
   const live = useLive();
   const feed = useFeed(live);
@@ -30,9 +35,14 @@ export function KeysPage() {
       actions={
         writable &&
         live && (
-          <Button icon="plus" onClick={() => setCreating(true)}>
-            New key
-          </Button>
+          <>
+            <Button icon="file" href={link("/keys", { import: 1 })}>
+              Import
+            </Button>
+            <Button icon="plus" onClick={() => setCreating(true)}>
+              New key
+            </Button>
+          </>
         )
       }
     >

@@ -1,16 +1,17 @@
-import type { Burst } from "../api/contract";
+import type { Burst, Timeline } from "../api/contract";
 import { useAbout } from "../app/about";
 import { link } from "../app/router";
 import { ChangeBadge, timeColumn } from "../history/ChangeTable";
 import { Button } from "../ui/Button";
 import { Table } from "../ui/Table";
-import { describe, isLoss, undoLink } from "./timeline";
+import { describe, isLoss, shownBy, undoLink } from "./timeline";
 
-export function Bursts({ bursts, empty }: { bursts: Burst[]; empty: string }) {
-  const running = useAbout().source !== "snapshot";
+export function Bursts({ bursts, timeline }: { bursts: Burst[]; timeline: Timeline }) {
+  const { source, kubernetesPrefix } = useAbout();
   const rows = bursts.map((burst) => ({ ...burst, about: burst.time }));
   const actions = (burst: Burst) => {
-    const undo = running && undoLink(burst);
+    const at = shownBy(timeline, burst.first - 1);
+    const undo = source !== "snapshot" && undoLink(burst, at);
     return (
       <span class="row end">
         {undo && (
@@ -18,8 +19,18 @@ export function Bursts({ bursts, empty }: { bursts: Burst[]; empty: string }) {
             Undo
           </Button>
         )}
-        <Button href={link("/time", { at: burst.first - 1, to: burst.last })}>What changed</Button>
-        <Button href={link("/keys", { at: burst.first - 1 })}>Just before</Button>
+        <Button href={link("/time", { at, to: shownBy(timeline, burst.last) === burst.last ? burst.last : null })}>
+          What changed
+        </Button>
+        <Button
+          href={
+            burst.group === "wholeNamespace"
+              ? link("/kubernetes", { namespace: burst.name, at })
+              : link("/keys", { at })
+          }
+        >
+          Just before
+        </Button>
       </span>
     );
   };
@@ -27,12 +38,29 @@ export function Bursts({ bursts, empty }: { bursts: Burst[]; empty: string }) {
     <Table
       label="Bursts"
       rows={rows.toSorted((one, other) => other.first - one.first)}
-      empty={empty}
+      empty="Nothing stands out in the history that is known."
       columns={[
         { title: "Revisions", cell: ({ first, last }) => (first === last ? first : `${first}–${last}`) },
         ...timeColumn(rows),
         { title: "Change", cell: (burst) => <ChangeBadge kind={isLoss(burst) ? "deleted" : burst.kind} /> },
-        { title: "What happened", look: "wide", cell: describe },
+        {
+          title: "What happened",
+          look: "wide",
+          cell: (burst) =>
+            burst.group === "wholeNamespace" ? (
+              <a
+                href={link("/history", {
+                  key: `${kubernetesPrefix}namespaces/${burst.name}`,
+                  revision: burst.last,
+                  at: null,
+                })}
+              >
+                {describe(burst)}
+              </a>
+            ) : (
+              describe(burst)
+            ),
+        },
         { title: "Actions", look: "figure", cell: actions },
       ]}
     />

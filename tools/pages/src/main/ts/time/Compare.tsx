@@ -15,7 +15,7 @@ export function Compare() {
   if (from !== undefined) return <Compared from={from} />;
   return (
     <Card title="Compare">
-      <p class="nothing">Move the slider to see what has changed since that moment, by namespace and kind.</p>
+      <p class="nothing">Move the slider to see what has changed since that moment.</p>
     </Card>
   );
 }

@@ -1,4 +1,5 @@
 import type { Counts, Group } from "../api/contract";
+import { useAbout } from "../app/about";
 import { changed, param } from "../app/router";
 import { count } from "../ui/format";
 import { Table } from "../ui/Table";
@@ -13,10 +14,18 @@ const sizeOf = (all: Counts[]) => all.reduce((sum, one) => sum + one.added + one
 
 /** A row for each namespace, the most changed first, with its kinds. */
 export function Groups({ groups }: { groups: Group[] }) {
+  if (!useAbout().kubernetes && groups.length > 0)
+    return (
+      <div class="toolbar">
+        {groups.map((one) => (
+          <Kind key={one.namespace + one.kind} group={one} />
+        ))}
+      </div>
+    );
   const rows = [...Map.groupBy(groups, ({ namespace }) => namespace)];
   return (
     <Table
-      label="Differences by namespace and kind"
+      label="Differences"
       rows={rows.sort(([, one], [, other]) => sizeOf(other) - sizeOf(one))}
       empty="Both moments have the same keys and values."
       columns={[

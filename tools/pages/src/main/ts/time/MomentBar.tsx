@@ -6,7 +6,7 @@ import { Button } from "../ui/Button";
 import { Icon } from "../ui/Icon";
 import { When } from "../ui/When";
 import { Slider } from "./Slider";
-import { useTimeline } from "./timeline";
+import { ORIGINS, useTimeline } from "./timeline";
 
 /** Stands above every page that shows the past, so that nobody takes it for the present. */
 export function MomentBar({ slider }: { slider: boolean }) {
@@ -36,7 +36,7 @@ export function MomentBar({ slider }: { slider: boolean }) {
         {asked.error && "cannot be shown"}
         {asked.error?.code === "gone" && typeof at === "string" && <StandIn key={at} time={at} onFound={setStandIn} />}
         {shown?.time && <When time={null} about={shown.time} />}
-        {shown?.from === "backup" && " from the backups"}
+        {shown && shown.from !== source && ORIGINS[shown.from]}
         {standIn && standIn.revision === at && `, the first moment known since “${standIn.time}”`}
       </p>
       {slider && <SmallSlider revision={revision} />}

@@ -3,7 +3,7 @@ import type { Timeline } from "../api/contract";
 import { changed, go } from "../app/router";
 import { clock } from "../ui/format";
 import { Bars } from "./Bars";
-import { describe, isLoss } from "./timeline";
+import { describe, isLoss, shownBy } from "./timeline";
 
 /** A moment in the backups has to be restored, so the pages follow only once the slider rests. */
 const REST_MILLIS = 200;
@@ -17,9 +17,9 @@ interface Props {
 }
 
 /** The revision itself if it can be shown, or else the next that can, in the direction of the move. */
-function reachable({ spans }: Timeline, revision: number, from: number): number {
-  if (revision < from) return Math.min(revision, spans.findLast(({ first }) => first <= revision)?.last ?? revision);
-  return Math.max(revision, spans.find(({ last }) => last >= revision)?.first ?? revision);
+function reachable(timeline: Timeline, revision: number, from: number): number {
+  if (revision < from) return shownBy(timeline, revision);
+  return Math.max(revision, timeline.spans.find(({ last }) => last >= revision)?.first ?? revision);
 }
 
 export function Slider({ timeline, revision, large }: Props) {
@@ -30,7 +30,7 @@ export function Slider({ timeline, revision, large }: Props) {
   const value = moved ?? revision ?? last;
   const place = (one: number) => Math.min(100, Math.max(0, (100 * (one - first)) / Math.max(1, last - first)));
   const time = buckets.find((bucket) => bucket.last >= value)?.time;
-  const label = value >= last ? "Newest" : `Revision ${value}${time ? `, about ${clock(time)}` : ""}`;
+  const label = value >= last ? "Newest" : `${time ? `About ${clock(time)}, revision` : "Revision"} ${value}`;
 
   const move = (wanted: number) => {
     const to = reachable(timeline, wanted, value);
@@ -92,8 +92,7 @@ function Axis({ buckets }: Pick<Timeline, "buckets">) {
     <div class="axis muted">
       {ticks.map((bucket, index) => (
         <span key={index}>
-          {index === ticks.length - 1 ? bucket?.last : bucket?.first}
-          <small>{bucket?.time && clock(bucket.time)}</small>
+          {bucket?.time ? clock(bucket.time) : `revision ${index === ticks.length - 1 ? bucket?.last : bucket?.first}`}
         </span>
       ))}
     </div>

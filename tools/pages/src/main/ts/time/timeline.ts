@@ -1,15 +1,31 @@
 import type { Burst, Timeline } from "../api/contract";
 import { type Asked, useApi } from "../api/useApi";
 import { useAbout } from "../app/about";
-import { link } from "../app/router";
+import { link, param } from "../app/router";
 import { plural } from "../ui/format";
 
-export function useTimeline(): Asked<Timeline> {
+export function useTimeline(since?: string): Asked<Timeline> {
   const running = useAbout().source !== "snapshot";
-  return useApi("GET /api/timeline", {}, { again: ({ reading }) => (reading ? 1000 : running && 5000) });
+  return useApi("GET /api/timeline", { since }, { again: ({ reading }) => (reading ? 1000 : running && 5000) });
 }
 
-export function describe({ kind, group, name, count }: Burst): string {
+export const ORIGINS = { cluster: "", snapshot: " from a snapshot", backup: " from the backups" };
+
+/** The start of the span that the address chooses. */
+export function since(): string | undefined {
+  return param("last") && `${param("last")} ago`;
+}
+
+/** The revision itself if it can be shown, or else the nearest earlier one that can. */
+export function shownBy({ spans }: Timeline, revision: number): number {
+  return Math.min(revision, spans.findLast(({ first }) => first <= revision)?.last ?? revision);
+}
+
+export function describe(burst: Burst): string {
+  return headline(burst) + (burst.partial ? ", and maybe more before the known changes" : "");
+}
+
+function headline({ kind, group, name, count }: Burst): string {
   if (group === "wholeNamespace") return `Namespace ${name} deleted`;
   const where = { all: "", prefix: ` under ${name}`, namespace: ` in namespace ${name}` }[group];
   if (kind === "updated") return plural(count, "update") + where;
@@ -21,7 +37,7 @@ export function isLoss({ kind, group }: Burst): boolean {
 }
 
 /** The address of the plan that undoes a burst, if it was a loss with a name. */
-export function undoLink(burst: Burst): string | undefined {
+export function undoLink(burst: Burst, at: number): string | undefined {
   if (!isLoss(burst) || burst.group === "all") return undefined;
-  return link("/undo", { [burst.group === "prefix" ? "prefix" : "namespace"]: burst.name, at: burst.first - 1 });
+  return link("/undo", { [burst.group === "prefix" ? "prefix" : "namespace"]: burst.name, at });
 }

@@ -52,7 +52,7 @@ function Failed({ error, retry }: { error: CallError; retry: () => void }) {
   const calm = error.code === "unsupported" || error.code === "missing";
   const ofMoment = (error.code === "gone" || error.code === "invalid") && moment() !== undefined;
   return (
-    <div class="failed" role={calm ? "status" : "alert"}>
+    <div class="failure" role={calm ? "status" : "alert"}>
       <Empty icon={calm ? "info" : "warning"} title={TITLES[error.code]}>
         {error.message}
       </Empty>

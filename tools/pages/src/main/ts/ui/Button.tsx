@@ -41,3 +41,13 @@ export function CopyButton({ what, text }: { what: string; text: string }) {
   const labels = { check: "Copied", error: "The browser does not allow copying", copy: `Copy ${what}` };
   return <IconButton icon={outcome ?? "copy"} label={labels[outcome ?? "copy"]} onClick={copy} />;
 }
+
+/** A command line to copy. */
+export function Command({ text }: { text: string }) {
+  return (
+    <div class="command">
+      <code>{text}</code>
+      <CopyButton what="the command" text={text} />
+    </div>
+  );
+}

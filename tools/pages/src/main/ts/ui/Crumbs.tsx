@@ -1,8 +1,8 @@
 import type { Key } from "../api/contract";
 
-/** The folders of a key, from the outermost. A folder is its own last. */
+/** The folders of a key, from the outermost. A folder is its own last. Colons count before the first slash. */
 export function foldersOf(key: Key): Key[] {
-  return [...key.matchAll(/\//g)].map((slash) => key.slice(0, slash.index + 1));
+  return [...key.matchAll(/\/|:(?<=^[^/]{1,256})/g)].map((slash) => key.slice(0, slash.index + 1));
 }
 
 /** A key or prefix whose folders are links. */

@@ -44,3 +44,29 @@ export function Field({ label, value, type, ...input }: FieldProps) {
     </label>
   );
 }
+
+interface SelectProps {
+  label: string;
+  /** What no choice is called. */
+  all: string;
+  value?: string;
+  options: string[];
+  onChange: (value?: string) => void;
+}
+
+export function Select({ label, all, value = "", options, onChange }: SelectProps) {
+  return (
+    <select
+      class="button"
+      aria-label={label}
+      value={value}
+      onChange={(event) => onChange(event.currentTarget.value || undefined)}
+    >
+      {[...new Set(["", ...options, value])].map((one) => (
+        <option key={one} value={one}>
+          {one || all}
+        </option>
+      ))}
+    </select>
+  );
+}

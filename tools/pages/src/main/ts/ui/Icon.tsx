@@ -4,12 +4,14 @@ const RING = circle(8, 8, 6.25);
 
 /** Strokes on a grid of 16 by 16. */
 const PATHS = {
+  box: "M8 1.8l5.5 3v6.4l-5.5 3-5.5-3V4.8zM2.5 4.8l5.5 3 5.5-3M8 7.8v6.4",
   check: `${RING}M5.4 8.2l1.8 1.8 3.4-3.8`,
   chevron: "M6 4l4 4-4 4",
   clock: `${RING}M8 4.5V8l2.4 1.5`,
   close: "M4 4l8 8M12 4l-8 8",
   cluster: `${circle(8, 3.5, 2)}${circle(3.3, 12, 2)}${circle(12.7, 12, 2)}M7 5.3l-2.7 4.9M9 5.3l2.7 4.9M5.3 12h5.4`,
   copy: "M5.5 5.5h8v8h-8zM10.5 5.5v-3h-8v8h3",
+  download: "M8 2v8M4.8 7L8 10.2 11.2 7M2.5 13.5h11",
   edit: "M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.5 4l2.5 2.5",
   error: `${RING}M5.8 5.8l4.4 4.4M10.2 5.8l-4.4 4.4`,
   eye: `M1.5 8Q4 3.5 8 3.5T14.5 8Q12 12.5 8 12.5T1.5 8${circle(8, 8, 1.8)}`,

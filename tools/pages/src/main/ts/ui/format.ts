@@ -85,3 +85,11 @@ export function clock(time: Time): string {
   const day = DAY.format(date);
   return day === DAY.format(new Date()) ? CLOCK.format(date) : `${day} ${CLOCK.format(date)}`;
 }
+
+/** The zone of all times on the pages. */
+export const ZONE = CLOCK.resolvedOptions().timeZone;
+
+/** How old something was at a moment. */
+export function age(since: Time | null, moment: Time | null): string {
+  return since && moment ? duration(secondsBetween(since, moment)) : UNKNOWN;
+}

@@ -41,7 +41,7 @@ export function Choices({ plan, choice, onChange }: Props) {
         </div>
       )}
       {leased > 0 &&
-        option("withLeased", `Also put back ${plural(leased, "key")} that had a lease, whose holder may be gone`)}
+        option("withLeased", `Also write ${plural(leased, "key")} that had a lease, whose holder may be gone`)}
       {held > 0 &&
         option(
           "withHeld",

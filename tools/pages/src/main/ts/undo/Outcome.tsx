@@ -8,11 +8,19 @@ import { KeyName } from "../ui/KeyName";
 import { Notice } from "../ui/Notice";
 import { Table } from "../ui/Table";
 
-export function Outcome({ result: { written, skipped, skips }, plan }: { result: UndoResult; plan: UndoPlan }) {
+export function Outcome({
+  result: { written, skipped, skips },
+  plan,
+  verb,
+}: {
+  verb: string;
+  result: UndoResult;
+  plan: UndoPlan;
+}) {
   const done = plan.keys.filter(({ key }) => !skips.some((skip) => skip.key === key));
   const rows = [
     ...skips.map(({ key, reason }) => ({ key, text: reason, done: false })),
-    ...done.map(({ key, change }) => ({ key, text: change === "removed" ? "deleted" : "put back", done: true })),
+    ...done.map(({ key, change }) => ({ key, text: change === "removed" ? "deleted" : "written", done: true })),
   ];
   const actions = (
     <>
@@ -27,8 +35,8 @@ export function Outcome({ result: { written, skipped, skips }, plan }: { result:
   return (
     <Card title="Result" actions={actions}>
       <Notice tone={skipped > 0 ? "warn" : "good"}>
-        {plan.removed > 0 ? "Put back or deleted" : "Put back"} {plural(written, "key")}.
-        {skipped > 0 && ` Left alone: ${count(skipped)}. Make a new plan for those.`}
+        {plan.removed === 0 ? verb : plan.added + plan.changed === 0 ? "Deleted" : `${verb} or deleted`}{" "}
+        {plural(written, "key")}.{skipped > 0 && ` Left alone: ${count(skipped)}. Make a new plan for those.`}
       </Notice>
       <Table
         label="Result by key"

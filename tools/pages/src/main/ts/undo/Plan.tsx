@@ -1,14 +1,16 @@
 import { useState } from "preact/hooks";
 import { call, type Takes } from "../api/client";
-import type { UndoPlan, UndoResult } from "../api/contract";
-import type { UndoChoice } from "../api/routes";
+import type { Shown, UndoPlan, UndoResult } from "../api/contract";
+import type { Bulk, UndoChoice } from "../api/routes";
 import { useAction } from "../api/useAction";
 import { useApi } from "../api/useApi";
 import { useAbout } from "../app/about";
 import { changed, go } from "../app/router";
 import { Differences } from "../history/Differences";
+import { ExportButton } from "../keys/Export";
+import { ORIGINS } from "../time/timeline";
 import { Await } from "../ui/Await";
-import { Button } from "../ui/Button";
+import { Button, Command } from "../ui/Button";
 import { Card } from "../ui/Card";
 import { Confirm } from "../ui/Dialog";
 import { clock, count, plural, sentence } from "../ui/format";
@@ -20,23 +22,25 @@ type Subject = Takes<"POST /api/undo/plan">;
 
 const sizeOf = (plan: UndoPlan) => plan.added + plan.changed + plan.removed;
 
-function titleOf({ added, changed: overwritten, removed }: UndoPlan): string {
-  const back = `Put back ${plural(added + overwritten, "key")}`;
+function titleOf({ added, changed: overwritten, removed }: UndoPlan, verb: string): string {
+  const back = `${verb} ${plural(added + overwritten, "key")}`;
   if (removed === 0) return back;
   return added + overwritten === 0 ? `Delete ${plural(removed, "key")}` : `${back} and delete ${count(removed)}`;
 }
 
-/** What putting back would write, and the button that does it. */
-export function Plan({ subject }: { subject: Subject }) {
+/** What an undo or another write of many keys would do, and the button that does it. */
+export function Plan({ subject = {}, bulk }: { subject?: Subject; bulk?: Bulk }) {
   const { writable } = useAbout();
   const [choice, setChoice] = useState<UndoChoice>({});
-  const plan = useApi("POST /api/undo/plan", { ...subject, ...choice });
+  const plan = useApi(bulk ? "POST /api/bulk/plan" : "POST /api/undo/plan", { ...subject, ...bulk, ...choice });
   const [confirming, setConfirming] = useState(false);
   const [result, setResult] = useState<UndoResult>();
   const { data } = plan;
-  if (result && data) return <Outcome result={result} plan={data} />;
+  const verb = bulk ? "Write" : "Put back";
+  if (result && data) return <Outcome result={result} plan={data} verb={bulk ? "Wrote" : verb} />;
   const actions = data?.id && (
     <>
+      {subject.namespace && <ExportButton namespace={subject.namespace} at={data.shown.revision} />}
       <Button onClick={plan.retry}>Plan again</Button>
       <Button
         icon="undo"
@@ -44,20 +48,20 @@ export function Plan({ subject }: { subject: Subject }) {
         disabled={!writable || plan.loading}
         onClick={() => setConfirming(true)}
       >
-        {titleOf(data)}
+        {titleOf(data, verb)}
       </Button>
     </>
   );
-  const hint =
-    data && `Back to revision ${data.shown.revision}${data.shown.time ? ` of about ${clock(data.shown.time)}` : ""}`;
+
   return (
     <>
-      <Card title="Plan" hint={hint} actions={actions}>
+      <Card title="Plan" hint={data && !bulk && backTo(data.shown)} actions={actions}>
         <Await for={plan}>{(one) => <Summary plan={one} deleteNewer={subject.deleteNewer} />}</Await>
         {data && <Choices plan={data} choice={choice} onChange={setChoice} />}
         {data?.id && !writable && (
           <Notice>
-            This console is read-only. To carry out the plan, start it with <code>--allow-writes</code>.
+            This console is read-only. To carry out the plan, start it with <code>--allow-writes</code>, or run:
+            {data.command && <Command text={data.command} />}
           </Notice>
         )}
       </Card>
@@ -66,13 +70,15 @@ export function Plan({ subject }: { subject: Subject }) {
           keys={[...data.keys, ...data.choices.omittedKeys].sort((one, other) => (one.key < other.key ? -1 : 1))}
           control={(key) => <KeyChoice name={key} plan={data} choice={choice} onChange={setChoice} />}
           more={sizeOf(data) > data.keys.length || data.choices.omitted > data.choices.omittedKeys.length}
+          bulk={bulk}
           from={data.liveRevision}
           to={data.shown.revision}
         />
       )}
       {confirming && data?.id && (
         <Apply
-          word={subject.prefix ?? subject.namespace ?? "delete"}
+          verb={verb}
+          word={bulk?.remove ?? subject.prefix ?? subject.namespace ?? "delete"}
           plan={data}
           id={data.id}
           onDone={setResult}
@@ -81,6 +87,10 @@ export function Plan({ subject }: { subject: Subject }) {
       )}
     </>
   );
+}
+
+function backTo({ revision, time, from }: Shown): string {
+  return `Back to revision ${revision}${time ? ` of about ${clock(time)}` : ""}${ORIGINS[from]}`;
 }
 
 function Summary({ plan, deleteNewer }: { plan: UndoPlan; deleteNewer?: boolean }) {
@@ -95,12 +105,12 @@ function Summary({ plan, deleteNewer }: { plan: UndoPlan; deleteNewer?: boolean 
         <dd>{count(plan.removed)}</dd>
         <dt>Unchanged</dt>
         <dd>{count(plan.unchanged)}</dd>
-        <dt>Newer, and kept</dt>
+        <dt>Others, kept</dt>
         <dd>{count(plan.newerKept)}</dd>
         <dt>Left out</dt>
         <dd>{count(plan.choices.omitted)}</dd>
       </dl>
-      {(plan.newerKept > 0 || deleteNewer) && (
+      {deleteNewer !== undefined && (plan.newerKept > 0 || deleteNewer) && (
         <label class="toolbar">
           <input
             type="checkbox"
@@ -111,7 +121,7 @@ function Summary({ plan, deleteNewer }: { plan: UndoPlan; deleteNewer?: boolean 
         </label>
       )}
       {plan.id === null && plan.choices.omitted === 0 && (
-        <Notice tone="good">There is nothing to put back. The cluster has what it had then.</Notice>
+        <Notice tone="good">There is nothing to write. The cluster has these values already.</Notice>
       )}
       {plan.danger && <Notice tone="bad">{sentence(plan.danger)}</Notice>}
       {plan.warnings.map((warning) => (
@@ -128,19 +138,20 @@ interface ApplyProps {
   id: string;
   /** What must be typed if the plan deletes. */
   word: string;
+  verb: string;
   onDone: (result: UndoResult) => void;
   onClose: () => void;
 }
 
-function Apply({ plan, id, word, onDone, onClose }: ApplyProps) {
+function Apply({ plan, id, word, verb, onDone, onClose }: ApplyProps) {
   const { name } = useAbout();
   const [force, setForce] = useState(false);
   const apply = useAction(async () => onDone(await call("POST /api/undo/apply", { id, force })));
   const look = plan.danger || plan.removed > 0 ? "danger" : "primary";
   return (
     <Confirm
-      title={`${titleOf(plan)}?`}
-      verb={plan.removed > 0 ? titleOf(plan) : "Put back"}
+      title={`${titleOf(plan, verb)}?`}
+      verb={plan.removed > 0 ? titleOf(plan, verb) : verb}
       look={look}
       action={apply}
       onClose={onClose}

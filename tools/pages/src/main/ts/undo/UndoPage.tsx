@@ -1,12 +1,11 @@
 import { useAbout } from "../app/about";
-import { choice, go, link, moment, param } from "../app/router";
+import { changed, choice, go, link, moment, param } from "../app/router";
 import { Button } from "../ui/Button";
 import { Card } from "../ui/Card";
 import { Empty } from "../ui/Empty";
 import { Field, Form } from "../ui/Form";
 import { Page } from "../ui/Page";
 import { Tabs } from "../ui/Tabs";
-import { Losses } from "./Losses";
 import { Plan } from "./Plan";
 
 const SCOPES = ["namespace", "prefix", "key"] as const;
@@ -14,16 +13,16 @@ const TITLES = { namespace: "Namespace", prefix: "Prefix", key: "Key" };
 const EXAMPLES = { namespace: "shop", prefix: "/config/", key: "/config/database" };
 
 export function UndoPage() {
-  const { source } = useAbout();
+  const { source, kubernetes } = useAbout();
   const named = SCOPES.find((one) => param(one));
-  const scope = named ?? choice("scope", SCOPES) ?? "namespace";
+  const scope = named ?? choice("scope", SCOPES) ?? (kubernetes ? "namespace" : "prefix");
   const name = param(scope);
   const at = moment();
   if (source === "snapshot") {
     return (
       <Page title="Undo">
         <Empty icon="lock" title="A snapshot is never written">
-          To put something back, start the console with <code>--endpoints</code> and <code>--allow-writes</code>.
+          To put something back, add <code>--endpoints</code> and <code>--allow-writes</code>.
         </Empty>
       </Page>
     );
@@ -31,19 +30,38 @@ export function UndoPage() {
   const undo = param("undo");
   if (undo) {
     return (
-      <Page title="Undo" hint="Return the keys that an undo wrote to what they were before it">
+      <Page title="Undo" hint="Return the keys that a plan wrote to what they were before it">
         <Plan key={undo} subject={{ undo }} />
       </Page>
     );
   }
-  const tabs = SCOPES.map((one) => ({
+  const tabs = SCOPES.filter((one) => kubernetes || one !== "namespace").map((one) => ({
     title: TITLES[one],
     href: link("/undo", { scope: one }),
     current: one === scope,
   }));
   const subject = { [scope]: name, at, deleteNewer: param("deleteNewer") !== undefined };
+  if (named && !param("edit")) {
+    return (
+      <Page
+        title="Undo"
+        hint={
+          <>
+            {TITLES[scope]} <span class="key">{name}</span>. Nothing is written until you confirm
+          </>
+        }
+        actions={
+          <Button icon="edit" href={changed({ edit: 1 })}>
+            Change
+          </Button>
+        }
+      >
+        <Plan key={JSON.stringify(subject)} subject={subject} />
+      </Page>
+    );
+  }
   return (
-    <Page title="Undo" hint="Put back a key, an object or a namespace. Nothing is written until you confirm">
+    <Page title="Undo" hint="Nothing is written until you confirm">
       <Card title="What to put back" actions={<Tabs label="What to put back" tabs={tabs} />}>
         <Form label="Plan" onSubmit={(text) => go(link("/undo", { [scope]: text("name"), at: text("at")?.trim() }))}>
           <Field name="name" label={TITLES[scope]} placeholder={EXAMPLES[scope]} value={name} required />
@@ -54,10 +72,9 @@ export function UndoPage() {
             value={at}
             required={scope === "prefix"}
           />
-          <Button look={named ? undefined : "primary"}>Show the plan</Button>
+          <Button look="primary">Show the plan</Button>
         </Form>
       </Card>
-      {named ? <Plan key={JSON.stringify(subject)} subject={subject} /> : <Losses />}
     </Page>
   );
 }

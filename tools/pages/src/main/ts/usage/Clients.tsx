@@ -2,7 +2,7 @@ import type { Load, Traffic } from "../api/contract";
 import { useApi } from "../api/useApi";
 import { Await } from "../ui/Await";
 import { Card } from "../ui/Card";
-import { bytes, count, duration } from "../ui/format";
+import { bytes, count, duration, plural } from "../ui/format";
 import { KeyName } from "../ui/KeyName";
 import { Meter } from "../ui/Meter";
 import { Notice } from "../ui/Notice";
@@ -39,12 +39,12 @@ function Counters({ members }: Load) {
       .flatMap(({ name, traffic }) => (traffic ? list(traffic).map((row) => ({ ...row, member: name })) : []))
       .sort((one, other) => cost(other) - cost(one))
       .slice(0, ROWS_MAX);
-  const clients = worst(
-    (all) => all.clients,
-    (row) => row.requests,
+  const clients = members.flatMap(
+    ({ name, traffic }) => traffic?.clients.map((row) => ({ ...row, member: name })) ?? [],
   );
+  const own = new Set(clients.filter(isOwn).map(({ address }) => address));
   const reads = worst(
-    (all) => all.reads,
+    (all) => all.reads.filter(({ address }) => !own.has(address)),
     (row) => row.sentBytes,
   );
   const watchers = worst(
@@ -63,7 +63,7 @@ function Counters({ members }: Load) {
       })}
       {seconds.length > 0 && (
         <>
-          <Busiest rows={clients} seconds={Math.max(...seconds)} />
+          <Busiest all={clients} seconds={Math.max(...seconds)} />
           <Reads rows={reads} />
           <Watchers rows={watchers} />
         </>
@@ -72,7 +72,31 @@ function Counters({ members }: Load) {
   );
 }
 
-function Busiest({ rows, seconds }: { rows: Rows<"clients">; seconds: number }) {
+type Client = Rows<"clients">[number];
+
+const isOwn = ({ agent }: Client) => agent.startsWith("binnacle-console");
+const hostOf = ({ address }: Client) => address.replace(/:\d+$/, "");
+
+function sum(one: Client, other: Client): Client {
+  return {
+    ...one,
+    requests: one.requests + other.requests,
+    failures: one.failures + other.failures,
+    receivedBytes: one.receivedBytes + other.receivedBytes,
+    sentBytes: one.sentBytes + other.sentBytes,
+  };
+}
+
+/** One row for each host, program and user, over all their connections. */
+function grouped(all: Client[]): Client[] {
+  return [...Map.groupBy(all, (row) => `${hostOf(row)} ${row.agent} ${row.user}`).values()]
+    .map((rows) => ({ ...rows.reduce(sum), member: [...new Set(rows.map(({ member }) => member))].join(", ") }))
+    .sort((one, other) => other.requests - one.requests);
+}
+
+function Busiest({ all, seconds }: { all: Client[]; seconds: number }) {
+  const rows = grouped(all.filter((row) => !isOwn(row))).slice(0, ROWS_MAX);
+  const own = all.filter(isOwn).reduce((total, row) => total + row.requests, 0);
   const requests = (row: { requests: number }) => (
     <span class="row end">
       {count(row.requests)}
@@ -80,13 +104,16 @@ function Busiest({ rows, seconds }: { rows: Rows<"clients">; seconds: number }) 
     </span>
   );
   return (
-    <Card title="Busiest clients" hint={`Over the last ${duration(seconds)}`}>
+    <Card
+      title="Busiest clients"
+      hint={`Over the last ${duration(seconds)}, without ${plural(own, "request")} of consoles`}
+    >
       <Table
         label="Busiest clients"
         rows={rows}
         empty="No client has sent a request."
         columns={[
-          CLIENT,
+          { title: "Host", cell: (row) => <code>{hostOf(row)}</code> },
           { title: "Program and user", look: "wide", cell: ({ agent, user }) => agent + (user && ` as ${user}`) },
           MEMBER,
           { title: "Requests", look: "figure", cell: requests },
@@ -101,11 +128,11 @@ function Busiest({ rows, seconds }: { rows: Rows<"clients">; seconds: number }) 
 
 function Reads({ rows }: { rows: Rows<"reads"> }) {
   return (
-    <Card title="Costliest reads" hint="With the client that asked last">
+    <Card title="Costliest reads" hint="With the client that asked last, unless that was a console">
       <Table
         label="Costliest reads"
         rows={rows}
-        empty="No client has read keys."
+        empty="No other client has read keys."
         columns={[
           RANGE,
           CLIENT,

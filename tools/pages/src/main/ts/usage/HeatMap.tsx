@@ -1,5 +1,6 @@
 import type { Column, Heat } from "../api/contract";
 import { changed, link } from "../app/router";
+import { foldersOf } from "../ui/Crumbs";
 import { clock, count, plural } from "../ui/format";
 import { KeyName } from "../ui/KeyName";
 import { Scroller } from "../ui/Scroller";
@@ -9,12 +10,12 @@ export function HeatMap({ heat: { axis, columns, rows } }: { heat: Heat }) {
   if (rows.length === 0) return <p class="nothing">The history that is kept has no write here.</p>;
   const most = Math.max(1, ...rows.flatMap(({ writes }) => writes));
   const label = (column?: Column) =>
-    axis === "time" && column?.time ? clock(column.time) : `revision ${column?.first}`;
+    column?.time ? `${axis === "time" ? "" : "about "}${clock(column.time)}` : `revision ${column?.first}`;
   const cell = (writes: number, column: Column | undefined, prefix?: string) => (
     // biome-ignore lint/a11y/useAnchorContent: the cells are hidden from screen readers
     <a
       tabIndex={-1}
-      href={writes > 0 ? link("/history", { prefix, until: column?.last }) : undefined}
+      href={writes > 0 ? link("/history", { prefix, until: column?.last, routine: 1 }) : undefined}
       title={`${plural(writes, "write")} from ${label(column)}`}
       style={{ "--heat": `${writes > 0 ? 14 + 86 * Math.sqrt(writes / most) : 0}%` }}
     />
@@ -30,7 +31,7 @@ export function HeatMap({ heat: { axis, columns, rows } }: { heat: Heat }) {
               ) : (
                 <KeyName
                   name={name}
-                  href={name.endsWith("/") ? changed({ prefix: name }) : link("/history", { key: name })}
+                  href={foldersOf(name).includes(name) ? changed({ prefix: name }) : link("/history", { key: name })}
                 />
               )}
             </span>

@@ -1,4 +1,5 @@
 import type { Key, Share, Usage } from "../api/contract";
+import { useAbout } from "../app/about";
 import { changed, link } from "../app/router";
 import { Button } from "../ui/Button";
 import { Card } from "../ui/Card";
@@ -36,6 +37,7 @@ function tileOf(share: Share, { by, prefix = "", kind, namespace }: Slice): Tile
 }
 
 export function Shares({ usage, slice }: { usage: Usage; slice: Slice }) {
+  const { kubernetes } = useAbout();
   const tiles = usage.shares.map((share) => tileOf(share, slice));
   const tabs = Object.entries(TITLES).map(([by, title]) => ({
     title,
@@ -51,7 +53,7 @@ export function Shares({ usage, slice }: { usage: Usage; slice: Slice }) {
             {one === "prefix" ? "Prefix" : `${TITLES[one]} ${slice[one]}`}
           </Button>
         ))}
-      <Tabs label="Divide by" tabs={tabs} />
+      {kubernetes && <Tabs label="Divide by" tabs={tabs} />}
     </>
   );
   const hint = slice.prefix && <Crumbs name={slice.prefix} href={(prefix) => changed({ prefix })} />;

@@ -15,21 +15,20 @@ import { Shares, type Slice } from "./Shares";
 import { sizeOf } from "./Treemap";
 
 export function UsagePage() {
-  const { kubernetesPrefix } = useAbout();
-  const objects = useApi("GET /api/tree", { prefix: kubernetesPrefix, limit: 1, at: moment() });
   return (
     <Page title="Space" hint="What fills the store">
-      <Await for={objects}>{({ children }) => <Division ofKubernetes={children.length > 0} />}</Await>
+      <Division />
     </Page>
   );
 }
 
 /** Kubernetes' keys all have one prefix, so their kinds tell more at first sight. */
-function Division({ ofKubernetes }: { ofKubernetes: boolean }) {
+function Division() {
+  const { kubernetes } = useAbout();
   const live = useLive();
   const prefix = param("prefix");
   const slice: Slice = {
-    by: choice("by", ["prefix", "kind", "namespace"]) ?? (ofKubernetes && !prefix ? "kind" : "prefix"),
+    by: choice("by", ["prefix", "kind", "namespace"]) ?? (kubernetes && !prefix ? "kind" : "prefix"),
     prefix,
     kind: param("kind"),
     namespace: param("namespace"),

@@ -33,14 +33,22 @@ public final class Binnacle {
 
     /** Runs a command line and returns the exit code. */
     public static int run(List<String> arguments, Console console) {
-        // This build lacks both commands. Drop their flags, so that the error says that instead of "unknown flag".
-        boolean absent = !arguments.isEmpty() && List.of("console", "get").contains(arguments.getFirst());
-        return run(absent ? arguments.subList(0, 1) : arguments, console, console(), get());
+        // This build lacks these commands. Drop their flags, so that the error says that instead of "unknown flag".
+        boolean absent = !arguments.isEmpty()
+                && List.of("console", "get", "export", "import", "put-back").contains(arguments.getFirst());
+        return run(
+                absent ? arguments.subList(0, 1) : arguments,
+                console,
+                console(),
+                get(),
+                export(),
+                importing(),
+                putBack());
     }
 
-    /** Runs a command line in the console's build, which passes working {@link #console} and {@link #get} commands. */
-    public static int run(List<String> arguments, Console console, Command viewer, Command get) {
-        return new Program(root(viewer, get), STYLE, "").run(arguments, console);
+    /** Runs a command line in the console's build, which passes working commands for the placeholders. */
+    public static int run(List<String> arguments, Console console, Command... ofConsole) {
+        return new Program(root(ofConsole), STYLE, "").run(arguments, console);
     }
 
     /** A placeholder for the command {@code console}, which says where to get the real one. */
@@ -53,15 +61,29 @@ public final class Binnacle {
         return absent("get KEY", "Prints a key's value, decoded");
     }
 
+    /** A placeholder for the command {@code export}. */
+    public static Command export() {
+        return absent("export", "Prints a namespace as YAML, or a prefix as JSON");
+    }
+
+    /** A placeholder for the command {@code import}. */
+    public static Command importing() {
+        return absent("import FILE", "Writes the keys of an exported prefix");
+    }
+
+    /** A placeholder for the command {@code put-back}. */
+    public static Command putBack() {
+        return absent("put-back", "Puts keys back from a snapshot or an earlier revision");
+    }
+
     private static Command absent(String use, String summary) {
-        String advice = "This command is not in the server's packages. In a checkout, run bin/binnacle, or make a"
-                + " directory to copy with packages/runtime/build --console.";
+        String advice = "This command needs the console's jars. Start it with the launcher bin/binnacle.";
         return new Command(use, summary).describes(summary + ".\n" + advice).runs(_ -> {
             throw CommandFailure.of(1, advice);
         });
     }
 
-    private static Command root(Command viewer, Command get) {
+    private static Command root(Command... ofConsole) {
         return new Command("binnacle", "Commands that etcd does not have")
                 .describes("""
                     Commands that etcd does not have. They work on Binnacle and on etcd 3.5 to 3.7, and connect with
@@ -70,11 +92,9 @@ public final class Binnacle {
                 .knowingHelp()
                 .persistentFlags(
                         ConnectionFlags.all().stream().map(Binnacle::adapted).toArray(Flag[]::new))
+                .children(StatusCommand.command(), DoctorCommand.command())
+                .children(ofConsole)
                 .children(
-                        StatusCommand.command(),
-                        DoctorCommand.command(),
-                        viewer,
-                        get,
                         new Command("member", "Changes the membership safely").children(ReplaceCommand.command()),
                         RecoverCommand.command(),
                         new Command("check", "Checks a cluster or a member's directory")

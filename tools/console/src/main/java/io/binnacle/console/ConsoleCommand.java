@@ -16,10 +16,15 @@ import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.web.WebServer;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.BindException;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +34,15 @@ final class ConsoleCommand {
     private static final String KEY = "listen-key-file";
     private static final int TOKEN_FILE_BYTES_MAX = 1024;
     private static final List<String> NOT_WITH_DEMO = List.of(
-            "snapshot", "endpoints", "prefix", "mask", "store", "store-folder", "store-container", "storage-provider");
+            "snapshot",
+            "endpoints",
+            "prefix",
+            "mask",
+            "host-root",
+            "store",
+            "store-folder",
+            "store-container",
+            "storage-provider");
 
     private ConsoleCommand() {}
 
@@ -37,20 +50,21 @@ final class ConsoleCommand {
         return Binnacle.console()
                 .describes("""
                     Prints a URL, and serves pages there that show a cluster or a snapshot: its health, keys, history
-                    and what fills it. With a store of backups, they show the past as well. Whoever has the URL has
+                    and what fills it. Snapshots or backups add the older past. Whoever has the URL has
                     the rights of this program. Stop it with Ctrl-C.\
                     """)
                 .example("""
                       binnacle console
                       binnacle console --endpoints https://10.0.0.1:2379 --cacert ca.crt --store-folder backups
                       binnacle console --snapshot backup.db
+                    sudo binnacle console --snapshot /var/backups/etcd --allow-writes   # on a kubeadm or k3s host
                       binnacle console --demo\
                     """)
                 .flags(
                         Flag.of(
                                 FlagType.STRING,
                                 "listen",
-                                "127.0.0.1:0",
+                                "127.0.0.1:2390",
                                 "HOST:PORT to serve at; any address but loopback needs a certificate"),
                         Flag.string(CERTIFICATE, "serve HTTPS with this certificate"),
                         Flag.string(KEY, "the key of that certificate"),
@@ -80,25 +94,53 @@ final class ConsoleCommand {
             if (demo && flags.given(other)) throw CommandFailure.of(1, "--demo has its own cluster: drop --" + other);
         }
         boolean writable = demo || flags.bool("allow-writes");
-        if (writable && flags.given("snapshot")) {
-            throw CommandFailure.of(1, "a snapshot is never written: drop --allow-writes");
-        }
+
         String token = flags.given("token-file") ? token(call) : null;
-        boolean reveals = !flags.bool("no-reveal");
+
         try (Demo invented = demo ? Demo.start(call, log) : null;
-                Source source =
-                        invented == null ? SourceFlags.open(call, SourceFlags.prefix(call)) : invented.source();
-                Routes routes = new Routes(source, demo, writable, reveals, flags.given("encryption-config"), log);
-                Site site = new Site(address, key, token, routes.table(), log)) {
+                Source source = invented == null
+                        ? SourceFlags.open(call, SourceFlags.prefix(call), writable)
+                        : invented.source();
+                Routes routes = new Routes(source, demo, writable, call, log);
+                Site site = new Site(
+                        flags.given("listen") ? address : orAnyPort(address), key, token, routes.table(), log)) {
             source.follow();
             call.out().line(site.url(token == null ? site.token() : "TOKEN")).flush();
             call.err()
                     .line("Open this URL to see " + source.name() + (writable ? "" : ", read-only") + ". Ctrl-C stops.")
                     .flush();
+            if (key == null && !demo)
+                call.err()
+                        .line("From another machine, first run: " + tunnel(call, site))
+                        .flush();
             awaitInterrupt();
         } catch (IOException failure) {
             throw CommandFailure.of(1, Log.describe(failure));
         }
+    }
+
+    /** The usual port keeps a tunnel working across restarts, but another console may have it. */
+    static InetSocketAddress orAnyPort(InetSocketAddress usual) throws IOException {
+        try (ServerSocket probe = new ServerSocket()) {
+            probe.bind(usual);
+            return usual;
+        } catch (BindException _) {
+            return new InetSocketAddress(usual.getAddress(), 0);
+        }
+    }
+
+    /** SSH_CONNECTION ends in the server's address and port. sudo drops it, which leaves the host's name. */
+    private static String tunnel(Invocation call, Site site) throws IOException {
+        Map<String, String> variables = call.console().environment();
+        String[] ssh = variables.getOrDefault("SSH_CONNECTION", "").split(" ", -1);
+        Path name = Path.of("/proc/sys/kernel/hostname");
+        String host = ssh.length == 4
+                ? ssh[2]
+                : Files.isReadable(name) ? Files.readAllLines(name).getFirst() : "HOST";
+        String port = ssh.length == 4 && !ssh[3].equals("22") ? " -p " + ssh[3] : "";
+        String user = variables.getOrDefault("SUDO_USER", System.getProperty("user.name"));
+        URI url = URI.create(site.url(""));
+        return "ssh -L " + url.getPort() + ":" + url.getAuthority() + port + " " + user + "@" + host;
     }
 
     private static String token(Invocation call) throws CommandFailure {

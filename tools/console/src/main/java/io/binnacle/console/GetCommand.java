@@ -13,15 +13,17 @@ import io.binnacle.command.Invocation;
 import io.binnacle.console.source.Keys;
 import io.binnacle.console.source.Preparing;
 import io.binnacle.console.source.Problem;
+import io.binnacle.console.source.RevisionView;
 import io.binnacle.console.source.SnapshotHash;
 import io.binnacle.console.source.Source;
 import io.binnacle.kubernetes.Decoded;
+import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.ValueFormat;
 import io.binnacle.kubernetes.View;
 import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
 
-/** {@code get}: prints one value, decoded. */
+/** {@code get}: prints values, decoded. */
 final class GetCommand {
     private static final Flag OUTPUT = Flag.of(
                     FlagType.STRING, "output", "yaml", "the form of a Kubernetes object (yaml, json)")
@@ -29,11 +31,8 @@ final class GetCommand {
             .offering("json", "yaml");
     private static final Flag MANAGED_FIELDS = Flag.bool("show-managed-fields", "keep metadata.managedFields");
     private static final Flag SECRETS = Flag.bool("show-secrets", "do not mask Secrets");
-    private static final Flag AT = Flag.string("at", "read at this revision or time, such as 953 or \"10m ago\"");
-
-    private interface Question<T> {
-        T ask() throws IOException;
-    }
+    private static final Flag PREFIX = Flag.bool("prefix", "print all keys that begin with KEY, each before its value");
+    private static final Flag KEYS_ONLY = Flag.bool("keys-only", "print no values");
 
     private GetCommand() {}
 
@@ -47,7 +46,7 @@ final class GetCommand {
                       binnacle get /registry/deployments/shop/web
                       binnacle get /registry/deployments/shop/web -o json --snapshot backup.db --at 953\
                     """)
-                .flags(OUTPUT, MANAGED_FIELDS, SECRETS, AT)
+                .flags(OUTPUT, MANAGED_FIELDS, SECRETS, PREFIX, KEYS_ONLY, SourceFlags.AT)
                 .flags(SourceFlags.flags())
                 .exactly(1)
                 .runs(GetCommand::run);
@@ -57,23 +56,37 @@ final class GetCommand {
         FlagValues flags = call.flags();
         View view = new View(syntax(flags), flags.bool(MANAGED_FIELDS.name()));
         Bytes key = Bytes.of(RawText.bytes(call.arguments().getFirst()));
-        if (key.isEmpty()) throw CommandFailure.of(1, "the key is empty");
-        // An unset shell variable must not mean the present.
-        if (flags.given(AT.name()) && flags.string(AT.name()).isEmpty()) throw CommandFailure.of(1, "--at is empty");
-        Decoded decoded;
-        String at = flags.string(AT.name());
-        try (Source source = SourceFlags.open(call, Source.isTime(at) ? null : key)) {
-            // Without backups, only the latest changes tell the time.
-            if (Source.isTime(at) && source.backups() == null) source.follow();
-            if (source.facts() != null && prepared(source::hash) == SnapshotHash.WRONG) {
+        boolean many = flags.bool(PREFIX.name());
+        if (key.isEmpty() && !many) throw CommandFailure.of(1, "the key is empty");
+        try (Source source = SourceFlags.openAt(call, key, false)) {
+            if (source.facts() != null && Preparing.await(source::hash) == SnapshotHash.WRONG) {
                 call.err().line(SnapshotHash.WRONG.sentence());
             }
-            decoded = source.decoder().decode(read(source, key, at));
+            long revision = Preparing.await(() -> source.revision(flags.string(SourceFlags.AT.name())));
+            RevisionView moment = Preparing.await(() -> source.at(revision));
+            source.snapshots().known().faults().forEach(call.err()::line);
+            if (source.snapshots().holding(revision) != null)
+                call.err().line("This is " + WriteCommands.describe(moment.shown(), source));
+            if (many) {
+                moment.each(Keys.under(key), _ -> true, pair -> print(call, source.decoder(), pair, view));
+                return;
+            }
+            KeyValue pair = moment.get(key);
+            if (pair == null) throw Problem.missing("there is no key " + Keys.text(key) + " at revision " + revision);
+            print(call, source.decoder(), pair, view);
         } catch (IOException failure) {
             throw CommandFailure.of(1, Log.describe(failure));
         }
-        if (decoded.format() == ValueFormat.ENCRYPTED) {
-            throw CommandFailure.of(1, "the value is encrypted as " + decoded.encryption() + ". " + decoded.note());
+    }
+
+    private static void print(Invocation call, Decoder decoder, KeyValue pair, View view) throws Problem {
+        FlagValues flags = call.flags();
+        if (flags.bool(PREFIX.name()) || flags.bool(KEYS_ONLY.name()))
+            call.out().line(Keys.text(pair.key()));
+        if (flags.bool(KEYS_ONLY.name())) return;
+        Decoded decoded = decoder.decode(pair);
+        if (decoded.format() == ValueFormat.ENCRYPTED && !flags.bool(PREFIX.name())) {
+            throw Problem.invalid("the value is encrypted as " + decoded.encryption() + ". " + decoded.note());
         }
         if (flags.bool(SECRETS.name())) decoded = decoded.revealed();
         String text = decoded.text(view);
@@ -89,23 +102,5 @@ final class GetCommand {
             case "json" -> View.Syntax.JSON;
             default -> throw CommandFailure.of(1, "--output must be yaml or json");
         };
-    }
-
-    private static KeyValue read(Source source, Bytes key, String at) throws IOException {
-        long revision = prepared(() -> source.revision(at));
-        KeyValue pair = prepared(() -> source.at(revision)).get(key);
-        if (pair != null) return pair;
-        throw Problem.missing("there is no key " + Keys.text(key) + " at revision " + revision);
-    }
-
-    /** Ends when the work in the background is done, or fails. */
-    private static <T> T prepared(Question<T> question) throws IOException {
-        while (true) {
-            try {
-                return question.ask();
-            } catch (Preparing _) {
-                // the work is still running, and the next attempt waits for it again
-            }
-        }
     }
 }

@@ -32,7 +32,14 @@ public final class Main {
 
     /** Runs a command line and returns the exit code. Interrupting the thread stops the command as a signal does. */
     public static int run(List<String> arguments, Console console) {
-        return Binnacle.run(arguments, console, ConsoleCommand.command(), GetCommand.command());
+        return Binnacle.run(
+                arguments,
+                console,
+                ConsoleCommand.command(),
+                GetCommand.command(),
+                ExportCommand.command(),
+                WriteCommands.importing(),
+                WriteCommands.putBack());
     }
 
     /** Gives the command the time to remove its temporary files. */

@@ -2,10 +2,14 @@ package io.binnacle.console;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Release;
+import io.binnacle.command.Invocation;
 import io.binnacle.console.api.AccessRoute;
+import io.binnacle.console.api.BulkRoutes;
+import io.binnacle.console.api.ChangesRoute;
 import io.binnacle.console.api.HeatRoute;
 import io.binnacle.console.api.KeyRoutes;
 import io.binnacle.console.api.LeasesRoute;
+import io.binnacle.console.api.Plans;
 import io.binnacle.console.api.SearchRoute;
 import io.binnacle.console.api.TimelineRoutes;
 import io.binnacle.console.api.TreeRoute;
@@ -15,9 +19,11 @@ import io.binnacle.console.cluster.ClusterMonitor;
 import io.binnacle.console.cluster.ClusterRoute;
 import io.binnacle.console.cluster.LoadRoute;
 import io.binnacle.console.contract.Contract;
+import io.binnacle.console.export.Export;
 import io.binnacle.console.kubernetes.CompareRoute;
 import io.binnacle.console.kubernetes.DiffRoute;
 import io.binnacle.console.kubernetes.HistoryRoute;
+import io.binnacle.console.kubernetes.ObjectRoutes;
 import io.binnacle.console.kubernetes.PodLifeRoute;
 import io.binnacle.console.source.Backups;
 import io.binnacle.console.source.Keys;
@@ -28,6 +34,7 @@ import io.binnacle.toolkit.cli.Log;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -39,12 +46,13 @@ final class Routes implements Closeable {
     private final Supplier<Contract.About> about;
     private final Log log;
     private final ClusterMonitor monitor;
+    private final Plans plans;
     private final UndoRoutes undo;
 
-    Routes(Source source, boolean demo, boolean writable, boolean reveals, boolean decrypts, Log log) {
+    Routes(Source source, boolean demo, boolean writable, Invocation call, Log log) {
         this.source = source;
         this.writable = writable;
-        this.reveals = reveals;
+        reveals = !call.flags().bool("no-reveal");
         Backups backups = source.backups();
         about = () -> new Contract.About(
                 Release.running().toString(),
@@ -53,30 +61,34 @@ final class Routes implements Closeable {
                 backups == null ? null : backups.location(),
                 writable,
                 reveals,
-                decrypts,
+                call.flags().given("encryption-config"),
                 Bytes.utf8(source.decoder().prefix()),
                 source.prefix());
         this.log = log;
         monitor = new ClusterMonitor(source, log);
-        undo = new UndoRoutes(source, log);
+        plans = new Plans(source, log);
+        undo = new UndoRoutes(
+                source, plans, (query, revision) -> writable ? null : WriteCommands.line(call, query, revision));
     }
 
     Map<String, Route> table() {
         KeyRoutes pairs = new KeyRoutes(source, log);
         TimelineRoutes travel = new TimelineRoutes(source);
+        ObjectRoutes objects = new ObjectRoutes(source);
+        BulkRoutes bulk = new BulkRoutes(source, plans);
         Map<String, Route> routes = new HashMap<>();
         routes.put("GET /api/about", Route.json(_ -> about.get()));
         routes.put("GET /api/cluster", Route.json(new ClusterRoute(source, monitor)));
         routes.put("GET /api/series", Route.json(_ -> monitor.series()));
         routes.put("GET /api/load", Route.json(new LoadRoute(monitor)));
         routes.put("GET /api/tree", Route.json(new TreeRoute(source)));
-        routes.put("GET /api/key", revealing(pairs::get));
+        routes.put("GET /api/key", Route.json(revealing(pairs::get)));
         routes.put("GET /api/search", new SearchRoute(source));
-        routes.put("GET /api/changes", Route.json(travel::changes));
+        routes.put("GET /api/changes", Route.json(new ChangesRoute(source)));
         routes.put("GET /api/leases", Route.json(new LeasesRoute(source)));
         routes.put("GET /api/access", Route.json(new AccessRoute(source)));
         routes.put("GET /api/history", Route.json(new HistoryRoute(source)::answer));
-        routes.put("GET /api/diff", revealing(new DiffRoute(source)::answer));
+        routes.put("GET /api/diff", Route.json(revealing(new DiffRoute(source)::answer)));
         routes.put("GET /api/life", Route.json(new PodLifeRoute(source)::answer));
         routes.put("GET /api/compare", Route.json(new CompareRoute(source)::answer));
         routes.put("GET /api/timeline", Route.json(travel::timeline));
@@ -84,20 +96,30 @@ final class Routes implements Closeable {
         routes.put("GET /api/usage", Route.json(new UsageRoute(source)));
         routes.put("GET /api/heat", Route.json(new HeatRoute(source)));
         routes.put("POST /api/undo/plan", Route.json(undo::plan));
-        routes.put("POST /api/undo/apply", writing(undo::apply));
+        routes.put("POST /api/undo/apply", writing(plans::apply));
         routes.put("POST /api/put", writing(pairs::put));
         routes.put("POST /api/delete", writing(pairs::delete));
+        routes.put("POST /api/bulk/plan", writing(bulk::plan));
+        routes.put("POST /api/bulk/diff", writing(revealing(bulk::diff)));
+        routes.put("POST /api/revoke", writing(query -> new LeasesRoute(source).revoke(query, log)));
+        routes.put("GET /api/export", Route.json(revealing(query -> Export.download(source, query))));
+        routes.put("GET /api/kinds", Route.json(objects::kinds));
+        routes.put("GET /api/objects", Route.json(objects::table));
         return routes;
     }
 
-    private Route revealing(Route.Answer answer) {
-        return Route.json(query -> {
+    private Route.Answer revealing(Route.Answer answer) {
+        return query -> {
             if (!query.flag("reveal")) return answer.answer(query);
             if (!reveals) throw new Problem(Problem.Kind.FORBIDDEN, "this console was started with --no-reveal");
             Record revealed = answer.answer(query);
-            log.info("revealed " + Keys.text(query.key("key")));
+            for (String subject : List.of("key", "prefix", "namespace")) {
+                if (query.has(subject))
+                    log.info("revealed " + (subject.equals("key") ? "" : subject + " ")
+                            + Keys.text(query.prefix(subject)));
+            }
             return revealed;
-        });
+        };
     }
 
     private Route writing(Route.Answer answer) {
@@ -110,6 +132,6 @@ final class Routes implements Closeable {
     @Override
     public void close() throws IOException {
         monitor.close();
-        undo.close();
+        plans.close();
     }
 }

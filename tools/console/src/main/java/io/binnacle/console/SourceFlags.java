@@ -3,13 +3,17 @@ package io.binnacle.console;
 import io.binnacle.archive.Archive;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.base.text.GoNumbers;
 import io.binnacle.base.text.RawText;
+import io.binnacle.base.text.ReportText;
 import io.binnacle.client.etcd.ClientConfig;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
 import io.binnacle.command.FlagValues;
 import io.binnacle.command.Invocation;
 import io.binnacle.console.source.FailoverClient;
+import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.Source;
 import io.binnacle.etcdctl.ConnectionFlags;
 import io.binnacle.io.DataLayout;
@@ -22,13 +26,17 @@ import io.binnacle.toolkit.store.ArchiveFlags;
 import io.binnacle.toolkit.store.Scratch;
 import io.binnacle.toolkit.store.StoreFlags;
 import io.binnacle.toolkit.store.StoreSettings;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
+import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /** The flags that say what to look at. etcdctl's are on the root command. */
@@ -36,13 +44,21 @@ final class SourceFlags {
     /** Flags of the store that only a writer needs, and those of the secondary store. */
     private static final Pattern RARE = Pattern.compile("secondary-.*|compress.*|.*(upload|chunk).*|ignore-journal");
 
+    private static final String HOST_ROOT = "host-root";
+    static final Flag AT = Flag.string("at", "read at this revision or time, such as 953 or \"10m ago\"");
+
     private SourceFlags() {}
 
     static Flag[] flags() {
         Stream<Flag> own = Stream.of(
                 Flag.string(
                         "snapshot",
-                        "look at this snapshot file or directory of a stopped member, instead of a cluster"),
+                        "a snapshot, a folder of them, or a stopped member's directory; beside a cluster, its past"),
+                Flag.of(
+                        FlagType.STRING,
+                        HOST_ROOT,
+                        "/",
+                        "without --endpoints, look below this directory for the files of kubeadm or k3s"),
                 Flag.string("mask", "also mask the values of the keys in which this regular expression is found"),
                 KeySelection.KUBERNETES_PREFIX,
                 DecoderFlags.ENCRYPTION_CONFIG);
@@ -52,29 +68,87 @@ final class SourceFlags {
     }
 
     /** Reads no key, and does not connect yet. The prefix narrows only a cluster; null leaves it to the roles. */
-    static Source open(Invocation call, @Nullable Bytes prefix) throws CommandFailure {
+    static Source open(Invocation call, @Nullable Bytes prefix, boolean writes) throws CommandFailure {
         FlagValues flags = call.flags();
-        Decoder decoder = decoder(flags);
         Path file = flags.given("snapshot") ? file(call) : null;
-        FailoverClient connection = file == null ? connection(call) : null;
+        boolean live = file == null || writes || namesCluster(flags);
+        if (live && !isSet(call, "endpoints", "discovery-srv", "cacert", "cert", "key", "user")) findOnHost(call);
+        if (live && file != null && !isSet(call, "endpoints", "discovery-srv")) {
+            throw CommandFailure.of(1, "a snapshot is never written: name the cluster with --endpoints");
+        }
+        Decoder decoder = decoder(flags);
+        FailoverClient connection = live ? connection(call) : null;
         StoreSettings store = StoreFlags.PRIMARY.read(flags, call.console());
         Archive archive = store.isConfigured() ? ArchiveFlags.openExisting(call) : null;
-        // Backups hold all keys, so those beyond a prefix would seem to have been deleted.
-        if (archive != null && prefix == null) prefix = Bytes.EMPTY;
+        // Backups and snapshots hold all keys, so those beyond a prefix would seem to have been deleted.
+        if ((archive != null || file != null) && prefix == null) prefix = Bytes.EMPTY;
         try {
             Scratch scratch = Scratch.in(store.tempDirectory());
-            if (connection != null) return Source.of(connection, prefix, archive, decoder, scratch, Log.of(call));
+            if (connection != null) return Source.of(connection, prefix, file, archive, decoder, scratch, Log.of(call));
             try {
                 return Source.of(Check.present(file), archive, decoder, scratch, Log.of(call));
             } catch (IOException unreadable) {
                 scratch.close();
+                if (unreadable instanceof Problem) throw CommandFailure.of(1, Log.describe(unreadable));
                 String advice = unreadable instanceof MalformedDatabase
-                        ? "--snapshot takes what etcdctl snapshot save wrote, unpacked"
+                                || unreadable instanceof ZipException
+                                || unreadable instanceof EOFException
+                        ? "--snapshot takes what etcdctl snapshot save wrote, plain or gzipped"
                         : "if a member is using it, give --endpoints instead";
                 throw CommandFailure.of(1, Log.describe(unreadable) + ": " + advice);
             }
         } catch (IOException failure) {
             throw CommandFailure.of(1, Log.describe(failure) + ": check --snapstore-temp-directory");
+        }
+    }
+
+    /** Opens the source for a command that reads the moment {@link #AT}. A key narrows it as a prefix does. */
+    static Source openAt(Invocation call, @Nullable Bytes key, boolean writes) throws CommandFailure {
+        FlagValues flags = call.flags();
+        String at = flags.string(AT.name());
+        // An unset shell variable must not mean the present.
+        if (flags.given(AT.name()) && at.isEmpty()) throw CommandFailure.of(1, "--at is empty");
+        if (!writes && at.isEmpty() && flags.given("snapshot") && namesCluster(flags)) {
+            throw CommandFailure.of(1, "give --at, or only one of --snapshot and --endpoints");
+        }
+        Source source = open(call, Source.isTime(at) ? null : key, writes);
+        // Without backups, only the latest changes tell the time.
+        if (Source.isTime(at) && source.backups() == null) source.follow();
+        return source;
+    }
+
+    private static boolean namesCluster(FlagValues flags) {
+        return Stream.of("endpoints", "discovery-srv", HOST_ROOT).anyMatch(flags::given);
+    }
+
+    private static boolean isSet(Invocation call, String... names) {
+        return Stream.of(names)
+                .anyMatch(name -> call.flags().given(name)
+                        || call.console()
+                                .environment()
+                                .containsKey("ETCDCTL_"
+                                        + name.toUpperCase(Locale.ROOT).replace('-', '_')));
+    }
+
+    private static void findOnHost(Invocation call) throws CommandFailure {
+        FlagValues flags = call.flags();
+        try {
+            Map<String, String> found = new ControlPlaneHost(call.console().file(flags.string(HOST_ROOT))).flags();
+            if (found.isEmpty() && flags.given(HOST_ROOT))
+                throw new IOException("--host-root has no files of kubeadm or k3s");
+            if (!found.isEmpty()) call.err().line("As this host's API server does, using:");
+            for (Map.Entry<String, String> flag : found.entrySet()) {
+                if (flags.given(flag.getKey())) continue;
+                flags.set(flag.getKey(), flag.getValue());
+                call.err()
+                        .line("  --" + flag.getKey() + "=" + ReportText.forShell(flag.getValue()))
+                        .flush();
+            }
+        } catch (IOException | GoNumbers.Malformed unusable) {
+            String hint = "cannot use this host's control plane: " + Log.describe(unusable)
+                    + ". Give --endpoints, or use sudo if rights are lacking";
+            if (flags.given(HOST_ROOT)) throw CommandFailure.of(1, hint);
+            call.err().line("Warning: " + hint).flush();
         }
     }
 
@@ -91,16 +165,17 @@ final class SourceFlags {
         ClientConfig config = ConnectionFlags.read(call);
         long nanos = call.flags().nanos("command-timeout");
         if (nanos <= 0) throw CommandFailure.of(1, "--command-timeout must be positive");
-        return new FailoverClient(config, call.console(), nanos);
+        return new FailoverClient(config, call.console(), nanos, FailoverClient.AGENT);
     }
 
     private static Path file(Invocation call) throws CommandFailure {
         String name = call.flags().string("snapshot");
         if (name.isEmpty()) throw CommandFailure.of(1, "--snapshot is empty");
-        if (call.flags().given("endpoints")) throw CommandFailure.of(1, "give --snapshot or --endpoints, not both");
+
         Path given = call.console().file(name);
-        Path file = Files.isDirectory(given) ? given.resolve(DataLayout.DATABASE) : given;
-        if (!Files.isRegularFile(file)) throw CommandFailure.of(1, "--snapshot: there is no file " + file);
+        Path file = Files.exists(given.resolve(DataLayout.DATABASE)) ? given.resolve(DataLayout.DATABASE) : given;
+        if (!Files.isRegularFile(file) && !Files.isDirectory(file))
+            throw CommandFailure.of(1, "--snapshot: there is no file " + file);
         return file;
     }
 

@@ -1,25 +1,15 @@
 package io.binnacle.console;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class GetCommandTest {
     private static final String WEB = "/registry/deployments/shop/web";
-
-    private record Run(int exit, String out, String err) {
-        String failure() {
-            assertThat(List.of(exit, out)).containsExactly(1, "");
-            return err;
-        }
-    }
 
     private final Path snapshot;
 
@@ -65,12 +55,8 @@ final class GetCommandTest {
     }
 
     private Run get(String... arguments) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
-        List<String> line = Stream.concat(Stream.of("get", "--snapshot=" + snapshot), Stream.of(arguments))
-                .toList();
-        int exit = Main.run(line, RunningConsole.console(out, err));
-        return new Run(exit, out.toString(UTF_8), err.toString(UTF_8));
+        return Run.of(Stream.concat(Stream.of("get", "--snapshot=" + snapshot), Stream.of(arguments))
+                .toArray());
     }
 
     @Test

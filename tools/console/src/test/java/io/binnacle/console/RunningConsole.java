@@ -61,9 +61,10 @@ public final class RunningConsole extends Caller {
 
     private static List<String> line(Object... flags) {
         List<String> line = Stream.concat(
-                        Stream.of("console"), Arrays.stream(flags).map(Object::toString))
+                        Stream.of("console", "--listen=127.0.0.1:0"),
+                        Arrays.stream(flags).map(Object::toString))
                 .toList();
-        assertThat(line).containsAnyOf("--snapshot", "--endpoints", "--demo");
+        assertThat(line).containsAnyOf("--snapshot", "--endpoints", "--demo", "--host-root");
         return line;
     }
 

@@ -153,12 +153,13 @@ class SafetyTest {
 
     @Test
     void withoutAllowWritesNothingIsWritten() {
-        for (String path : List.of("/api/put", "/api/delete", "/api/undo/apply")) {
+        for (String path : List.of(
+                "/api/put", "/api/delete", "/api/undo/apply", "/api/bulk/plan", "/api/bulk/diff", "/api/revoke")) {
             Caller.Answer answer = console.post(path, Map.of("key", "a", "value", "b", "modRevision", 0));
             assertThat(answer.status()).isEqualTo(403);
             assertThat(answer.text()).contains("--allow-writes");
         }
-        assertThat(RunningConsole.refusal("--snapshot", snapshot, "--allow-writes"))
+        assertThat(RunningConsole.refusal("--snapshot", snapshot, "--allow-writes", "--user=a:b"))
                 .contains("never written");
     }
 

@@ -200,10 +200,10 @@ class SnapshotTest {
     }
 
     @Test
-    void whatIsNoDatabaseIsRefusedWithAdvice() {
-        assertThat(RunningConsole.refusal("--snapshot", Golden.file("snapshot.db.gz")))
-                .contains("unpacked");
-        assertThat(RunningConsole.refusal("--snapshot", directory)).contains("no file", "member/snap/db");
+    void whatIsNoDatabaseIsRefusedWithAdvice(@TempDir Path empty) {
+        assertThat(RunningConsole.refusal("--snapshot", Golden.file("story.md")))
+                .contains("etcdctl snapshot save");
+        assertThat(RunningConsole.refusal("--snapshot", empty)).contains("no file", "member/snap/db");
     }
 
     @Test
@@ -231,7 +231,7 @@ class SnapshotTest {
         };
         try (RunningConsole strict = RunningConsole.signIn(complete, HttpClient.newBuilder(), flags)) {
             assertThat(strict.get("/api/key", "key", web).text()).contains("spec: (hidden)");
-            for (String path : List.of("/api/key", "/api/diff")) {
+            for (String path : List.of("/api/key", "/api/diff", "/api/export")) {
                 assertThat(strict.get(path, "key", web, "from", 953, "reveal", true)
                                 .status())
                         .isEqualTo(403);
@@ -240,5 +240,59 @@ class SnapshotTest {
         Files.writeString(tokenFile, "short");
         assertThat(RunningConsole.refusal(flags)).contains("32 to 256");
         assertThat(RunningConsole.refusal("--snapshot", file, "--mask=(")).contains("no regular expression");
+    }
+
+    @Test
+    void aNamespaceIsExportedWithoutWhatTheClusterAddedAndWithSecretsOnlyOnRequest() {
+        String from = "--snapshot=" + Golden.file("snapshot.db.gz");
+        Run plain = Run.of("export", from, "--namespace=staging", "--at=953");
+        assertThat(plain.ok())
+                .startsWith("apiVersion: v1\nkind: Namespace\n")
+                .contains("kind: Deployment", "kind: Service\n")
+                .doesNotContain("kind: Secret", "kind: Pod", "kind: ReplicaSet", "kind: Endpoint", "kind: Event")
+                .doesNotContain("uid:", "status:", "resourceVersion", "clusterIP", "kube-root-ca");
+        assertThat(plain.err()).contains("hold secrets: 1", "/registry/secrets/staging/");
+        assertThat(console.get("/api/export", "namespace", "staging", "at", 953, "reveal", true)
+                        .text())
+                .contains("kind: Secret")
+                .doesNotContain("(hidden)");
+        assertThat(console.log()).contains("revealed namespace staging");
+        assertThat(Run.of("export", from, "--namespace=staging", "--at=960").failure())
+                .contains("being deleted");
+        assertThat(Run.of("export", from, "--namespace=shop", "--show-secrets").refusal())
+                .contains("--encryption-config");
+        assertThat(console.get("/api/key", "key", "/registry/secrets/shop/plain", "as", "base64")
+                        .status())
+                .isEqualTo(403);
+    }
+
+    @Test
+    void objectsHaveKubectlsNamesAndColumns() {
+        assertThat(console.get("/api/kinds").ok().findValuesAsText("resource"))
+                .contains("nodes", "services")
+                .doesNotContain("minions");
+        assertThat(console.get("/api/kinds", "namespace", "shop").text())
+                .contains("\"/registry/pods/shop/\",\"count\":6")
+                .doesNotContain("nodes", "staging");
+        JsonNode pods = console.get("/api/objects", "prefix", "/registry/pods/shop/web-", "at", 652, "troubled", true)
+                .ok();
+        assertThat(pods.get("rows")).singleElement().asString().contains("9j6xw", "\"0/1\",\"OOMKilled\"");
+    }
+
+    @Test
+    void historyFoldsLeasesEventsAndStatusAndKeepsWhatPeopleChanged() {
+        JsonNode changes = Await.until(
+                () -> console.get("/api/changes", "namespace", "shop", "fold", true, "summaries", true, "limit", 1000)
+                        .ok(),
+                one -> !one.get("pending").asBoolean());
+        assertThat(changes.findValuesAsText("summary"))
+                .contains("spec.replicas: 2 → 3")
+                .noneMatch(one -> one.startsWith("status.readyReplicas"));
+        assertThat(changes.findValuesAsText("key")).allMatch(key -> key.contains("/shop") && !key.contains("/events/"));
+        assertThat(changes.get("changes").size() + changes.get("folded").asInt())
+                .isEqualTo(console.get("/api/changes", "namespace", "shop", "limit", 1000)
+                        .ok()
+                        .get("changes")
+                        .size());
     }
 }

@@ -61,11 +61,14 @@ class TroubleTest {
 
     @Test
     @LongTest
-    void itLeavesAMemberThatIsCutOff() {
+    void itListsAnElectionAndLeavesAMemberThatIsCutOff() {
         try (EtcdCluster cluster = EtcdCluster.builder().withNodes(3).start();
                 Writer writer = new Writer(cluster.clientEndpoints().getLast().toString());
                 RunningConsole console = RunningConsole.start("--endpoints", endpoints(cluster))) {
+            cluster.members().get(1).makeLeader();
+            console.get("/api/cluster").ok();
             cluster.members().getLast().makeLeader();
+            Await.until(() -> console.get("/api/cluster").text(), text -> text.contains("etcd2 became the leader"));
             console.tree();
             cluster.members().getFirst().cutOff();
             writer.put("a", "1");

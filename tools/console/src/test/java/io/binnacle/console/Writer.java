@@ -38,10 +38,12 @@ public final class Writer implements AutoCloseable {
     /** Connects as nobody. */
     public Writer(String endpoint) {
         try {
-            connection = FailoverClient.plain(
+            connection = FailoverClient.anonymous(
                     List.of(endpoint),
+                    "",
                     RunningConsole.console(new ByteArrayOutputStream(), new ByteArrayOutputStream()),
-                    NANOS);
+                    NANOS,
+                    "test");
         } catch (CommandFailure failure) {
             throw new AssertionError(failure);
         }

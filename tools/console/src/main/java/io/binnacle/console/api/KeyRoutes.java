@@ -26,6 +26,7 @@ import io.binnacle.kubernetes.View;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.restore.LiveCluster;
 import java.io.IOException;
+import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /** Shows one key, and writes one if it is still as the page saw it. */
@@ -33,7 +34,7 @@ public record KeyRoutes(Source source, Log log) {
     /** The key with its decoded value. */
     public Contract.Pair get(Query query) throws IOException {
         Bytes key = query.key("key");
-        String as = query.word("as", "yaml", "json", "hex");
+        String as = query.word("as", "yaml", "json", "hex", "base64");
         RevisionView moment = source.at(query.text("at"));
         KeyValue pair = moment.get(key);
         if (pair == null) throw Problem.missing("the key does not exist at revision " + moment.revision());
@@ -41,10 +42,15 @@ public record KeyRoutes(Source source, Log log) {
         Decoded shown = query.flag("reveal") ? decoded.revealed() : decoded;
         View view = new View(as.equals("json") ? View.Syntax.JSON : View.Syntax.YAML, query.flag("managedFields"));
         boolean hex = as.equals("hex") && !shown.isMasked();
+        boolean raw = as.equals("base64");
+        if (raw && shown.isMasked())
+            throw new Problem(Problem.Kind.FORBIDDEN, "the value has secrets: reveal them first");
         var value = new Contract.Value(
                 shown.format(),
                 hex ? "hex" : shown.language(view),
-                hex ? Plain.hex(pair.value()) : shown.text(view),
+                hex
+                        ? Plain.hex(pair.value())
+                        : raw ? Base64.getEncoder().encodeToString(pair.value().toByteArray()) : shown.text(view),
                 shown.isMasked(),
                 shown.encryption().isEmpty() ? null : shown.encryption(),
                 shown.note().isEmpty() ? null : shown.note(),

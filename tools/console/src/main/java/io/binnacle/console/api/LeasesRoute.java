@@ -1,7 +1,13 @@
 package io.binnacle.console.api;
 
+import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
+import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
+import io.binnacle.client.etcd.Rpc;
 import io.binnacle.console.contract.Contract;
+import io.binnacle.console.source.FailoverClient;
+import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.RevisionView;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.source.Stat;
@@ -9,6 +15,7 @@ import io.binnacle.console.source.Store.Lease;
 import io.binnacle.console.web.Query;
 import io.binnacle.console.web.Route;
 import io.binnacle.mvcc.index.KeyRange;
+import io.binnacle.toolkit.cli.Log;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -58,6 +65,31 @@ public record LeasesRoute(Source source) implements Route.Answer {
                     entry.getValue().keys));
         }
         return new Contract.Leases(moment.shown(), Math.max(ids.size(), shown.size() + others.size()), leases);
+    }
+
+    /** Ends a lease and deletes its keys, unless it has another number of {@code keys} than the page showed. */
+    public Contract.Written revoke(Query query, Log log) throws IOException {
+        if (!query.text("id").matches("[0-9a-f]{1,16}")) throw Problem.invalid("id must be a lease in hexadecimal");
+        long id = Long.parseUnsignedLong(query.text("id"), 16);
+        FailoverClient connection = Check.present(source.connection());
+        var lease = connection.call(
+                Rpc.leaseTimeToLive(),
+                LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(true).build());
+        if (lease.getGrantedTTL() == 0) throw Problem.missing("the lease has ended already");
+        if (lease.getKeysCount() != query.number("keys", 0, Long.MAX_VALUE)) {
+            throw new Problem(
+                    Problem.Kind.CONFLICT,
+                    "the number of its keys is now " + lease.getKeysCount() + ": look at it again");
+        }
+        long revision = connection
+                .call(
+                        Rpc.leaseRevoke(),
+                        LeaseRevokeRequest.newBuilder().setID(id).build())
+                .getHeader()
+                .getRevision();
+        log.info("revoked lease " + query.text("id") + " with " + lease.getKeysCount() + " keys at revision "
+                + revision);
+        return new Contract.Written(revision);
     }
 
     /** Null for a lease that is only counted. */

@@ -9,7 +9,6 @@ import io.binnacle.archive.history.RevisionTime;
 import io.binnacle.archive.history.Scope;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.text.RawText;
-import io.binnacle.base.text.ReportText;
 import io.binnacle.console.contract.Contract;
 import io.binnacle.console.source.Backups;
 import io.binnacle.console.source.Deletion;
@@ -17,6 +16,7 @@ import io.binnacle.console.source.Edit;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.ProgressMeter.Progress;
 import io.binnacle.console.source.RevisionView;
+import io.binnacle.console.source.Snapshots;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.source.Span;
 import io.binnacle.console.web.Query;
@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What changed when: the list of changes, and all that a slider over them needs. */
+/** What changed when: all that a slider over the history needs. */
 public record TimelineRoutes(Source source) {
     private static final int BUCKETS_MAX = 240;
     private static final int BURSTS_MAX = 40;
@@ -38,8 +38,9 @@ public record TimelineRoutes(Source source) {
 
     /** The revision and time of a moment. It restores nothing. */
     public RevisionView.Shown moment(Query query) throws IOException {
-        long revision =
-                query.has("after") ? source.revisionAfter(query.text("after")) : source.revision(query.text("at"));
+        long revision = query.has("after")
+                ? source.times().revisionAfter(query.text("after"))
+                : source.revision(query.text("at"));
         List<Span> spans = source.spans();
         for (Span span : spans) {
             if (span.first() <= revision && revision <= span.last()) {
@@ -49,46 +50,46 @@ public record TimelineRoutes(Source source) {
         return source.at(revision).shown(); // throws, and says why the revision cannot be shown
     }
 
-    /** The latest changes, newest first. */
-    public Contract.Changes changes(Query query) throws IOException {
-        long last = source.revision(query.text("at"));
-        long limit = query.number("limit", TreeRoute.PAGE, TreeRoute.PAGE_MAX);
-        Bytes prefix = query.prefix("prefix");
-        String kind = query.word("kind", "", "created", "updated", "terminating", "deleted");
-        long first = query.number("after", 0, Long.MAX_VALUE - 1) + 1;
-        List<Edit> found = source.listed(first, last).reversed().stream()
-                .filter(edit -> edit.key().startsWith(prefix))
-                .filter(edit -> kind.isEmpty() || kind.equals(ReportText.of(edit.kind())))
-                .limit(limit + 1)
-                .toList();
-        long unlisted = source.dropped(first, last).stream()
-                .mapToLong(one -> one.count() - one.sample().size())
-                .sum();
-        Problem stall = source.stalled();
-        return new Contract.Changes(
-                Math.min(last, source.lastEdited()),
-                found.stream()
-                        .limit(limit)
-                        .map(edit -> Contract.Change.of(edit, source))
+    /** The history at a glance: all of it, or {@code since} a time. */
+    public Contract.Timeline timeline(Query query) throws IOException {
+        Progress reading = source.reading(source.last());
+        List<Span> spans = source.spans();
+        long oldest = spans.getFirst().first();
+        long last = spans.getLast().last();
+        long first = Math.clamp(source.times().madeBy(query.text("since")), oldest, last);
+        return new Contract.Timeline(
+                first,
+                last,
+                spans,
+                buckets(first, last, source.editsSoFar(first + 1, last)),
+                bursts(oldest, last).stream()
+                        .filter(burst -> burst.last() > first)
                         .toList(),
-                found.size() > limit,
-                unlisted,
-                stall == null ? null : stall.getMessage());
+                source.snapshots().known().saved().stream()
+                        .map(one -> new Contract.SavedSnapshot(
+                                one.name(), one.last(), one.time(), one.entry().bytes()))
+                        .toList(),
+                reading,
+                notes(oldest, reading != null));
     }
 
-    /** The whole history at a glance. */
-    public Contract.Timeline timeline(Query query) throws IOException {
-        List<Span> spans = source.spans();
-        long first = spans.getFirst().first();
-        long last = spans.getLast().last();
-        Progress reading = source.reading(last);
-        List<Edit> edits = source.editsSoFar(first + 1, last);
-        List<Contract.Burst> bursts = Stream.concat(
-                        source.dropped(first + 1, last).stream().map(TimelineRoutes::burst),
-                        bursts(edits).stream().map(this::describe))
+    /** A deletion that has partly left the journal is joined again. One whose start is not known says so. */
+    private List<Contract.Burst> bursts(long oldest, long last) {
+        List<Deletion> dropped = new ArrayList<>(source.dropped(oldest + 1, last));
+        long unknown = Math.max(oldest, source.firstEdited() - 1);
+        List<Contract.Burst> all = new ArrayList<>();
+        for (Burst found : bursts(source.editsSoFar(oldest + 1, last))) {
+            Contract.Burst burst = describe(found, unknown);
+            Deletion start = dropped.stream()
+                    .filter(one -> burst.kind() == ChangeLogEntry.Kind.DELETED
+                            && one.continuesWith(burst.first(), burst.name()))
+                    .findFirst()
+                    .orElse(null);
+            if (start != null) dropped.remove(start);
+            all.add(start == null ? burst : burst(start.and(burst.name(), burst.last(), burst.count())));
+        }
+        return Stream.concat(dropped.stream().map(TimelineRoutes::burst), all.stream())
                 .toList();
-        return new Contract.Timeline(
-                first, last, spans, buckets(first, last, edits), bursts, reading, notes(first, reading != null));
     }
 
     private List<Contract.Bucket> buckets(long first, long last, List<Edit> edits) {
@@ -137,7 +138,7 @@ public record TimelineRoutes(Source source) {
         return new RevisionTime(edit.revision(), time == null ? Instant.EPOCH : time, time != null, seconds);
     }
 
-    private Contract.Burst describe(Burst burst) {
+    private Contract.Burst describe(Burst burst, long unknown) {
         return new Contract.Burst(
                 burst.kind(),
                 burst.group().type(),
@@ -145,7 +146,8 @@ public record TimelineRoutes(Source source) {
                 burst.first().revision(),
                 burst.last().revision(),
                 source.time(burst.first().revision()),
-                burst.count());
+                burst.count(),
+                unknown > 1 && burst.first().revision() - unknown <= Deletion.GAP_REVISIONS_MAX);
     }
 
     private static Contract.Burst burst(Deletion deletion) {
@@ -153,10 +155,11 @@ public record TimelineRoutes(Source source) {
                 ChangeLogEntry.Kind.DELETED,
                 deletion.folder().isEmpty() ? Burst.Type.ALL : Burst.Type.PREFIX,
                 deletion.folder(),
-                deletion.revision(),
-                deletion.revision(),
+                deletion.first(),
+                deletion.last(),
                 deletion.sample().getFirst().time(),
-                deletion.count());
+                deletion.count(),
+                deletion.partial());
     }
 
     private List<String> notes(long first, boolean reading) {
@@ -166,12 +169,15 @@ public record TimelineRoutes(Source source) {
         Backups backups = source.backups();
         Backups.Holdings holdings = backups == null ? null : backups.holdings();
         if (holdings != null && !holdings.fault().isEmpty()) notes.add("Backups: " + holdings.fault() + ".");
-        if (backups == null && first > 1) {
-            notes.add("Revisions before " + first + " are compacted. To see them, name the store of backups.");
+        Snapshots.Catalog snapshots = source.snapshots().known();
+        snapshots.faults().forEach(fault -> notes.add(fault + "."));
+        if (backups == null && snapshots.saved().isEmpty() && first > 1) {
+            notes.add("Revisions before " + first
+                    + " are compacted. To see them, give --snapshot or name the store of backups.");
         }
         long firstEdited = source.firstEdited();
         if (!reading && firstEdited > first + 1 && firstEdited != Long.MAX_VALUE) {
-            notes.add("Changes before revision " + firstEdited + " are not listed, but each moment can be shown.");
+            notes.add("Changes before revision " + firstEdited + " are not listed, but their moments can be compared.");
         }
         return notes;
     }

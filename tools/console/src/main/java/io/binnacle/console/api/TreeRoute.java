@@ -60,8 +60,7 @@ public record TreeRoute(Source source) implements Route.Answer {
     }
 
     /** Fills the page from the index, and returns where the next page begins. */
-    private static @Nullable Bytes counted(
-            List<Child> page, PackedIndex index, Bytes prefix, KeyRange range, int limit) {
+    private @Nullable Bytes counted(List<Child> page, PackedIndex index, Bytes prefix, KeyRange range, int limit) {
         Iterator<Stat> keys = index.keys(range);
         while (keys.hasNext()) {
             Stat stat = keys.next();
@@ -69,10 +68,17 @@ public record TreeRoute(Source source) implements Route.Answer {
             Bytes child = Keys.child(stat.key(), prefix.length());
             if (Keys.isFolder(child, prefix)) {
                 PackedIndex.Total total = index.total(Keys.under(child));
-                page.add(new Child(child, name(child, prefix), true, total.keys(), total.bytes(), null));
+                page.add(new Child(child, name(child, prefix), true, total.keys(), total.bytes(), null, null));
                 keys = index.keys(new KeyRange(Range.prefixEnd(child), range.to()));
             } else {
-                page.add(new Child(child, name(child, prefix), false, 1L, (long) stat.bytes(), stat.modRevision()));
+                page.add(new Child(
+                        child,
+                        name(child, prefix),
+                        false,
+                        1L,
+                        (long) stat.bytes(),
+                        stat.modRevision(),
+                        source.time(stat.modRevision())));
             }
         }
         return null;
@@ -89,7 +95,7 @@ public record TreeRoute(Source source) implements Route.Answer {
                 if (name.compareTo(from) < 0) continue;
                 if (page.size() == limit) return name;
                 Bytes child = Keys.child(name, prefix.length());
-                page.add(new Child(child, name(child, prefix), Keys.isFolder(child, prefix), null, null, null));
+                page.add(new Child(child, name(child, prefix), Keys.isFolder(child, prefix), null, null, null, null));
                 from = Keys.isFolder(child, prefix) ? Range.prefixEnd(child) : Keys.after(child);
             }
             if (names.size() <= limit) return null;

@@ -44,7 +44,7 @@ final class UndoFilter {
 
     boolean admit(Difference write) {
         boolean wanted = admitLease(write) && admitKind(write.key()) && !withoutKeys.contains(Keys.text(write.key()));
-        if (!wanted && count++ < UndoRoutes.KEYS_MAX) {
+        if (!wanted && count++ < Plans.KEYS_MAX) {
             omitted.add(new Contract.PlannedKey(Bytes.of(write.key().toByteArray()), write.kind()));
         }
         return wanted;

@@ -60,14 +60,15 @@ public record UsageRoute(Source source) implements Route.Answer {
         @Nullable
         Bytes of(Bytes key) {
             if (!key.startsWith(prefix)) return null;
-            if (byPrefix() && kind.isEmpty() && namespace.isEmpty()) return Keys.child(key, prefix.length());
+            if (byPrefix() && kind.isEmpty() && namespace.isEmpty())
+                return Keys.child(key, Math.max(1, prefix.length()));
             KubernetesKey object = decoder.key(key);
             if (object == null
                     || !(kind.isEmpty() || kind.equals(object.kind()))
                     || !(namespace.isEmpty() || namespace.equals(object.namespace()))) {
                 return null;
             }
-            if (byPrefix()) return Keys.child(key, prefix.length());
+            if (byPrefix()) return Keys.child(key, Math.max(1, prefix.length()));
             return Bytes.of(RawText.bytes(by.equals("kind") ? object.kind() : object.namespace()));
         }
     }

@@ -46,6 +46,7 @@ public final class ClusterMonitor implements AutoCloseable {
 
     private final Source source;
     private final Log log;
+    private final ClusterEvents events = new ClusterEvents();
     private final Rates rates = new Rates();
     private final Deque<ClusterStatus> statuses = new ArrayDeque<>();
     private final List<Thread> threads = new ArrayList<>();
@@ -129,6 +130,10 @@ public final class ClusterMonitor implements AutoCloseable {
         return new Statuses(statuses.getLast(), statuses.size() > 1 ? statuses.getFirst() : null);
     }
 
+    List<Contract.ClusterEvent> events() {
+        return events.list();
+    }
+
     /** The requests and their latency over time. */
     public Contract.Series series() throws Problem {
         noteInterest();
@@ -141,6 +146,7 @@ public final class ClusterMonitor implements AutoCloseable {
         try {
             status = survey.ask().trustingPeers(each -> reached.contains(each.id()) || given.contains(each.endpoint()));
             status.members().stream().filter(each -> each.sample() != null).forEach(each -> reached.add(each.id()));
+            events.add(status);
         } catch (CommandFailure files) {
             unusable = Log.describe(files);
         }

@@ -90,10 +90,11 @@ public record ClusterRoute(Source source, ClusterMonitor monitor) implements Rou
                 null,
                 Map.of(),
                 List.of(),
+                List.of(),
                 backup);
     }
 
-    private static Contract.Cluster cluster(Checkup checkup, @Nullable LastBackup backup) {
+    private Contract.Cluster cluster(Checkup checkup, @Nullable LastBackup backup) {
         ClusterStatus status = checkup.status();
         Map<String, Double> syncMillis = new LinkedHashMap<>();
         for (MemberStatus member : status.members()) {
@@ -111,17 +112,19 @@ public record ClusterRoute(Source source, ClusterMonitor monitor) implements Rou
                 space(checkup),
                 syncMillis,
                 actions(status),
+                monitor.events(),
                 backup);
     }
 
     private static String sentence(Checkup checkup) {
         ClusterStatus status = checkup.status();
         int spare = status.tolerance().orElse(0);
-        String tolerance =
-                spare == 0 ? "no member may fail" : spare == 1 ? "one member may fail" : spare + " members may fail";
+        String tolerance = spare == 0
+                ? "but cannot lose a member"
+                : spare == 1 ? "and can lose one member" : "and can lose " + spare + " members";
         return switch (checkup.verdict()) {
             case HEALTHY ->
-                status.voters() == 1 ? "The member is healthy." : "The cluster is healthy, and " + tolerance + ".";
+                status.voters() == 1 ? "The member is healthy." : "The cluster is healthy, " + tolerance + ".";
             case DEGRADED -> "The cluster serves, but needs attention: " + worst(checkup);
             case UNKNOWN -> "The console cannot tell whether the cluster serves: " + worst(checkup);
             case CRITICAL -> "The cluster is in trouble: " + worst(checkup);

@@ -16,6 +16,7 @@ import io.binnacle.console.source.RevisionClock.Interval;
 import io.binnacle.console.source.RevisionView.Shown;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.source.Span;
+import io.binnacle.console.source.Summaries;
 import io.binnacle.kubernetes.ValueFormat;
 import io.binnacle.toolkit.restore.Difference;
 import java.lang.annotation.Retention;
@@ -85,7 +86,11 @@ public interface Contract {
             @Nullable Space space,
             Map<String, Double> syncMillis,
             List<Action> actions,
+            List<ClusterEvent> events,
             @Nullable LastBackup backup) {}
+
+    /** Something that happened between two looks at the members. */
+    record ClusterEvent(Instant from, Instant to, String text) {}
 
     /** The database file that is shown instead of a cluster. */
     record SnapshotFile(long fileBytes, long revision, long compactRevision) {}
@@ -147,7 +152,7 @@ public interface Contract {
             @Nullable Progress counting) {}
 
     /**
-     * A key, or a folder, whose key ends in a slash. The size is that of keys and values.
+     * A key, or a folder, whose key ends in a slash or colon. The size is that of keys and values.
      *
      * @param name the part after the listed prefix; empty for a key that equals the prefix
      * @param revision of the last change; only for a key
@@ -160,7 +165,9 @@ public interface Contract {
             @Nullable Long bytes,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            Long revision) {}
+            Long revision,
+
+            @Nullable Instant time) {}
 
     /**
      * A key with its value.
@@ -235,13 +242,17 @@ public interface Contract {
      * @param revision the newest that was looked at; a page passes it as {@code after} to follow the present
      * @param more whether older ones were left out for the limit
      * @param unlisted how many keys of large deletions are only counted, under any prefix
+     * @param folded how many changes of leases, events and status lie among these
+     * @param pending whether asking again brings more summaries
      * @param stalled why the console does not follow the cluster just now
      */
     record Changes(
             long revision,
-            List<Change> changes,
+            List<Revision> changes,
             boolean more,
             long unlisted,
+            long folded,
+            boolean pending,
             @Nullable String stalled) {}
 
     /**
@@ -301,12 +312,21 @@ public interface Contract {
      *
      * @param next the {@code at} that gives older ones; null if there are none
      * @param compacted whether older revisions existed, and are compacted
+     * @param audit the command that finds an object's deletion in the API server's audit log
      */
     record History(
-            Bytes key, List<Revision> revisions, @Nullable Long next, boolean compacted) {}
+            Bytes key,
+            List<Revision> revisions,
+            @Nullable Long next,
+            boolean compacted,
+            @Nullable String audit) {}
 
     /** A change in a few words, and the program that made it. That name comes from the object, and is unverified. */
-    record Revision(@JsonUnwrapped Change change, @Nullable String manager, String summary) {}
+    record Revision(@JsonUnwrapped Change change, @Nullable String manager, String summary) {
+        public static Revision of(Edit edit, Source source, Summaries.Summary summary) {
+            return new Revision(Change.of(edit, source), summary.manager(), summary.text());
+        }
+    }
 
     /**
      * How a key differs between two moments. Each side is a mod revision, or null where the key did not exist.
@@ -322,38 +342,6 @@ public interface Contract {
     /** A line that is kept, removed or added. */
     record Line(@TypeScript("' ' | '-' | '+'") char op, String text) {}
 
-    /** A pod's owners, nearest first, and its steps, oldest first. */
-    record Life(Bytes key, String uid, List<Owner> owners, List<Step> steps, List<OtherPod> others) {}
-
-    /** An owner of a pod. The key is null if the owner cannot be found. */
-    record Owner(String kind, String name, @Nullable Bytes key) {}
-
-    /** One thing that happened to a pod. The key is the pod's or the event's. */
-    record Step(
-            long revision,
-            @Nullable Instant time,
-            StepType type,
-            String title,
-            String detail,
-            boolean warning,
-            Bytes key) {}
-
-    /** The kinds of steps. */
-    enum StepType {
-        CREATED,
-        SCHEDULED,
-        WAITING,
-        RUNNING,
-        FAILED,
-        ENDED,
-        TERMINATING,
-        DELETED,
-        EVENT
-    }
-
-    /** Another pod that had the same name, and the {@code at} that shows it. */
-    record OtherPod(String uid, long revision) {}
-
     /**
      * The whole history, from the oldest to the newest revision that can be shown.
      *
@@ -367,6 +355,7 @@ public interface Contract {
             List<Span> spans,
             List<Bucket> buckets,
             List<Burst> bursts,
+            List<SavedSnapshot> snapshots,
             @Nullable Progress reading,
             List<String> notes) {}
 
@@ -378,7 +367,10 @@ public interface Contract {
             @Nullable Integer changes,
             int deletions) {}
 
-    /** Many changes of one kind in the named namespace or prefix. The moment before them is {@code first - 1}. */
+    /**
+     * Many changes of one kind in the named namespace or prefix. The moment before them is {@code first - 1}, unless
+     * they are {@code partial} and may have begun earlier.
+     */
     record Burst(
             ChangeLogEntry.Kind kind,
             io.binnacle.archive.history.Burst.Type group,
@@ -386,7 +378,8 @@ public interface Contract {
             long first,
             long last,
             @Nullable Instant time,
-            long count) {}
+            long count,
+            boolean partial) {}
 
     /** How many keys differ. */
     record Counts(long added, long changed, long removed) {
@@ -407,9 +400,12 @@ public interface Contract {
             List<ComparedKey> keys,
             boolean more) {}
 
-    /** For keys outside Kubernetes, the namespace is empty and the kind is the first part of the key. */
+    /** For plain keys, outside Kubernetes, the namespace is empty and the kind is the first part of the key. */
     record Group(
-            String namespace, String kind, @JsonUnwrapped Counts counts) {}
+            String namespace,
+            String kind,
+            boolean plain,
+            @JsonUnwrapped Counts counts) {}
 
     /** A key that differs, and its group. */
     record ComparedKey(
@@ -435,7 +431,8 @@ public interface Contract {
             Choices choices,
             @Nullable String id,
             List<String> warnings,
-            @Nullable String danger) {}
+            @Nullable String danger,
+            @Nullable String command) {}
 
     /** How many differing keys have a lease now, had one only then, are of each kind, and are left out. */
     record Choices(long held, long leased, Map<String, Long> kinds, long omitted, List<PlannedKey> omittedKeys) {}
@@ -489,4 +486,13 @@ public interface Contract {
 
     /** The writes to a prefix, or to all the rest, in each column. */
     record Row(Bytes name, boolean rest, List<Long> writes) {}
+
+    /** A snapshot of the past, and the revision at its end. */
+    record SavedSnapshot(String name, long revision, Instant time, long bytes) {}
+
+    /** How many keys were exported, to how many each note applies, and the first that were left out for secrets. */
+    record Exported(Shown shown, long count, Map<String, Long> notes, List<Bytes> withheld) {}
+
+    /** An export with its file. */
+    record Download(@JsonUnwrapped Exported exported, String text) {}
 }

@@ -54,19 +54,32 @@ public final class Demo implements Closeable {
         console = new Console(Map.of(), scratch.path(), InputStream.nullInputStream(), nowhere, nowhere, false);
     }
 
-    /** Starts the members, and returns once they serve. */
+    /** Starts the members, and returns once they have their past. */
     public static Demo start(Invocation call, Log log) throws IOException, CommandFailure {
+        call.err().line("Starting three members, and writing their last day.").flush();
         Scratch scratch =
                 Scratch.in(StoreFlags.PRIMARY.read(call.flags(), call.console()).tempDirectory());
         Files.createDirectory(scratch.path().resolve("backups"));
         EtcdCluster cluster = EtcdCluster.builder()
                 .withNodes(3)
-                .withAdditionalArgs("--auto-compaction-retention=5m", "--quota-backend-bytes=" + (8L << 30))
+                .withSsl(true)
+                .withAdditionalArgs("--auto-compaction-retention=30m", "--quota-backend-bytes=" + (8L << 30))
                 .start();
         Demo demo = new Demo(scratch, cluster, log);
-        FailoverClient connection = demo.connect();
-        demo.threads.add(Threads.platform("demo-backups", log::error).daemon().start(demo::backUp));
-        demo.threads.add(Threads.platform("demo-data", log::error).daemon().start(() -> demo.live(connection)));
+        FailoverClient connection = demo.connect("kube-apiserver");
+        DemoCluster story = new DemoCluster(connection);
+        try {
+            story.seed();
+            demo.backUp("--once");
+        } catch (IOException failure) {
+            connection.close();
+            demo.close();
+            throw failure;
+        }
+        demo.threads.add(Threads.platform("demo-backups", log::error)
+                .daemon()
+                .start(() -> demo.backUp("--delta-snapshot-period=5s")));
+        demo.threads.add(Threads.platform("demo-data", log::error).daemon().start(() -> demo.live(connection, story)));
         return demo;
     }
 
@@ -74,8 +87,8 @@ public final class Demo implements Closeable {
         return cluster.clientEndpoints().stream().map(URI::toString).toList();
     }
 
-    private FailoverClient connect() throws CommandFailure {
-        return FailoverClient.plain(endpoints(), console, CALL_NANOS);
+    private FailoverClient connect(String agent) throws CommandFailure {
+        return FailoverClient.anonymous(endpoints(), cluster.certificate().toString(), console, CALL_NANOS, agent);
     }
 
     /** The cluster and its backups, for the caller to close. */
@@ -85,25 +98,25 @@ public final class Demo implements Closeable {
                 new Archive.Settings(
                         Codec.GZIP, () -> io.binnacle.archive.format.Keyring.NONE, "demo", InstantSource.system()));
         Decoder decoder = new Decoder(KubernetesKey.USUAL_PREFIX, EncryptionConfig.EMPTY);
-        return Source.of(connect(), Bytes.EMPTY, archive, decoder, Scratch.in(scratch.path()), log);
+        return Source.of(
+                connect(FailoverClient.AGENT), Bytes.EMPTY, null, archive, decoder, Scratch.in(scratch.path()), log);
     }
 
-    private void backUp() {
+    private void backUp(String how) {
         List<String> line = List.of(
                 "snapshot",
                 "--endpoints=" + String.join(",", endpoints()),
+                "--cacert=" + cluster.certificate(),
                 "--store-folder=backups",
                 "--snapstore-temp-directory=" + scratch.path().toAbsolutePath(),
-                "--delta-snapshot-period=5s");
+                how);
         int exit = Etcdbrctl.run(line, console);
         if (exit == 1) log.warn("the demo's backups have stopped");
     }
 
     /** Writes the invented data until the thread is interrupted. */
-    private void live(FailoverClient connection) {
+    private void live(FailoverClient connection, DemoCluster story) {
         try (connection) {
-            DemoCluster story = new DemoCluster(connection);
-            story.seed();
             while (true) {
                 story.step();
                 Thread.sleep(DemoCluster.STEP);

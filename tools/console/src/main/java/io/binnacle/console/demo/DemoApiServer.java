@@ -2,9 +2,16 @@ package io.binnacle.console.demo;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import io.binnacle.api.authpb.Permission;
+import io.binnacle.api.authpb.UserAddOptions;
+import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
+import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
+import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
+import io.binnacle.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.binnacle.api.etcdserverpb.DeleteRangeRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.api.kv.Range;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.client.etcd.Method;
@@ -16,7 +23,9 @@ import io.binnacle.kubernetes.Encoder;
 import io.binnacle.kubernetes.EncryptionConfig;
 import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.kubernetes.Node;
+import io.binnacle.toolkit.restore.LiveCluster;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -38,6 +47,7 @@ final class DemoApiServer {
 
     private final FailoverClient connection;
     private final Map<String, Node.Mapping> objects = new TreeMap<>();
+    private Duration behind = Duration.ZERO;
     private long eventLease;
     private Instant eventLeaseEnd = Instant.MIN;
 
@@ -46,8 +56,40 @@ final class DemoApiServer {
     }
 
     /** In whole seconds, as Kubernetes' times are. */
-    static Instant now() {
-        return Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    Instant now() {
+        return Instant.now().minus(behind).truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    /** Sets the clock back, to write a past. */
+    void setBehind(Duration time) {
+        behind = time;
+    }
+
+    /** Adds a user without a password, and a role of that name with a right to a folder. */
+    void addUser(String name, Permission.Type right, String folder) throws IOException {
+        var permission = Permission.newBuilder()
+                .setPermType(right)
+                .setKey(ByteString.copyFromUtf8(folder))
+                .setRangeEnd(LiveCluster.wire(Range.prefixEnd(Bytes.utf8(folder))));
+        call(Rpc.roleAdd(), AuthRoleAddRequest.newBuilder().setName(name).build());
+        call(
+                Rpc.roleGrant(),
+                AuthRoleGrantPermissionRequest.newBuilder()
+                        .setName(name)
+                        .setPerm(permission)
+                        .build());
+        call(
+                Rpc.userAdd(),
+                AuthUserAddRequest.newBuilder()
+                        .setName(name)
+                        .setOptions(UserAddOptions.newBuilder().setNoPassword(true))
+                        .build());
+        call(
+                Rpc.userGrant(),
+                AuthUserGrantRoleRequest.newBuilder()
+                        .setUser(name)
+                        .setRole(name)
+                        .build());
     }
 
     /** The type is the API version and the kind, such as {@code apps/v1 Deployment}. */
@@ -144,7 +186,7 @@ final class DemoApiServer {
         objects.put(path, object);
     }
 
-    private static Node.Mapping blank(String path, String type) {
+    private Node.Mapping blank(String path, String type) {
         KubernetesKey key = parts(path);
         String namespace = key.isNamespace() || key.namespace().isEmpty() ? "null" : "'" + key.namespace() + "'";
         String[] words = type.split(" ", 2);
@@ -154,7 +196,7 @@ final class DemoApiServer {
     }
 
     /** Merges the patch, and stamps the manager's entry of {@code managedFields}. */
-    private static Node.Mapping owned(Node.Mapping object, String manager, Node.Mapping patch) {
+    private Node.Mapping owned(Node.Mapping object, String manager, Node.Mapping patch) {
         String subresource = patch.fields().size() == 1 && patch.get("status").exists() ? "status" : "";
         Node.Mapping entry = parse(
                         """

@@ -2,11 +2,11 @@ package io.binnacle.console.demo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.binnacle.api.authpb.Permission;
 import io.binnacle.base.Bytes;
 import io.binnacle.console.source.FailoverClient;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -26,6 +26,8 @@ final class DemoCluster {
     /** Enough for a rollout of three pods. */
     private static final int SETTLING_STEPS = 20;
 
+    private static final int PAST_MINUTES = 25 * 60;
+
     private final DemoApiServer registry;
     private final Random random = new Random(1);
     /** The first is the one that is rolled out and scaled. */
@@ -38,9 +40,13 @@ final class DemoCluster {
         registry = new DemoApiServer(connection);
     }
 
-    /** Writes the cluster and a first past, which ends with the deletion of the namespace {@code staging}. */
+    /** Writes the cluster and its last day. The renewals of its leases tell the console the times. */
     void seed() throws IOException {
+        registry.setBehind(Duration.ofMinutes(PAST_MINUTES));
+        registry.addUser("kube-apiserver", Permission.Type.READWRITE, "/registry/");
+        registry.addUser("checkout", Permission.Type.READ, "/config/checkout/");
         controlPlane();
+        renew("kube-system/kube-scheduler", "kube-scheduler");
         for (String namespace : List.of("shop", "payments", "staging")) addNamespace(namespace);
         deploy("shop", new AppVersion("web", "2.0.0", false), 3);
         deploy("shop", new AppVersion("catalog", "1.14.2", false), 2);
@@ -53,10 +59,34 @@ final class DemoCluster {
         registry.put("/config/checkout/currency", Bytes.utf8("EUR"), 0);
         registry.put("/config/checkout/features", Bytes.utf8("{\"giftCards\":true,\"retries\":3}"), 0);
         settle();
-        rollOut();
-        registry.patch("secrets/shop/database", "vault-sync", secret("invented-2"));
-        settle();
-        deleteNamespace("staging");
+        for (int ago = PAST_MINUTES - 30; ago >= 0; ago -= ago > 30 ? 30 : 3) {
+            registry.setBehind(Duration.ofMinutes(ago));
+            renew("kube-system/kube-scheduler", "kube-scheduler");
+            switch (ago) {
+                case 19 * 60, 7 * 60 -> {
+                    rollOut();
+                    settle();
+                }
+                case 12 * 60 -> registry.patch("secrets/shop/database", "vault-sync", secret("invented-2"));
+                case 3 * 60 -> deleteNamespace("staging");
+                case 30 -> pendingPod();
+                case 3 -> registry.patch("configmaps/shop/settings", "kubectl-edit", "{'data':{'LOG_LEVEL':'debug'}}");
+                default -> hammer();
+            }
+        }
+    }
+
+    private void pendingPod() throws IOException {
+        String path = "pods/payments/monthly-report";
+        String why = "0/3 nodes are available: 3 Insufficient memory.";
+        registry.create(path, "v1 Pod", "kubectl-create", """
+            {'spec':{'containers':[{'name':'report','image':'registry.example.com/report:1.3.0',
+            'resources':{'requests':{'memory':'64Gi'}}}]},'status':{'phase':'Pending'}}\
+            """);
+        registry.patch(path, "kube-scheduler", """
+            {'status':{'conditions':[{'type':'PodScheduled','status':'False','reason':'Unschedulable','message':'%s'}]}}\
+            """.formatted(why));
+        registry.event(path, "kube-scheduler", "Warning", "FailedScheduling", why);
     }
 
     /** Writes what happens in one {@link #STEP}. */
@@ -86,7 +116,7 @@ final class DemoCluster {
         for (String node : NODES) {
             registry.create("minions/" + node, "v1 Node", "kubelet", """
                 {'metadata':{'labels':{'kubernetes.io/hostname':'%s','kubernetes.io/os':'linux'}},
-                 'status':{'capacity':{'cpu':'8','memory':'32Gi','pods':'110'},
+                 'status':{'capacity':{'cpu':'8','memory':'32Gi','pods':'110'},'nodeInfo':{'kubeletVersion':'v1.34.1'},
                   'conditions':[{'type':'Ready','status':'True','reason':'KubeletReady'}]}}\
                 """.formatted(node));
             lease("kube-node-lease/" + node, "kubelet", node, 40);
@@ -100,7 +130,7 @@ final class DemoCluster {
     }
 
     private void renew(String name, String manager) throws IOException {
-        registry.patch("leases/" + name, manager, "{'spec':{'renewTime':'%s'}}".formatted(Instant.now()));
+        registry.patch("leases/" + name, manager, "{'spec':{'renewTime':'%s'}}".formatted(registry.now()));
     }
 
     private void addNamespace(String name) throws IOException {
@@ -122,8 +152,8 @@ final class DemoCluster {
     /** As Kubernetes does it: marked, emptied, removed. */
     private void deleteNamespace(String name) throws IOException {
         deployments.removeIf(deployment -> deployment.namespace().equals(name));
-        String mark = "{'metadata':{'deletionTimestamp':'%s'},'status':{'phase':'Terminating'}}"
-                .formatted(DemoApiServer.now());
+        String mark =
+                "{'metadata':{'deletionTimestamp':'%s'},'status':{'phase':'Terminating'}}".formatted(registry.now());
         registry.patch("namespaces/" + name, "", mark);
         registry.empty(name);
         registry.delete("namespaces/" + name);
@@ -145,7 +175,7 @@ final class DemoCluster {
     }
 
     private void hammer() throws IOException {
-        String status = "{'status':{'lastSync':'%s','items':%s}}".formatted(Instant.now(), 1200 + random.nextInt(40));
+        String status = "{'status':{'lastSync':'%s','items':%s}}".formatted(registry.now(), 1200 + random.nextInt(40));
         registry.patch(NOISY, "inventory-operator", status);
     }
 

@@ -86,7 +86,7 @@ final class DemoPod {
     private Stage start() throws IOException {
         registry.event(path, KUBELET, "Normal", "Pulled", "Successfully pulled image " + release.image());
         registry.event(path, KUBELET, "Normal", "Started", "Started container " + release.name());
-        return status("Running", "'running':{'startedAt':'%s'}".formatted(DemoApiServer.now()), Stage.RUNNING);
+        return status("Running", "'running':{'startedAt':'%s'}".formatted(registry.now()), Stage.RUNNING);
     }
 
     private Stage crash() throws IOException {
@@ -108,13 +108,13 @@ final class DemoPod {
 
     private void grace(int seconds) throws IOException {
         String patch = "{'metadata':{'deletionTimestamp':'%s','deletionGracePeriodSeconds':%s}}"
-                .formatted(DemoApiServer.now().plusSeconds(seconds), seconds);
+                .formatted(registry.now().plusSeconds(seconds), seconds);
         registry.patch(path, "", patch);
     }
 
-    private static String terminated(int exitCode, String reason) {
+    private String terminated(int exitCode, String reason) {
         return "'terminated':{'exitCode':%s,'reason':'%s','finishedAt':'%s'}"
-                .formatted(exitCode, reason, DemoApiServer.now());
+                .formatted(exitCode, reason, registry.now());
     }
 
     private Stage status(String phase, String state, Stage next) throws IOException {

@@ -68,11 +68,15 @@ final class Deployment {
             staying.getFirst().mark();
         }
         for (AppVersion release : releases) {
-            registry.patch(set(release), CONTROLLERS, "{'spec':{'replicas':%s}}".formatted(count(release)));
+            registry.patch(
+                    set(release),
+                    CONTROLLERS,
+                    "{'spec':{'replicas':%s},'status':{'replicas':%1$s,'readyReplicas':%1$s}}"
+                            .formatted(count(release)));
         }
         long ready = pods.stream().filter(DemoPod::isReady).count();
         registry.patch(path, CONTROLLERS, """
-            {'status':{'replicas':%s,'updatedReplicas':%s,'readyReplicas':%s}}\
+            {'status':{'replicas':%s,'updatedReplicas':%s,'readyReplicas':%s,'availableReplicas':%3$s}}\
             """.formatted(pods.size(), count(releases.getLast()), ready));
     }
 

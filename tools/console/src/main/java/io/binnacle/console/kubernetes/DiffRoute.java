@@ -20,13 +20,19 @@ public record DiffRoute(Source source) {
     public Contract.Diff answer(Query query) throws IOException {
         Bytes key = query.key("key");
         if (query.text("from").isEmpty()) throw Problem.invalid("give \"from\": the revision or time to compare with");
-        KeyValue from = source.at(query.text("from")).get(key);
-        KeyValue to = source.at(query.text("to")).get(key);
+        return between(
+                source.at(query.text("from")).get(key),
+                source.at(query.text("to")).get(key),
+                query);
+    }
+
+    /** The same for two values that are at hand. */
+    public Contract.Diff between(@Nullable KeyValue from, @Nullable KeyValue to, Query query) throws Problem {
         Decoded before = decode(from, query.flag("reveal"));
         Decoded after = decode(to, query.flag("reveal"));
         Diff diff = Diff.of(before, after, new View(View.Syntax.YAML, query.flag("managedFields")));
         return new Contract.Diff(
-                key,
+                query.key("key"),
                 from == null ? null : from.modRevision(),
                 to == null ? null : to.modRevision(),
                 (before != null && before.isMasked()) || (after != null && after.isMasked()),

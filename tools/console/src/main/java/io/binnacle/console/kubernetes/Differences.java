@@ -20,22 +20,22 @@ final class Differences {
     private static final int KEYS_MAX = 1000;
     private static final int GROUPS_MAX = 5000;
     private static final int NAME_BYTES_MAX = 256;
-    private static final Group REST = new Group("", "(all others)");
+    private static final Group REST = new Group("", "(all others)", false);
 
-    private record Group(String namespace, String kind) {}
+    private record Group(String namespace, String kind, boolean plain) {}
 
     private final Decoder decoder;
     private final Group chosen;
     private final Map<Kind, Long> total = new EnumMap<>(Kind.class);
-    private final Map<Group, Map<Kind, Long>> groups =
-            new TreeMap<>(Comparator.comparing(Group::namespace).thenComparing(Group::kind));
+    private final Map<Group, Map<Kind, Long>> groups = new TreeMap<>(
+            Comparator.comparing(Group::namespace).thenComparing(Group::kind).thenComparing(Group::plain));
     private final TreeMap<Bytes, Contract.ComparedKey> keys = new TreeMap<>();
     private boolean more;
 
     /** An empty namespace or kind chooses any. */
     Differences(Decoder decoder, String namespace, String kind) {
         this.decoder = decoder;
-        chosen = new Group(namespace, kind);
+        chosen = new Group(namespace, kind, false);
     }
 
     void add(Bytes key, Kind kind) {
@@ -54,9 +54,9 @@ final class Differences {
 
     private Group group(Bytes key) {
         KubernetesKey object = decoder.key(key);
-        if (object == null) return new Group("", name(Keys.child(key, 1)));
+        if (object == null) return new Group("", name(Keys.child(key, 1)), true);
         return new Group(
-                name(Bytes.of(RawText.bytes(object.namespace()))), name(Bytes.of(RawText.bytes(object.kind()))));
+                name(Bytes.of(RawText.bytes(object.namespace()))), name(Bytes.of(RawText.bytes(object.kind()))), false);
     }
 
     private static String name(Bytes part) {
@@ -65,8 +65,8 @@ final class Differences {
 
     Contract.Comparison between(RevisionView from, RevisionView to) {
         List<Contract.Group> rows = new ArrayList<>();
-        groups.forEach(
-                (group, counts) -> rows.add(new Contract.Group(group.namespace(), group.kind(), counts(counts))));
+        groups.forEach((group, counts) ->
+                rows.add(new Contract.Group(group.namespace(), group.kind(), group.plain(), counts(counts))));
         return new Contract.Comparison(from.shown(), to.shown(), counts(total), rows, List.copyOf(keys.values()), more);
     }
 

@@ -1,13 +1,16 @@
 package io.binnacle.console.kubernetes;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.json.JsonWriter;
+import io.binnacle.base.text.ReportText;
 import io.binnacle.console.contract.Contract;
 import io.binnacle.console.source.Change;
+import io.binnacle.console.source.ChangeReader;
 import io.binnacle.console.source.Source;
+import io.binnacle.console.source.Summaries;
 import io.binnacle.console.web.Query;
-import io.binnacle.kubernetes.Author;
 import io.binnacle.kubernetes.Decoded;
-import io.binnacle.kubernetes.Synopsis;
+import io.binnacle.kubernetes.KubernetesKey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +25,7 @@ public record HistoryRoute(Source source) {
     public Contract.History answer(Query query) throws IOException {
         Bytes key = query.key("key");
         int limit = (int) Math.max(1, query.number("limit", LIMIT, LIMIT_MAX));
-        List<Change> changes = source.history(key, source.revision(query.text("at")), limit);
+        List<Change> changes = new ChangeReader(source).history(key, source.revision(query.text("at")), limit);
         Change older = changes.isEmpty() ? null : before(changes.getLast());
         List<Contract.Revision> revisions = new ArrayList<>();
         Decoded after = changes.isEmpty() ? null : decode(changes.getFirst());
@@ -32,22 +35,37 @@ public record HistoryRoute(Source source) {
             after = before;
         }
         boolean compacted = older == null && !changes.isEmpty() && !creates(changes.getLast());
-        return new Contract.History(key, revisions, older == null ? null : older.revision(), compacted);
+        return new Contract.History(key, revisions, older == null ? null : older.revision(), compacted, audit(key));
+    }
+
+    private @Nullable String audit(Bytes key) {
+        KubernetesKey object = source.decoder().key(key);
+        if (object == null) return null;
+        boolean placed = !object.isNamespace() && !object.namespace().isEmpty();
+        String filter = "select(.objectRef.resource==" + quote(object.resource())
+                + (placed ? " and .objectRef.namespace==" + quote(object.namespace()) : "")
+                + " and (.verb==\"deletecollection\" or .verb==\"delete\" and .objectRef.name==" + quote(object.name())
+                + "))";
+        return "jq -c " + ReportText.forShell(filter + " | [.stageTimestamp, .user.username]") + " audit.log";
+    }
+
+    private static String quote(String text) {
+        return new JsonWriter(new StringBuilder()).value(text).toString();
     }
 
     private @Nullable Change before(Change change) throws IOException {
-        List<Change> older = source.history(change.key(), change.revision() - 1, 1);
+        List<Change> older = new ChangeReader(source).history(change.key(), change.revision() - 1, 1);
         return older.isEmpty() ? null : older.getFirst();
     }
 
     /** Without the value before an update, nothing tells who made it. */
     private Contract.Revision describe(Change change, @Nullable Decoded before, @Nullable Decoded after) {
         Decoded replaced = creates(change) ? null : before;
-        Author author = after != null && (creates(change) || replaced != null) ? Author.of(replaced, after) : null;
-        return new Contract.Revision(
-                Contract.Change.of(change.edit(null), source),
-                author == null ? null : author.manager(),
-                replaced == null || after == null ? "" : Synopsis.of(replaced, after));
+        boolean known = creates(change) || replaced != null;
+        return Contract.Revision.of(
+                change.edit(null),
+                source,
+                after != null && known ? Summaries.Summary.of(replaced, after) : Summaries.Summary.NONE);
     }
 
     private static boolean creates(Change change) {

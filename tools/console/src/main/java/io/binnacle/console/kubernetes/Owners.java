@@ -2,8 +2,9 @@ package io.binnacle.console.kubernetes;
 
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
-import io.binnacle.console.contract.Contract;
+import io.binnacle.console.contract.ObjectContract;
 import io.binnacle.console.source.Change;
+import io.binnacle.console.source.ChangeReader;
 import io.binnacle.console.source.Source;
 import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.kubernetes.Metadata;
@@ -23,13 +24,13 @@ record Owners(Source source, long written, long at) {
     private static final int OWNERS_MAX = 8;
 
     /** The owners of an object and their owners, the nearest first. */
-    List<Contract.Owner> of(Metadata owned) throws IOException {
+    List<ObjectContract.Owner> of(Metadata owned) throws IOException {
         List<Metadata.Owner> owners = new ArrayList<>(owned.owners());
-        List<Contract.Owner> chain = new ArrayList<>();
+        List<ObjectContract.Owner> chain = new ArrayList<>();
         for (int i = 0; i < Math.min(owners.size(), OWNERS_MAX); i++) {
             Metadata.Owner owner = owners.get(i);
             KeyValue found = find(owner, owned.namespace());
-            chain.add(new Contract.Owner(
+            chain.add(new ObjectContract.Owner(
                     owner.kind(),
                     owner.name(),
                     found == null ? null : found.key().compact()));
@@ -46,7 +47,7 @@ record Owners(Source source, long written, long at) {
         for (long revision : written == at ? List.of(at) : List.of(written, at)) {
             for (KubernetesKey guess : KubernetesKey.guesses(owner, namespace)) {
                 Bytes key = source.decoder().key(guess);
-                for (Change change : source.history(key, revision, 2)) {
+                for (Change change : new ChangeReader(source).history(key, revision, 2)) {
                     if (!change.deleted() && metadata(change.pair()).uid().equals(owner.uid())) return change.pair();
                 }
             }

@@ -3,8 +3,9 @@ package io.binnacle.console.kubernetes;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.base.Bytes;
-import io.binnacle.console.contract.Contract;
+import io.binnacle.console.contract.ObjectContract;
 import io.binnacle.console.source.Change;
+import io.binnacle.console.source.ChangeReader;
 import io.binnacle.console.source.Keys;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.Source;
@@ -30,17 +31,19 @@ public record PodLifeRoute(Source source) {
     private record Happening(Change change, PodStep step) {
         /** After a compaction, the oldest value tells of a creation that came before it. */
         long revision() {
-            return step.type() == Contract.StepType.CREATED ? change.pair().createRevision() : change.revision();
+            return step.type() == ObjectContract.StepType.CREATED
+                    ? change.pair().createRevision()
+                    : change.revision();
         }
     }
 
     /** Takes {@code key} and {@code at}. */
-    public Contract.Life answer(Query query) throws IOException {
+    public ObjectContract.Life answer(Query query) throws IOException {
         Bytes key = query.key("key");
         KubernetesKey parts = source.decoder().key(key);
         if (parts == null || !parts.kind().equals("pods")) throw Problem.invalid("only a pod's key has a timeline");
         long at = source.revision(query.text("at"));
-        List<Change> history = source.history(key, at, CHANGES_MAX);
+        List<Change> history = new ChangeReader(source).history(key, at, CHANGES_MAX);
         KeyValue newest = history.stream()
                 .filter(change -> !change.deleted())
                 .findFirst()
@@ -59,22 +62,26 @@ public record PodLifeRoute(Source source) {
         }
         life.sort(Comparator.comparingLong(Happening::revision));
 
-        return new Contract.Life(
+        return new ObjectContract.Life(
                 key,
                 metadata.uid(),
                 new Owners(source, newest.modRevision(), at).of(metadata),
                 life.stream().map(this::describe).toList(),
-                others(newest, at < source.last() ? source.history(key, source.last(), CHANGES_MAX) : history));
+                others(
+                        newest,
+                        at < source.last()
+                                ? new ChangeReader(source).history(key, source.last(), CHANGES_MAX)
+                                : history));
     }
 
     /** The time is that of the change if somebody saw it, else what the object states, else an estimate. */
-    private Contract.Step describe(Happening happening) {
+    private ObjectContract.Step describe(Happening happening) {
         PodStep step = happening.step();
         Instant time = happening.revision() == happening.change().revision()
                 ? happening.change().time()
                 : null;
         if (time == null) time = step.stated();
-        return new Contract.Step(
+        return new ObjectContract.Step(
                 happening.revision(),
                 time == null ? source.time(happening.revision()) : time,
                 step.type(),
@@ -105,7 +112,8 @@ public record PodLifeRoute(Source source) {
     /** An event's name begins with its object's. Events outlive the history, so old ones are read from the moment. */
     private List<Change> events(KubernetesKey pod, long first, long last) throws IOException {
         Bytes prefix = source.decoder().key(new KubernetesKey("events", pod.namespace(), pod.name() + "."));
-        List<Change> events = new ArrayList<>(source.changes(key -> key.startsWith(prefix), first, last, CHANGES_MAX));
+        List<Change> events = new ArrayList<>(
+                new ChangeReader(source).changes(key -> key.startsWith(prefix), first, last, CHANGES_MAX));
         events.removeIf(Change::deleted);
         long edited = source.firstEdited();
         if (edited <= first) return events;
@@ -117,13 +125,13 @@ public record PodLifeRoute(Source source) {
         return events;
     }
 
-    private List<Contract.OtherPod> others(KeyValue own, List<Change> newestFirst) {
+    private List<ObjectContract.OtherPod> others(KeyValue own, List<Change> newestFirst) {
         Map<Long, Change> lastPuts = new TreeMap<>();
         for (Change change : newestFirst) {
             if (!change.deleted()) lastPuts.putIfAbsent(change.pair().createRevision(), change);
         }
         lastPuts.remove(own.createRevision());
-        List<Contract.OtherPod> others = new ArrayList<>();
+        List<ObjectContract.OtherPod> others = new ArrayList<>();
         for (Change put : lastPuts.values()) {
             String uid = source.decoder()
                     .decode(put.pair())
@@ -134,7 +142,7 @@ public record PodLifeRoute(Source source) {
             long end = newer >= 0 && newestFirst.get(newer).deleted()
                     ? newestFirst.get(newer).revision()
                     : put.revision();
-            others.add(new Contract.OtherPod(uid, end));
+            others.add(new ObjectContract.OtherPod(uid, end));
         }
         return others;
     }

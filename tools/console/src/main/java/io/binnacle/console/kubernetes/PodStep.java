@@ -1,6 +1,6 @@
 package io.binnacle.console.kubernetes;
 
-import io.binnacle.console.contract.Contract.StepType;
+import io.binnacle.console.contract.ObjectContract.StepType;
 import io.binnacle.kubernetes.Metadata;
 import io.binnacle.kubernetes.Node;
 import java.time.Instant;
@@ -89,13 +89,10 @@ record PodStep(
     }
 
     private static Node scheduled(Node pod) {
-        return pod.get("status", "conditions").elements().stream()
-                .filter(condition -> condition.get("type").text().equals("PodScheduled"))
-                .findFirst()
-                .orElse(new Node.Null());
+        return Columns.condition(pod, "PodScheduled");
     }
 
-    private static Stream<Node> statuses(Node pod) {
+    static Stream<Node> statuses(Node pod) {
         return Stream.of("initContainerStatuses", "containerStatuses", "ephemeralContainerStatuses")
                 .flatMap(list -> pod.get("status", list).elements().stream());
     }
@@ -158,7 +155,7 @@ record PodStep(
         }
     }
 
-    private static String cut(String text) {
+    static String cut(String text) {
         return text.length() > TEXT_CHARS_MAX ? text.substring(0, TEXT_CHARS_MAX) + "…" : text;
     }
 }

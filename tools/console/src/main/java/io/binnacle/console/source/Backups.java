@@ -51,6 +51,7 @@ public final class Backups implements Closeable {
     private final Archive archive;
     private final Path scratch;
     private final Decoder decoder;
+    private final Consumer<Change> observer;
     private final Log log;
     private final EditJournal journal = new EditJournal();
     private final Jobs<Replay> replays = new Jobs<>(REPLAYS_MAX, this::dispose);
@@ -61,7 +62,8 @@ public final class Backups implements Closeable {
     /** The timeline whose changes the journal holds; null if the journal must be read again. */
     private Fact.@Nullable Began journaled;
 
-    Backups(Archive archive, Path scratch, Decoder decoder, Log log) {
+    Backups(Archive archive, Path scratch, Decoder decoder, Consumer<Change> observer, Log log) {
+        this.observer = observer;
         this.archive = archive;
         this.scratch = scratch;
         this.decoder = decoder;
@@ -150,6 +152,7 @@ public final class Backups implements Closeable {
         }
         long first = journal.last() + 1;
         read(timeline, first, last, _ -> true, change -> {
+            observer.accept(change);
             journal.add(change.edit(null));
             progress.set(change.revision() - first, last - first);
         });
@@ -169,7 +172,10 @@ public final class Backups implements Closeable {
                     entry -> {
                         if (!(entry instanceof ChangeLogEntry.Edit edit)) return;
                         RevisionTime at = edit.at();
-                        visitor.accept(new Change(edit.kind(), edit.pair(), at.dated() ? at.time() : null));
+                        visitor.accept(new Change(
+                                edit.kind(),
+                                edit.pair(),
+                                at.dated() ? at.time() : new ChangeClassifier(decoder).stated(edit.pair())));
                     });
         }
     }

@@ -17,12 +17,15 @@ record ChangeClassifier(Decoder decoder) {
         return new Change(kind(delete, pair), pair, now);
     }
 
-    /** A store keeps no times, but Kubernetes renews its leases every few seconds and writes the time into them. */
     Change ofPast(boolean delete, KeyValue pair) {
+        return new Change(kind(delete, pair), pair, stated(pair));
+    }
+
+    /** A store keeps no times, but Kubernetes renews its leases every few seconds and writes the time into them. */
+    @Nullable
+    Instant stated(KeyValue pair) {
         KubernetesKey object = decoder.key(pair.key());
-        boolean renewal =
-                !delete && pair.version() > 1 && object != null && object.kind().equals("leases");
-        return new Change(kind(delete, pair), pair, renewal ? renewed(pair) : null);
+        return pair.version() > 1 && object != null && object.kind().equals("leases") ? renewed(pair) : null;
     }
 
     private ChangeLogEntry.Kind kind(boolean delete, KeyValue pair) {

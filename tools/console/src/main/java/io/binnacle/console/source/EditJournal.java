@@ -21,6 +21,7 @@ final class EditJournal {
     private final List<Edit> edits = new ArrayList<>();
     private final List<Deletion> deletions = new ArrayList<>();
     private long heapBytes;
+    private long origin;
     private long start;
     private long last;
 
@@ -29,6 +30,7 @@ final class EditJournal {
         edits.clear();
         deletions.clear();
         heapBytes = 0;
+        origin = revision;
         start = revision;
         last = revision;
     }
@@ -50,14 +52,15 @@ final class EditJournal {
 
     private void summarize(Edit dropped) {
         if (dropped.after().exists()) return;
-        if (!deletions.isEmpty() && deletions.getLast().revision() == dropped.revision()) {
-            deletions.add(deletions.removeLast().and(dropped));
+        for (int at = deletions.size() - 1; at >= 0; at--) {
+            if (!deletions.get(at).continuesWith(dropped.revision(), dropped.key())) continue;
+            deletions.set(at, deletions.get(at).and(dropped));
             return;
         }
         if (deletions.size() > DELETIONS_MAX) {
             deletions.remove(Collections.min(deletions, Comparator.comparingLong(Deletion::count)));
         }
-        deletions.add(Deletion.of(dropped));
+        deletions.add(Deletion.of(dropped, origin > 1 && dropped.revision() - origin <= Deletion.GAP_REVISIONS_MAX));
     }
 
     /** The largest deletions up to {@link #start}. */

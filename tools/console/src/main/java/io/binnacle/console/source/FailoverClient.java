@@ -29,12 +29,16 @@ import org.jspecify.annotations.Nullable;
  * are at different revisions and the console reads without a quorum. Thread-safe.
  */
 public final class FailoverClient implements AutoCloseable {
+    /** The console's name in the members' lists of clients. */
+    public static final String AGENT = "binnacle-console";
+
     private static final int RESPONSE_BYTES_MAX = 32 << 20;
     private static final long SURVEY_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
     private static final long TOKEN_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
 
     /** The console takes etcdctl's flags. */
-    private record EtcdctlIdentity(ClientConfig given, Console console) implements ClusterConnection.Identity {
+    private record EtcdctlIdentity(ClientConfig given, Console console, String agent)
+            implements ClusterConnection.Identity {
         @Override
         public ClientConfig config(List<String> urls, long callNanos) {
             return given.at(urls);
@@ -43,7 +47,7 @@ public final class FailoverClient implements AutoCloseable {
         @Override
         public ChannelSettings transport(ClientConfig config) throws RpcFailure {
             try {
-                return ConnectionFlags.transport(config, console);
+                return named(config, console, agent);
             } catch (CommandFailure unusable) {
                 throw new RpcFailure(
                         Code.UNAUTHENTICATED, Log.describe(unusable) + ": check --cert, --key and --cacert");
@@ -67,7 +71,7 @@ public final class FailoverClient implements AutoCloseable {
     private volatile int endpoint;
 
     /** Checks the TLS files, and does not connect yet. */
-    public FailoverClient(ClientConfig given, Console console, long callNanos) throws CommandFailure {
+    public FailoverClient(ClientConfig given, Console console, long callNanos, String agent) throws CommandFailure {
         var config = new ClientConfig(
                 given.endpoints(),
                 given.tls(),
@@ -78,17 +82,24 @@ public final class FailoverClient implements AutoCloseable {
                 given.sendBytesMax(),
                 given.receiveBytesMax() > 0 ? given.receiveBytesMax() : RESPONSE_BYTES_MAX,
                 given.threads());
-        surveyor = new Surveyor(config, ConnectionFlags::transport, console, Math.min(callNanos, SURVEY_NANOS_MAX));
-        cluster = new ClusterConnection(config.endpoints(), new EtcdctlIdentity(config, console), callNanos);
+        surveyor = new Surveyor(
+                config, (one, _) -> named(one, console, agent), console, Math.min(callNanos, SURVEY_NANOS_MAX));
+        cluster = new ClusterConnection(config.endpoints(), new EtcdctlIdentity(config, console, agent), callNanos);
         var _ = ConnectionFlags.transport(config, console);
     }
 
-    /** A connection without TLS or a login, with one timeout for everything. */
-    public static FailoverClient plain(List<String> endpoints, Console console, long nanos) throws CommandFailure {
-        TlsSettings none = new TlsSettings(false, "", "", "", false);
+    private static ChannelSettings named(ClientConfig config, Console console, String agent) throws CommandFailure {
+        return config.transport(ConnectionFlags.transport(config, console).tls(), agent)
+                .in(console.environment());
+    }
+
+    /** A connection without a login, with one timeout for everything. */
+    public static FailoverClient anonymous(
+            List<String> endpoints, String cacert, Console console, long nanos, String agent) throws CommandFailure {
+        TlsSettings tls = new TlsSettings(!cacert.isEmpty(), "", "", cacert, false);
         var config =
-                new ClientConfig(endpoints, none, Credentials.NOBODY, nanos, nanos, nanos, 0, 0, ClientConfig::thread);
-        return new FailoverClient(config, console, nanos);
+                new ClientConfig(endpoints, tls, Credentials.NOBODY, nanos, nanos, nanos, 0, 0, ClientConfig::thread);
+        return new FailoverClient(config, console, nanos, agent);
     }
 
     /** Reaches single members. It follows the user's timeout, so that a slow cluster does not look like a lost one. */

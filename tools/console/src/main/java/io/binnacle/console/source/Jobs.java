@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Computes slow results in the background, and caches the most recently used by revision. Thread-safe. */
+/** Computes slow results in the background, and caches the most recently used by key. Thread-safe. */
 final class Jobs<T> implements AutoCloseable {
     interface Work<T> {
         T run(ProgressMeter progress) throws IOException;
@@ -25,7 +25,7 @@ final class Jobs<T> implements AutoCloseable {
 
     private final int countMax;
     private final Consumer<T> dispose;
-    private final LinkedHashMap<Long, Job<T>> jobs = new LinkedHashMap<>();
+    private final LinkedHashMap<Object, Job<T>> jobs = new LinkedHashMap<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     Jobs(int countMax, Consumer<T> dispose) {
@@ -35,7 +35,7 @@ final class Jobs<T> implements AutoCloseable {
 
     /** A finished result that matches, or null. */
     synchronized @Nullable T find(Predicate<T> serves) {
-        for (Map.Entry<Long, Job<T>> entry : jobs.entrySet()) {
+        for (Map.Entry<Object, Job<T>> entry : jobs.entrySet()) {
             Job<T> job = entry.getValue();
             if (job.result.state() == Future.State.SUCCESS && serves.test(job.result.resultNow())) {
                 jobs.putLast(entry.getKey(), job);
@@ -46,8 +46,8 @@ final class Jobs<T> implements AutoCloseable {
     }
 
     /** Starts the work unless it has been started, and waits for it. Work that failed is started again next time. */
-    T await(long revision, String what, long nanos, Work<T> work) throws IOException {
-        Job<T> job = start(revision, what, work);
+    T await(Object key, String what, long nanos, Work<T> work) throws IOException {
+        Job<T> job = start(key, what, work);
         try {
             return job.result.get(nanos, TimeUnit.NANOSECONDS);
         } catch (TimeoutException | CancellationException _) {
@@ -56,22 +56,22 @@ final class Jobs<T> implements AutoCloseable {
             throw ScanThrottle.interrupted();
         } catch (ExecutionException failed) {
             synchronized (this) {
-                jobs.remove(revision, job);
+                jobs.remove(key, job);
             }
             if (failed.getCause() instanceof IOException cause) throw cause;
             throw new IllegalStateException(what, failed.getCause());
         }
     }
 
-    private synchronized Job<T> start(long revision, String what, Work<T> work) {
-        Job<T> job = jobs.get(revision);
+    private synchronized Job<T> start(Object key, String what, Work<T> work) {
+        Job<T> job = jobs.get(key);
         if (job == null) {
             if (jobs.size() == countMax) drop(jobs.pollFirstEntry().getValue());
             Job<T> started = new Job<>(new ProgressMeter(what), new CompletableFuture<>());
             threads.execute(() -> run(started, work));
             job = started;
         }
-        jobs.putLast(revision, job);
+        jobs.putLast(key, job);
         return job;
     }
 

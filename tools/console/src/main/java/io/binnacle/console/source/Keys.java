@@ -8,9 +8,12 @@ import io.binnacle.base.text.RawText;
 import io.binnacle.mvcc.index.KeyRange;
 import java.io.ByteArrayOutputStream;
 import java.util.HexFormat;
+import java.util.stream.IntStream;
 
 /** Keys as the pages see them: text that is safe to show and leads back to the same bytes, in folders. */
 public final class Keys {
+    private static final int COLON_INDEX_MAX = 256;
+
     private Keys() {}
 
     /** Doubles a backslash, and writes as {@code \xNN} what is no UTF-8, is invisible or turns text around. */
@@ -75,17 +78,23 @@ public final class Keys {
                 from.compareTo(prefix) > 0 ? from : prefix, under(prefix).to());
     }
 
-    /** The key up to and including its first slash from an index on, or all of it if there is none. */
+    /** The key up to and including its first separator from an index on, or all of it if there is none. */
     public static Bytes child(Bytes key, int from) {
         for (int at = from; at < key.length(); at++) {
-            if (key.at(at) == '/') return key.slice(0, at + 1);
+            if (isSeparator(key, at)) return key.slice(0, at + 1);
         }
         return key;
     }
 
+    /** A slash ends a folder, and so does a colon near the start that no slash precedes, as in {@code app:user:1}. */
+    static boolean isSeparator(Bytes key, int index) {
+        if (key.at(index) != ':' || index >= COLON_INDEX_MAX) return key.at(index) == '/';
+        return IntStream.range(0, index).noneMatch(at -> key.at(at) == '/');
+    }
+
     /** Whether a child of a prefix has children of its own. */
     public static boolean isFolder(Bytes child, Bytes prefix) {
-        return child.length() > prefix.length() && child.at(child.length() - 1) == '/';
+        return child.length() > prefix.length() && isSeparator(child, child.length() - 1);
     }
 
     /** The first key after this one. */

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Keeps an {@link IndexMirror} up to date with a cluster, on one thread.
@@ -53,6 +54,7 @@ final class MirrorFeed {
     private final FailoverClient connection;
     private final IndexMirror mirror;
     private final ChangeClassifier changes;
+    private final Consumer<Change> observer;
     private final Runnable restarted;
 
     private Scan scan;
@@ -69,7 +71,13 @@ final class MirrorFeed {
     private long overflowed;
 
     /** {@code restarted} is run whenever the history that was seen may no longer be the cluster's. */
-    MirrorFeed(ClusterStore store, IndexMirror mirror, ChangeClassifier changes, Runnable restarted) {
+    MirrorFeed(
+            ClusterStore store,
+            IndexMirror mirror,
+            ChangeClassifier changes,
+            Consumer<Change> observer,
+            Runnable restarted) {
+        this.observer = observer;
         this.store = store;
         this.mirror = mirror;
         this.changes = changes;
@@ -220,6 +228,7 @@ final class MirrorFeed {
             if (!withPrevious && pair.version() != 1) before = mirror.stat(pair.key());
             boolean fresh = mirror.clock().isFresh(pair.modRevision(), now);
             Change change = fresh ? changes.ofPresent(delete, pair, now) : changes.ofPast(delete, pair);
+            observer.accept(change);
             mirror.add(change.edit(before), present && scan.passed(pair.key()));
         }
         torn = false;

@@ -17,4 +17,20 @@ public final class Preparing extends IOException {
     public Progress progress() {
         return progress;
     }
+
+    /** Something that may not be prepared yet. */
+    public interface Question<T> {
+        T ask() throws IOException;
+    }
+
+    /** Asks until the work in the background is done, or fails. */
+    public static <T> T await(Question<T> question) throws IOException {
+        while (true) {
+            try {
+                return question.ask();
+            } catch (Preparing _) {
+                // the work is still running, and the next attempt waits for it again
+            }
+        }
+    }
 }

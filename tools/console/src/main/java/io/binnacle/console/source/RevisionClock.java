@@ -51,20 +51,26 @@ public final class RevisionClock {
      * change may have been made before or after that time.
      */
     synchronized long revisionAt(Instant time, List<Edit> edits) throws Problem {
-        long found = seenBy(time);
-        Edit next = null;
-        for (Edit edit : edits.reversed()) {
-            Instant made = edit.time();
-            if (made != null && !made.isAfter(time)) found = Math.max(found, edit.revision());
-            if (edit.revision() <= found) break;
-            next = edit;
-        }
+        long found = madeBy(time, edits);
+        Edit next = edits.stream()
+                .filter(edit -> edit.revision() > found)
+                .findFirst()
+                .orElse(null);
         Interval gap = next == null || next.time() != null ? null : bounds(next.revision());
         if (found == 0 || gap == null || !gap.from.isBefore(time)) return found;
         throw new Problem(
                 Problem.Kind.CONFLICT,
                 "the console was out of touch at that time, and keys changed after revision " + found
                         + ": give a revision");
+    }
+
+    /** The newest revision that is known to have been made by a time, or 0. */
+    synchronized long madeBy(Instant time, List<Edit> edits) {
+        for (Edit edit : edits.reversed()) {
+            Instant made = edit.time();
+            if (made != null && !made.isAfter(time)) return Math.max(seenBy(time), edit.revision());
+        }
+        return seenBy(time);
     }
 
     private long seenBy(Instant time) {

@@ -63,6 +63,18 @@ public final class RevisionView {
         return store.pairs(revision, range, keys);
     }
 
+    /** Takes keys with their values. */
+    public interface Visitor {
+        void accept(KeyValue pair) throws IOException;
+    }
+
+    /** Visits all {@link #pairs}. */
+    public void each(KeyRange range, Predicate<Bytes> keys, Visitor visitor) throws IOException {
+        try (OrderedPairs pairs = pairs(range, keys)) {
+            for (KeyValue pair; (pair = pairs.next()) != null; ) visitor.accept(pair);
+        }
+    }
+
     /** The keys of a range without their values, in order. */
     public Iterator<Stat> keys(KeyRange range) throws IOException {
         return index().keys(range);

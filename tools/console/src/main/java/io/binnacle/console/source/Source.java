@@ -3,43 +3,37 @@ package io.binnacle.console.source;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.catalog.Timeline;
-import io.binnacle.archive.history.Times;
 import io.binnacle.base.Bytes;
+import io.binnacle.base.Check;
 import io.binnacle.base.Threads;
 import io.binnacle.console.source.ProgressMeter.Progress;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.mvcc.index.KeyRange;
-import io.binnacle.restore.Database;
 import io.binnacle.restore.DatabaseFacts;
 import io.binnacle.restore.OrderedPairs;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.store.Scratch;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A store and its backups as one history. Thread-safe. */
+/** A store, its backups and its snapshots as one history. Thread-safe. */
 public final class Source implements Closeable {
     /** How long a request waits for work in the background. */
     static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private static final int INDEXES_MAX = 2;
-    private static final long VALUES_BYTES_MAX = 32 << 20;
     private static final Duration BACKUPS_PERIOD = Duration.ofSeconds(10);
 
     private interface Routine {
@@ -49,6 +43,9 @@ public final class Source implements Closeable {
     private final Store store;
     private final String name;
     private final @Nullable Backups backups;
+    private final Snapshots snapshots;
+    private final @Nullable SnapshotFile file;
+    private final Summaries summaries;
     private final ChangeClassifier changes;
     private final Scratch scratch;
     private final Log log;
@@ -57,13 +54,24 @@ public final class Source implements Closeable {
     private final Jobs<SnapshotHash> hashes = new Jobs<>(1, _ -> {});
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
 
-    private Source(Store store, String name, @Nullable Archive archive, Decoder decoder, Scratch scratch, Log log) {
+    private Source(
+            Store store,
+            String name,
+            @Nullable SnapshotFile file,
+            Snapshots snapshots,
+            @Nullable Archive archive,
+            Decoder decoder,
+            Scratch scratch,
+            Log log) {
         this.store = store;
         this.name = name;
+        this.file = file;
+        this.snapshots = snapshots;
         this.scratch = scratch;
         this.log = log;
         changes = new ChangeClassifier(decoder);
-        backups = archive == null ? null : new Backups(archive, scratch.path(), decoder, log);
+        summaries = new Summaries(store, decoder);
+        backups = archive == null ? null : new Backups(archive, scratch.path(), decoder, summaries.feed(), log);
     }
 
     /**
@@ -73,28 +81,39 @@ public final class Source implements Closeable {
     public static Source of(
             FailoverClient connection,
             @Nullable Bytes prefix,
+            @Nullable Path saved,
             @Nullable Archive archive,
             Decoder decoder,
             Scratch scratch,
             Log log) {
         return new Source(
-                new ClusterStore(connection, prefix), connection.cluster().name(), archive, decoder, scratch, log);
+                new ClusterStore(connection, prefix),
+                connection.cluster().name(),
+                null,
+                new Snapshots(saved, scratch.path(), decoder, log),
+                archive,
+                decoder,
+                scratch,
+                log);
     }
 
-    /** A database file. Once it is open, the source owns the archive and the directory. */
-    public static Source of(Path file, @Nullable Archive archive, Decoder decoder, Scratch scratch, Log log)
+    /** A database file or a folder of them. Once it is open, the source owns the archive and the directory. */
+    public static Source of(Path place, @Nullable Archive archive, Decoder decoder, Scratch scratch, Log log)
             throws IOException {
-        Database database = Database.open(file);
-        FileStore store = new FileStore(database, database::leaseTtl, scratch.path());
-        return new Source(store, file.toString(), archive, decoder, scratch, log);
+        boolean folder = Files.isDirectory(place);
+        Snapshots older = new Snapshots(folder ? place : null, scratch.path(), decoder, log);
+        Path newest = folder ? older.newest() : place;
+        SnapshotFile file = SnapshotFile.open(newest, scratch.path(), new ProgressMeter(""));
+        return new Source(file.store(), newest.toString(), file, older, archive, decoder, scratch, log);
     }
 
     /** Starts to read all names and the latest changes. Until then, only single keys and ranges can be had. */
     public void follow() {
         start("mirror", () -> {
             switch (store) {
-                case ClusterStore cluster -> new MirrorFeed(cluster, mirror, changes, indexes::clear).run();
-                case FileStore file -> file.mirror(mirror, changes);
+                case ClusterStore cluster ->
+                    new MirrorFeed(cluster, mirror, changes, summaries.feed(), this::forget).run();
+                case FileStore whole -> whole.mirror(mirror, changes);
             }
         });
         if (backups == null) return;
@@ -104,6 +123,12 @@ public final class Source implements Closeable {
                 Thread.sleep(BACKUPS_PERIOD);
             }
         });
+    }
+
+    private void forget() {
+        indexes.clear();
+        summaries.clear();
+        snapshots.doubt();
     }
 
     private void start(String job, Routine routine) {
@@ -160,17 +185,40 @@ public final class Source implements Closeable {
 
     /** Null for a cluster. */
     public @Nullable DatabaseFacts facts() {
-        return store instanceof FileStore file ? file.facts() : null;
+        return file == null ? null : file.store().facts();
     }
 
     /** Only for a file, which is checked once, in the background. */
     public SnapshotHash hash() throws IOException {
-        return hashes.await(0, "Checking the snapshot", WAIT_NANOS, told -> SnapshotHash.check(Path.of(name), told));
+        return hashes.await(
+                0,
+                "Checking the snapshot",
+                WAIT_NANOS,
+                told -> SnapshotHash.check(Check.present(file).plain(), told));
     }
 
     /** Null without a store of backups. */
     public @Nullable Backups backups() {
         return backups;
+    }
+
+    /** The snapshots, as far as they are checked. */
+    public Snapshots snapshots() {
+        return snapshots;
+    }
+
+    /** The snapshots, once new files are checked too. */
+    public Snapshots checkedSnapshots() throws IOException {
+        snapshots.look(store, WAIT_NANOS / 4);
+        return snapshots;
+    }
+
+    public Summaries summaries() {
+        return summaries;
+    }
+
+    Store store() {
+        return store;
     }
 
     /** A private directory for temporary files. */
@@ -188,13 +236,21 @@ public final class Source implements Closeable {
     }
 
     /** The revisions that the store holds; null if it does not answer but there are backups to show. */
-    private @Nullable Span held() throws IOException {
+    @Nullable
+    Span held() throws IOException {
         try {
             return new Span(store.oldest(), store.newest(), origin());
         } catch (Problem problem) {
-            if (problem.kind() != Problem.Kind.UNAVAILABLE || timeline() == null) throw problem;
+            if (problem.kind() != Problem.Kind.UNAVAILABLE
+                    || (timeline() == null && snapshots.known().saved().isEmpty())) throw problem;
             return null;
         }
+    }
+
+    /** The store cannot tell what the revisions up to this one changed. */
+    public long compacted() throws IOException {
+        Span held = held();
+        return held == null ? Long.MAX_VALUE : held.first();
     }
 
     private Backups.@Nullable Holdings holdings() {
@@ -203,7 +259,8 @@ public final class Source implements Closeable {
         return known == null ? backups.look(clusterId()) : known;
     }
 
-    private @Nullable Timeline timeline() {
+    @Nullable
+    Timeline timeline() {
         Backups.Holdings known = holdings();
         return known == null ? null : known.timeline();
     }
@@ -214,11 +271,16 @@ public final class Source implements Closeable {
         Backups.Holdings known = holdings();
         long end = held == null ? Long.MAX_VALUE : held.first() - 1;
         List<Span> spans = new ArrayList<>();
-        for (Span span : known == null ? List.<Span>of() : known.spans()) {
-            if (span.first() > end) continue;
-            boolean joins = !spans.isEmpty() && spans.getLast().last() + 1 >= span.first();
-            spans.add(new Span(
-                    joins ? spans.removeLast().first() : span.first(), Math.min(span.last(), end), Origin.BACKUP));
+        List<Span> past = new ArrayList<>(known == null ? List.of() : known.spans());
+        snapshots.known().saved().forEach(one -> past.add(new Span(one.first(), one.last(), Origin.SNAPSHOT)));
+        past.sort(Comparator.comparingLong(Span::first));
+        for (Span span : past) {
+            long covered = spans.isEmpty() ? -1 : spans.getLast().last();
+            long first = Math.max(span.first(), covered + 1);
+            long last = Math.min(span.last(), end);
+            if (first > last) continue;
+            boolean joins = first == covered + 1 && spans.getLast().from() == span.from();
+            spans.add(new Span(joins ? spans.removeLast().first() : first, last, span.from()));
         }
         if (held != null) spans.add(held);
         if (spans.isEmpty()) throw new Problem(Problem.Kind.UNAVAILABLE, "neither " + name + " nor a backup answers");
@@ -233,54 +295,15 @@ public final class Source implements Closeable {
     /** The revision that a text names: a number, a time, or nothing for the present. */
     public long revision(String moment) throws IOException {
         if (moment.isEmpty()) return store.newest();
-        return isTime(moment) ? revisionAt(parseTime(moment)) : Math.max(1, Long.parseLong(moment));
+        return isTime(moment) ? times().revisionAt(moment) : Math.max(1, Long.parseLong(moment));
+    }
+
+    public TimeLookup times() {
+        return new TimeLookup(this, mirror.clock(), !threads.isEmpty());
     }
 
     public static boolean isTime(String moment) {
         return !moment.matches("[0-9]{0,18}");
-    }
-
-    /** The first revision from a time on that can be shown and has a time itself, to stand in for one that has not. */
-    public long revisionAfter(String moment) throws IOException {
-        Instant time = parseTime(moment);
-        long dated = listed(1, last()).stream()
-                .filter(edit -> edit.time() != null && edit.time().isAfter(time))
-                .mapToLong(Edit::revision)
-                .findFirst()
-                .orElse(Long.MAX_VALUE);
-        long known = Math.min(dated, mirror.clock().seenAfter(time));
-        for (Span span : spans()) {
-            if (known <= span.last()) return Math.max(known, span.first());
-        }
-        throw new Problem(Problem.Kind.GONE, "no later moment has a known time: give a revision");
-    }
-
-    /** In a file, "10m ago" counts from the last change that has a time. */
-    private Instant parseTime(String moment) throws IOException {
-        Instant end = null;
-        if (store instanceof FileStore) {
-            for (Edit edit : threads.isEmpty() ? List.<Edit>of() : edits(1, last())) {
-                if (edit.time() != null) end = edit.time();
-            }
-            if (end == null && timeline() != null) end = time(last());
-        }
-        try {
-            return new Times(end == null ? Instant.now() : end, ZoneId.systemDefault()).parse(moment);
-        } catch (Times.Unclear _) {
-            throw Problem.invalid("a moment is a revision, or a time such as 2026-05-04T03:00:00Z");
-        }
-    }
-
-    private long revisionAt(Instant time) throws IOException {
-        if (!time.isBefore(Instant.now())) return last();
-        long seen = threads.isEmpty() ? 0 : mirror.clock().revisionAt(time, listed(1, last()));
-        if (seen > 0) return seen;
-        Timeline timeline = timeline();
-        if (backups != null && timeline != null) return backups.revisionAt(timeline, time);
-        throw new Problem(
-                Problem.Kind.GONE,
-                "no change is known by " + time.truncatedTo(ChronoUnit.SECONDS)
-                        + ", because etcd keeps no times: give a revision");
     }
 
     /** The moment that a text names, as for {@link #revision}. */
@@ -288,23 +311,28 @@ public final class Source implements Closeable {
         return moment.isEmpty() ? inStore(store.newest()) : at(revision(moment));
     }
 
-    /** The moment after a revision, from the store or else from the backups. */
+    /** The moment after a revision, from the store, a snapshot or the backups. */
     public RevisionView at(long revision) throws IOException {
         Span held = held();
         if (held != null && revision > held.last()) {
             throw Problem.invalid("revision " + revision + " lies ahead: the newest is " + held.last());
         }
         if (held != null && revision >= held.first()) return inStore(revision);
+        Snapshots.Saved saved = checkedSnapshots().holding(revision);
+        if (saved != null) return inFile(snapshots.store(saved, WAIT_NANOS), Origin.SNAPSHOT, revision);
         Timeline timeline = timeline();
         if (backups == null || timeline == null) {
             Backups.Holdings known = holdings();
             throw new Problem(
                     Problem.Kind.GONE,
                     "revision " + revision + " is compacted, and the oldest is " + store.oldest() + ": "
-                            + (known == null ? "for earlier ones, name the store of backups" : known.fault()));
+                            + (known == null ? snapshots.advice(revision) : known.fault()));
         }
-        FileStore past = backups.store(timeline, revision, WAIT_NANOS);
-        return new RevisionView(past, Origin.BACKUP, revision, time(revision), nanos -> scanned(past, revision, nanos));
+        return inFile(backups.store(timeline, revision, WAIT_NANOS), Origin.BACKUP, revision);
+    }
+
+    private RevisionView inFile(FileStore past, Origin origin, long revision) {
+        return new RevisionView(past, origin, revision, time(revision), nanos -> scanned(past, revision, nanos));
     }
 
     private RevisionView inStore(long revision) {
@@ -330,6 +358,8 @@ public final class Source implements Closeable {
     public @Nullable Instant time(long revision) {
         Instant time = backups == null ? null : backups.journal().time(revision, true);
         if (time == null) time = mirror.journal().time(revision, bounds(revision) == null);
+        Snapshots.Saved saved = time == null ? snapshots.holding(revision) : null;
+        if (saved != null && saved.last() == revision) return saved.time();
         return time == null && backups != null ? backups.time(revision) : time;
     }
 
@@ -343,6 +373,7 @@ public final class Source implements Closeable {
         ProgressMeter ofBackups = backups == null ? null : backups.reading();
         if (ofBackups != null) return ofBackups.read();
         try {
+            checkedSnapshots();
             mirror.awaitJournal(last, WAIT_NANOS / 4);
             return null;
         } catch (Preparing preparing) {
@@ -393,10 +424,12 @@ public final class Source implements Closeable {
     /** The large deletions of these revisions that {@link #edits} no longer has, in order. */
     public List<Deletion> dropped(long first, long last) {
         Map<Long, Deletion> all = new TreeMap<>();
-        mirror.journal().deletions().forEach(one -> all.put(one.revision(), one));
-        if (backups != null) backups.journal().deletions().forEach(one -> all.put(one.revision(), one));
-        all.keySet()
-                .removeIf(at -> at < first || at > last || !editsSoFar(at, at).isEmpty());
+        mirror.journal().deletions().forEach(one -> all.put(one.first(), one));
+        if (backups != null) backups.journal().deletions().forEach(one -> all.put(one.first(), one));
+        all.values()
+                .removeIf(one -> one.last() < first
+                        || one.first() > last
+                        || !editsSoFar(one.first(), one.first()).isEmpty());
         return List.copyOf(all.values());
     }
 
@@ -404,6 +437,7 @@ public final class Source implements Closeable {
     public List<Edit> listed(long first, long last) throws IOException {
         List<Edit> edits = new ArrayList<>(edits(first, last));
         dropped(first, last).forEach(deletion -> edits.addAll(deletion.sample()));
+        edits.removeIf(edit -> edit.revision() < first || edit.revision() > last);
         edits.sort(Comparator.comparingLong(Edit::revision));
         return edits;
     }
@@ -416,59 +450,12 @@ public final class Source implements Closeable {
         return mirror.journal().between(held.first() + 1, last);
     }
 
-    /** Those of {@link #edits} that concern some keys, newest first and with their values, as far as they fit. */
-    public List<Change> changes(Predicate<Bytes> keys, long first, long last, int countMax) throws IOException {
-        Span held = held();
-        Timeline timeline = timeline();
-        List<Change> found = new ArrayList<>();
-        List<Edit> compacted = new ArrayList<>();
-        long bytes = 0;
-        for (Edit edit : listed(first, last).reversed()) {
-            if (found.size() + compacted.size() == countMax || bytes > VALUES_BYTES_MAX) break;
-            if (!keys.test(edit.key())) continue;
-            bytes += edit.after().bytes();
-            if (held == null || edit.revision() < held.first()) {
-                compacted.add(edit);
-            } else {
-                KeyValue pair = edit.after().exists()
-                        ? store.get(edit.key(), edit.revision(), edit.revision())
-                        : new KeyValue(edit.key(), 0, edit.revision(), 0, Bytes.EMPTY, 0);
-                if (pair != null) found.add(new Change(edit.kind(), pair, edit.time()));
-            }
-        }
-        if (backups == null || timeline == null || compacted.isEmpty()) return found;
-        List<Change> older = new ArrayList<>();
-        long from = compacted.getLast().revision();
-        Set<Bytes> wanted = compacted.stream().map(Edit::key).collect(Collectors.toSet());
-        backups.read(timeline, from, compacted.getFirst().revision(), wanted::contains, change -> {
-            older.add(new Change(change.kind(), KeyValue.decode(change.pair().encoded()), change.time()));
-        });
-        found.addAll(older.reversed().subList(0, Math.min(older.size(), compacted.size())));
-        return found;
-    }
-
-    /** One key's changes up to a revision, newest first. Before the latest changes, it follows the key's versions. */
-    public List<Change> history(Bytes key, long last, int countMax) throws IOException {
-        List<Change> found = changes(key::equals, 1, last, countMax);
-        Span held = held();
-        long bytes =
-                found.stream().mapToLong(one -> one.pair().value().length()).sum();
-        while (held != null && found.size() < countMax && bytes <= VALUES_BYTES_MAX) {
-            if (!found.isEmpty() && found.getLast().pair().version() == 1) break;
-            long before = found.isEmpty() ? last : found.getLast().revision() - 1;
-            KeyValue pair = store.get(key, Math.clamp(before, held.first(), held.last()), 0);
-            if (pair == null || pair.modRevision() > before) break;
-            found.add(changes.ofPast(false, pair));
-            bytes += pair.value().length();
-        }
-        return found;
-    }
-
     @Override
     public void close() throws IOException {
         threads.forEach(Thread::interrupt);
         try (Scratch _ = scratch;
-                Store _ = store;
+                Closeable _ = file == null ? store : file;
+                Snapshots _ = snapshots;
                 Backups _ = backups;
                 Jobs<SnapshotHash> _ = hashes;
                 Jobs<PackedIndex> _ = indexes) {

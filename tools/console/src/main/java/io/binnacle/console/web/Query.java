@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class Query {
     private final Map<String, String> values;
 
-    private Query(Map<String, String> values) {
+    /** The parameters as a command gives them. */
+    public Query(Map<String, String> values) {
         this.values = values;
     }
 

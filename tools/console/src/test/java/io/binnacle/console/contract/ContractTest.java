@@ -31,9 +31,9 @@ class ContractTest {
     private static final String HEADER = """
         // Generated from Contract.java, which documents the fields. To regenerate it, build the console and run:
         //   %s
-        import type { Key, Status, Time, Traffic } from "./routes";
+        import type { Key, Status, Time, Traffic } from "./basics";
 
-        export type * from "./routes";
+        export type * from "./basics";
 
         """.formatted(COMMAND);
     private static final Map<Class<?>, String> SIMPLE = Map.of(
@@ -48,9 +48,10 @@ class ContractTest {
 
     @Test
     void thePagesTypesAreThoseOfTheRecords() throws IOException {
-        for (Class<?> type : Contract.class.getDeclaredClasses()) {
-            if (type.isRecord() || type.isSealed()) declare(type);
-        }
+        Stream.of(Contract.class, ObjectContract.class)
+                .flatMap(part -> Stream.of(part.getDeclaredClasses()))
+                .filter(type -> type.isRecord() || type.isSealed())
+                .forEach(this::declare);
         String generated = HEADER + String.join("", declarations.values());
         if (Boolean.getBoolean("contract.write")) Files.writeString(FILE, generated);
         assertThat(FILE)

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 final class FailoverClientTest {
     @Test
     void aDeniedWriteOfAnUndoNamesTheConsolesOwnFlags() throws CommandFailure {
-        try (FailoverClient connection = FailoverClient.plain(List.of("127.0.0.1:1"), Console.ofProcess(), 1)) {
+        try (FailoverClient connection =
+                FailoverClient.anonymous(List.of("127.0.0.1:1"), "", Console.ofProcess(), 1, "test")) {
             var denied = new RpcFailure(Code.PERMISSION_DENIED, "etcdserver: permission denied");
             assertThat(connection.cluster().explain(denied)).contains("start the console with --user");
         }

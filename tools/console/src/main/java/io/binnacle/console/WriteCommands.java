@@ -1,0 +1,194 @@
+package io.binnacle.console;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.text.ReportText;
+import io.binnacle.cli.Binnacle;
+import io.binnacle.cli.status.PastedFlags;
+import io.binnacle.command.Command;
+import io.binnacle.command.CommandFailure;
+import io.binnacle.command.Flag;
+import io.binnacle.command.FlagType;
+import io.binnacle.command.FlagValues;
+import io.binnacle.command.Invocation;
+import io.binnacle.console.api.BulkRoutes;
+import io.binnacle.console.api.Plans;
+import io.binnacle.console.api.UndoRoutes;
+import io.binnacle.console.contract.Contract;
+import io.binnacle.console.export.KeysJson;
+import io.binnacle.console.kubernetes.DiffRoute;
+import io.binnacle.console.source.Keys;
+import io.binnacle.console.source.Preparing;
+import io.binnacle.console.source.RevisionView;
+import io.binnacle.console.source.Snapshots;
+import io.binnacle.console.source.Source;
+import io.binnacle.console.web.Query;
+import io.binnacle.toolkit.cli.Confirmation;
+import io.binnacle.toolkit.cli.Log;
+import io.binnacle.toolkit.restore.PutBack;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** {@code put-back} and {@code import}: print a plan of the console, ask, and apply it. */
+final class WriteCommands {
+    private static final List<String> REPEATED = List.of(
+            "snapshot",
+            "store",
+            "store-folder",
+            "storage-provider",
+            "store-container",
+            "store-prefix",
+            "kubernetes-prefix");
+
+    private WriteCommands() {}
+
+    static Command putBack() {
+        return common(Binnacle.putBack())
+                .describes("""
+                    Shows how a key, a prefix or a namespace differs from the past, asks, and writes the old values.
+                    Without --at, the past is the newest snapshot that has it. A key that changes meanwhile is left alone.\
+                    """)
+                .example("binnacle put-back --endpoints 10.0.0.1:2379 --snapshot night.db.gz --namespace shop")
+                .flags(
+                        Flag.string("etcd-key", "this key"),
+                        Flag.string("prefix", "the keys with this prefix"),
+                        Flag.string("namespace", "this Kubernetes namespace and its objects"),
+                        SourceFlags.AT,
+                        Flag.bool("delete-newer", "also delete the keys that did not exist then"),
+                        Flag.bool("with-leased", "also put back the keys that had a lease"),
+                        Flag.of(FlagType.STRINGS, "without-kind", "", "leave out these kinds, such as pods"),
+                        Flag.bool("show-diff", "print the lines that differ, with secrets masked"))
+                .exactly(0)
+                .runs(WriteCommands::runPutBack);
+    }
+
+    static Command importing() {
+        return common(Binnacle.importing())
+                .describes("Shows how the keys in a file of binnacle export differ from the cluster's, asks, and writes"
+                        + " them.")
+                .exactly(1)
+                .runs(WriteCommands::runImport);
+    }
+
+    private static Command common(Command command) {
+        return command.flags(SourceFlags.flags())
+                .flags(
+                        PutBack.WITH_HELD,
+                        Flag.of(FlagType.STRINGS, "without-key", "", "leave out these keys"),
+                        Flag.bool("force", "write although the plan names a danger"),
+                        Flag.bool("dry-run", "only show the differences"),
+                        Flag.bool("yes", "write without asking").letter('y'));
+    }
+
+    /** The command that makes the same plan as a page of this console. */
+    static String line(Invocation console, Query query, long revision) {
+        Stream<String> source = REPEATED.stream()
+                .filter(console.flags()::given)
+                .map(name ->
+                        "--" + name + "=" + ReportText.forShell(console.flags().string(name)));
+        return new PastedFlags(console)
+                .apply(Stream.concat(source, QueryFlags.write(query).stream())
+                        .collect(Collectors.joining(" ", "binnacle put-back ", " --at=" + revision)));
+    }
+
+    private static void runPutBack(Invocation call) throws CommandFailure, InterruptedException {
+        Query query = QueryFlags.read(call.flags());
+        if (Stream.of("key", "prefix", "namespace").filter(query::has).count() != 1)
+            throw CommandFailure.of(1, "give one of --etcd-key, --prefix and --namespace");
+        if (!query.has("at") && !query.flag("fromSnapshot"))
+            throw CommandFailure.of(1, "say from when: --snapshot or --at");
+        try (Source source = SourceFlags.openAt(call, null, true);
+                Plans plans = new Plans(source, Log.of(call))) {
+            Contract.UndoPlan plan = Preparing.await(() -> new UndoRoutes(source, plans, (_, _) -> null).plan(query));
+            call.out().line("Back to " + describe(plan.shown(), source));
+            for (Contract.PlannedKey row : plan.keys()) {
+                print(call, row);
+                if (call.flags().bool("show-diff")) printDiff(call, source, plan, row.key());
+            }
+            apply(call, source, plans, plan);
+        } catch (IOException failure) {
+            throw CommandFailure.of(1, Log.describe(failure));
+        }
+    }
+
+    private static void runImport(Invocation call) throws CommandFailure, InterruptedException {
+        Query query = QueryFlags.read(call.flags());
+        try (InputStream file = Files.newInputStream(
+                        call.console().file(call.arguments().getFirst()));
+                Source source = SourceFlags.open(call, null, true);
+                Plans plans = new Plans(source, Log.of(call))) {
+            Contract.UndoPlan plan = new BulkRoutes(source, plans).plan(KeysJson.read(file), query);
+            plan.keys().forEach(row -> print(call, row));
+            apply(call, source, plans, plan);
+        } catch (IOException failure) {
+            throw CommandFailure.of(1, Log.describe(failure));
+        }
+    }
+
+    static String describe(RevisionView.Shown shown, Source source) {
+        Snapshots.Saved saved = source.snapshots().holding(shown.revision());
+        return "revision " + shown.revision()
+                + (shown.time() == null ? "" : " of about " + shown.time().truncatedTo(ChronoUnit.SECONDS))
+                + (saved == null ? "" : ", as in " + saved.name());
+    }
+
+    private static void print(Invocation call, Contract.PlannedKey row) {
+        call.out().line(row.change().word() + "\t" + Keys.text(row.key()));
+    }
+
+    private static void printDiff(Invocation call, Source source, Contract.UndoPlan plan, Bytes key)
+            throws IOException {
+        Query query = new Query(Map.of(
+                "key",
+                Keys.text(key),
+                "from",
+                Long.toString(plan.liveRevision()),
+                "to",
+                Long.toString(plan.shown().revision())));
+        Contract.Diff diff = Preparing.await(() -> new DiffRoute(source).answer(query));
+        diff.hunks().forEach(hunk -> hunk.lines().forEach(line -> call.out().line("    " + line.op() + line.text())));
+        if (diff.truncated()) call.out().line("    (too long to compare in full)");
+    }
+
+    private static void apply(Invocation call, Source source, Plans plans, Contract.UndoPlan plan)
+            throws IOException, CommandFailure, InterruptedException {
+        FlagValues flags = call.flags();
+        Contract.Counts counts = plan.counts();
+        long unlisted = counts.added()
+                + counts.changed()
+                + counts.removed()
+                - plan.keys().size();
+        if (unlisted > 0) call.out().line("and " + unlisted + " more");
+        plan.choices().omittedKeys().forEach(row -> call.out().line("omitted\t" + Keys.text(row.key())));
+        call.out()
+                .line("%d to add, %d to overwrite, %d to delete; %d unchanged, %d newer and kept, %d omitted"
+                        .formatted(
+                                counts.added(),
+                                counts.changed(),
+                                counts.removed(),
+                                plan.unchanged(),
+                                plan.newerKept(),
+                                plan.choices().omitted()))
+                .flush();
+        if (plan.choices().held() > 0 && !flags.bool("with-held"))
+            call.err().line("Keys on a living lease need --with-held.");
+        if (plan.choices().leased() > 0 && !flags.bool("with-leased"))
+            call.err().line("Keys that had a lease need --with-leased.");
+        Stream.concat(plan.warnings().stream(), Stream.ofNullable(plan.danger()))
+                .forEach(warning -> call.err().line("Warning: " + warning));
+        if (plan.id() == null || flags.bool("dry-run")) return;
+        if (plan.danger() != null && !flags.bool("force"))
+            throw CommandFailure.of(1, "nothing was written: heed the last warning, or add --force");
+        if (!flags.bool("yes")) Confirmation.require(call, "Write this to " + source.name() + "?");
+        Contract.UndoResult result = plans.apply(new Query(Map.of("id", plan.id(), "force", "true")));
+        result.skips().forEach(skip -> call.out().line("skipped\t" + Keys.text(skip.key()) + "\t" + skip.reason()));
+        call.out().line(result.written() + " written, " + result.skipped() + " skipped");
+        if (result.skipped() > 0)
+            throw CommandFailure.of(1, "some keys were skipped: run the command again to see their new state");
+    }
+}

@@ -1,0 +1,142 @@
+package io.binnacle.console.api;
+
+import io.binnacle.api.kv.KeyValue;
+import io.binnacle.archive.history.Scope;
+import io.binnacle.base.Bytes;
+import io.binnacle.console.contract.Contract;
+import io.binnacle.console.export.KeysJson;
+import io.binnacle.console.kubernetes.DiffRoute;
+import io.binnacle.console.source.Keys;
+import io.binnacle.console.source.Problem;
+import io.binnacle.console.source.RevisionView;
+import io.binnacle.console.source.Source;
+import io.binnacle.console.web.Query;
+import io.binnacle.kubernetes.Decoded;
+import io.binnacle.mvcc.index.KeyRange;
+import io.binnacle.restore.OrderedPairs;
+import io.binnacle.toolkit.restore.KeySelection;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Plans to {@code remove} a prefix, to {@code copy} one {@code to} another, or to {@code import} a file's text. */
+public record BulkRoutes(Source source, Plans plans) {
+    /** Keeps the writes, as for an undo. */
+    public Contract.UndoPlan plan(Query query) throws IOException {
+        return plans.make(draft(query, Bytes.EMPTY), query, null);
+    }
+
+    /** Plans an import of any size. */
+    public Contract.UndoPlan plan(NavigableMap<Bytes, Bytes> imported, Query choices) throws IOException {
+        return plans.make(importing(imported, Bytes.EMPTY), choices, null);
+    }
+
+    /** What the plan would do to one {@code key}. */
+    public Contract.Diff diff(Query query) throws IOException {
+        Bytes key = query.key("key");
+        Plans.Draft draft = draft(query, key);
+        try (OrderedPairs wanted = draft.wanted().open()) {
+            KeyValue to = wanted.next();
+            return new DiffRoute(source)
+                    .between(draft.past().get(key), to != null && to.key().equals(key) ? to : null, query);
+        }
+    }
+
+    /** The wanted keys begin at {@code first}. */
+    private Plans.Draft draft(Query query, Bytes first) throws IOException {
+        if (Stream.of("remove", "copy", "import").filter(query::has).count() != 1)
+            throw Problem.invalid("give one of remove, copy and import");
+        if (query.has("import"))
+            return importing(
+                    KeysJson.read(new ByteArrayInputStream(query.text("import").getBytes(StandardCharsets.UTF_8))),
+                    first);
+        RevisionView live = source.at("");
+        Bytes target = query.key(query.has("remove") ? "remove" : "to");
+        KeySelection keys = new KeySelection(Keys.under(target), _ -> true, Scope.Shape.RANGE);
+        if (query.has("remove")) {
+            for (Bytes name :
+                    live.names(Keys.under(target, Bytes.utf8(source.decoder().prefix())), 1)) checkPlain(name);
+            return new Plans.Draft(
+                    "delete prefix " + Keys.text(target), keys, true, live, () -> pairs(Map.of()), List.of(), "");
+        }
+        Bytes from = query.key("copy");
+        KeyRange originals = Keys.under(from, first.startsWith(target) ? moved(first, target, from) : from);
+        return new Plans.Draft(
+                "copy prefix " + Keys.text(from) + " to " + Keys.text(target),
+                keys,
+                false,
+                live,
+                () -> copies(live.pairs(originals, _ -> true), from, target),
+                List.of(),
+                "");
+    }
+
+    private Plans.Draft importing(NavigableMap<Bytes, Bytes> all, Bytes first) throws IOException {
+        if (all.isEmpty()) throw Problem.invalid("the file has no keys");
+        for (Bytes key : all.keySet()) checkPlain(key);
+        var keys = new KeySelection(
+                new KeyRange(all.firstKey(), Keys.after(all.lastKey())), all::containsKey, Scope.Shape.RANGE);
+        return new Plans.Draft("import", keys, false, source.at(""), () -> pairs(all.tailMap(first)), List.of(), "");
+    }
+
+    private void checkPlain(Bytes key) throws Problem {
+        if (key.startsWith(Bytes.utf8(source.decoder().prefix()))) {
+            throw new Problem(Problem.Kind.FORBIDDEN, Keys.text(key) + " is the API server's: change it with kubectl");
+        }
+        if (!key.startsWith(source.prefix()))
+            throw Problem.invalid(Keys.text(key) + " is outside the console's prefix");
+    }
+
+    private OrderedPairs copies(OrderedPairs originals, Bytes from, Bytes to) {
+        return new OrderedPairs() {
+            @Override
+            public @Nullable KeyValue next() throws IOException {
+                KeyValue pair = originals.next();
+                if (pair == null) return null;
+                var copy =
+                        new KeyValue(moved(pair.key(), from, to), 0, pair.modRevision(), 1, pair.value(), pair.lease());
+                checkPlain(copy.key());
+                Decoded original = source.decoder().decode(pair);
+                if (!original.isMasked()
+                        || original.tree().equals(source.decoder().decode(copy).tree())) return copy;
+                throw Problem.invalid(
+                        Keys.text(pair.key()) + " would lose its mask under the new name: export and import it");
+            }
+
+            @Override
+            public void close() throws IOException {
+                originals.close();
+            }
+        };
+    }
+
+    private static Bytes moved(Bytes key, Bytes from, Bytes to) {
+        Bytes rest = key.slice(from.length(), key.length());
+        return Bytes.of(ByteBuffer.allocate(to.length() + rest.length())
+                .put(to.asByteBuffer())
+                .put(rest.asByteBuffer())
+                .array());
+    }
+
+    private static OrderedPairs pairs(Map<Bytes, Bytes> sorted) {
+        Iterator<KeyValue> pairs = sorted.entrySet().stream()
+                .map(one -> new KeyValue(one.getKey(), 0, 0, 1, one.getValue(), 0))
+                .iterator();
+        return new OrderedPairs() {
+            @Override
+            public @Nullable KeyValue next() {
+                return pairs.hasNext() ? pairs.next() : null;
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+}

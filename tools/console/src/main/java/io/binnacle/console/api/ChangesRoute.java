@@ -1,0 +1,93 @@
+package io.binnacle.console.api;
+
+import io.binnacle.base.Bytes;
+import io.binnacle.base.text.RawText;
+import io.binnacle.base.text.ReportText;
+import io.binnacle.console.contract.Contract;
+import io.binnacle.console.source.Edit;
+import io.binnacle.console.source.Problem;
+import io.binnacle.console.source.Source;
+import io.binnacle.console.source.Summaries;
+import io.binnacle.console.source.Summaries.Summary;
+import io.binnacle.console.web.Query;
+import io.binnacle.console.web.Route;
+import io.binnacle.kubernetes.KubernetesKey;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/** The latest changes, newest first. On request they have summaries, and Kubernetes' routine is only counted. */
+public record ChangesRoute(Source source) implements Route.Answer {
+    /** How long one request reads values. The next one goes on from there. */
+    private static final long READING_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(300);
+
+    /** The API server notes its compactions here. */
+    private static final Bytes COMPACTOR = Bytes.utf8("compact_rev_key");
+
+    @Override
+    public Contract.Changes answer(Query query) throws IOException {
+        long last = source.revision(query.text("at"));
+        long limit = query.number("limit", TreeRoute.PAGE, TreeRoute.PAGE_MAX);
+        long after = query.number("after", 0, Long.MAX_VALUE - 1);
+        List<Edit> edits = source.listed(after + 1, last);
+        long first = Math.max(after, source.times().madeBy(query.text("since"))) + 1;
+        Predicate<Edit> wanted = filter(query);
+        boolean folds = query.flag("fold");
+        long compacted = query.flag("summaries") ? source.compacted() : Long.MAX_VALUE;
+        long deadline = System.nanoTime() + READING_NANOS_MAX;
+        List<Contract.Revision> found = new ArrayList<>();
+        long folded = 0;
+        boolean pending = false;
+        for (Edit edit : edits.reversed()) {
+            if (found.size() > limit || edit.revision() < first) break;
+            if (!wanted.test(edit)) continue;
+            boolean routine = folds && query.text("resource").isEmpty() && isRoutine(edit.key());
+            Summary summary = source.summaries().get(edit);
+            if (summary == null && !routine && edit.revision() > compacted) {
+                pending = System.nanoTime() > deadline;
+                if (!pending) summary = source.summaries().read(edit);
+            }
+            if (summary == null) summary = Summary.NONE;
+            if (routine || (folds && summary.statusOnly())) {
+                folded++;
+            } else {
+                found.add(Contract.Revision.of(edit, source, summary));
+            }
+        }
+        long unlisted = source.dropped(first, last).stream()
+                .mapToLong(one -> one.count() - one.sample().size())
+                .sum();
+        Problem stall = source.stalled();
+        return new Contract.Changes(
+                Math.min(last, source.lastEdited()),
+                found.stream().limit(limit).toList(),
+                found.size() > limit,
+                unlisted,
+                folded,
+                pending,
+                stall == null ? null : stall.getMessage());
+    }
+
+    private boolean isRoutine(Bytes key) {
+        KubernetesKey object = source.decoder().key(key);
+        return object == null ? key.equals(COMPACTOR) : Summaries.isRoutine(object);
+    }
+
+    private Predicate<Edit> filter(Query query) throws Problem {
+        Bytes prefix = query.prefix("prefix");
+        String kind = query.word("kind", "", "created", "updated", "terminating", "deleted");
+        String namespace = RawText.of(query.prefix("namespace"));
+        String resource = RawText.of(query.prefix("resource"));
+        return edit -> {
+            if (!edit.key().startsWith(prefix) || !(kind.isEmpty() || kind.equals(ReportText.of(edit.kind()))))
+                return false;
+            if (namespace.isEmpty() && resource.isEmpty()) return true;
+            KubernetesKey object = source.decoder().key(edit.key());
+            return object != null
+                    && (namespace.isEmpty() || namespace.equals(object.namespace()))
+                    && (resource.isEmpty() || resource.equals(object.resource()));
+        };
+    }
+}

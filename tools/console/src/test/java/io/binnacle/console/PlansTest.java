@@ -1,0 +1,224 @@
+package io.binnacle.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.binnacle.api.etcdserverpb.CompactionRequest;
+import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
+import io.binnacle.api.etcdserverpb.PutRequest;
+import io.binnacle.base.LongTest;
+import io.binnacle.client.etcd.Rpc;
+import io.binnacle.embedded.EtcdCluster;
+import io.binnacle.etcdctl.Etcdctl;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Many keys are written at once: from snapshots, from a file, or from another prefix. */
+final class PlansTest {
+    private final EtcdCluster cluster = EtcdCluster.builder().start();
+    private final String endpoint = cluster.clientEndpoints().getFirst().toString();
+    private final Writer writer = new Writer(endpoint);
+
+    @TempDir
+    Path folder;
+
+    @AfterEach
+    void stop() {
+        writer.close();
+        cluster.close();
+    }
+
+    private Path save(Object from, String name) {
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        Path file = folder.resolve(name);
+        assertThat(Etcdctl.run(
+                        List.of("--endpoints=" + from, "snapshot", "save", file.toString()),
+                        RunningConsole.console(log, log)))
+                .isZero();
+        return file;
+    }
+
+    private Run run(Object... line) {
+        return Run.of(Stream.concat(Stream.of(line), Stream.of("--endpoints=" + endpoint))
+                .toArray());
+    }
+
+    @Test
+    void aFolderOfSnapshotsIsAPastWithoutItsDamagedFiles() throws IOException {
+        writer.put("/c/early", "1");
+        long monday = writer.put("/c/a", "monday");
+        Path plain = save(endpoint, "damaged.db");
+        byte[] bytes = Files.readAllBytes(plain);
+        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(folder.resolve("monday.gz")))) {
+            out.write(bytes);
+        }
+        Files.setLastModifiedTime(
+                folder.resolve("monday.gz"), FileTime.from(Instant.now().minus(Duration.ofDays(2))));
+        bytes[bytes.length - 1]++;
+        Files.write(plain, bytes);
+        writer.delete("/c/early");
+        writer.put("/c/a", "tuesday");
+        writer.compact();
+        save(endpoint, "a-tuesday.db");
+        writer.delete("/c/");
+        writer.compact();
+
+        try (RunningConsole console = RunningConsole.start("--endpoints", endpoint, "--snapshot", folder)) {
+            assertThat(console.get("/api/key", "key", "/c/a", "at", "24h ago").text())
+                    .contains("monday", "snapshot");
+            assertThat(console.get("/api/timeline").text()).contains("damaged.db is left out: its checksum is wrong");
+            assertThat(console.get("/api/compare", "from", monday)
+                            .ok()
+                            .get("removed")
+                            .asInt())
+                    .isEqualTo(2);
+            assertThat(console.get("/api/tree", "at", monday + 1).text()).contains("monday.gz ends at " + monday);
+            String command = console.post(
+                            "/api/undo/plan", Map.of("prefix", "/c/", "at", monday, "withoutKeys", "/c/early"))
+                    .ok()
+                    .get("command")
+                    .asText();
+            Run.of(Stream.of((command + " --yes").split(" ", -1)).skip(1).toArray())
+                    .ok();
+            assertThat(writer.read("/c/", 0)).isEqualTo(Map.of("/c/a", "monday"));
+        }
+        assertThat(Run.of("get", "--snapshot", folder, "/c/", "--prefix").ok()).isEqualTo("/c/a\ntuesday\n");
+        assertThat(run("put-back", "--snapshot", folder, "--prefix=/c/", "--dry-run", "--show-diff")
+                        .ok())
+                .contains("-monday", "+tuesday");
+        assertThat(run("put-back", "--snapshot", folder, "--prefix=/c/").refusal())
+                .contains("nothing was written");
+        assertThat(run("put-back", "--snapshot", folder, "--etcd-key=/c/early", "--yes")
+                        .ok())
+                .contains("monday.gz");
+        assertThat(writer.read("/c/", 0)).isEqualTo(Map.of("/c/a", "monday", "/c/early", "1"));
+    }
+
+    @Test
+    void aSnapshotOfAnotherClusterIsNeverTakenForThisOnesPast() {
+        try (EtcdCluster other = EtcdCluster.builder().start();
+                Writer theirs = new Writer(other.clientEndpoints().getFirst().toString())) {
+            theirs.put("/a", "theirs");
+            save(other.clientEndpoints().getFirst(), "other.db");
+        }
+        for (int step = 0; step < 2; step++) { // its revision lies ahead, and then means another change
+            assertThat(run("put-back", "--snapshot", folder, "--etcd-key=/a", "-y")
+                            .refusal())
+                    .contains("open it alone");
+            writer.put("/a", "ours");
+        }
+        writer.compact();
+        assertThat(run("put-back", "--snapshot", folder, "--etcd-key=/a", "-y").refusal())
+                .contains("none of this cluster's members");
+        run("put-back", "--snapshot", folder, "--etcd-key=/a", "-y", "--force").ok();
+        assertThat(writer.read("/", 0)).isEqualTo(Map.of("/a", "theirs"));
+    }
+
+    @Test
+    void anExportIsImportedByteForByteAndABadFileWritesNothing() throws IOException {
+        ByteString binary = ByteString.copyFrom(new byte[] {'/', 0, -1});
+        writer.call(
+                Rpc.put(),
+                PutRequest.newBuilder().setKey(binary).setValue(binary).build());
+        writer.put("/text", "<ü>\r\n\"");
+        writer.put("/empty", "");
+        writer.put("/password", "hunter2");
+        assertThat(run("export", "--prefix=/").ok()).contains("LwD/").doesNotContain("hunter2");
+        String all = run("export", "--prefix=/", "--show-secrets").ok();
+        Map<String, String> before = writer.read("/", 0);
+        writer.delete("/");
+        Path file = folder.resolve("keys.json");
+        for (String bad : List.of(
+                "",
+                all.replace("]", ""),
+                all + all,
+                all.replace("/empty", "/text"),
+                all.replace("LwD/", "!"),
+                "[null]")) {
+            assertThat(run("import", Files.writeString(file, bad), "-y").failure())
+                    .containsPattern("line \\d of the file")
+                    .doesNotContain("hunter2");
+        }
+        assertThat(run("import", Files.writeString(file, all.replace("/text", "/registry/pods/a/b")), "-y")
+                        .failure())
+                .contains("kubectl");
+        assertThat(writer.read("/", 0)).isEmpty();
+        run("import", Files.writeString(file, all), "-y").ok();
+        for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+            assertThat(run("import", Files.writeString(file, "\uFEFF" + all, charset))
+                            .ok())
+                    .contains("4 unchanged");
+        }
+        assertThat(writer.read("/", 0)).isEqualTo(before);
+        assertThat(run("export", "--prefix=/", "--show-secrets").ok()).isEqualTo(all);
+    }
+
+    @Test
+    void dailyWorkSparesKubernetesMasksAndLocks() {
+        writer.put("/registry/pods/a/b", "{}");
+        writer.put("/vault/a", "hidden");
+        writer.call(
+                Rpc.leaseGrant(),
+                LeaseGrantRequest.newBuilder().setID(7).setTTL(600).build());
+        writer.call(Rpc.put(), Writer.request("/vault/lock", "").setLease(7).build());
+        try (RunningConsole console =
+                RunningConsole.start("--endpoints", endpoint, "--allow-writes", "--mask=^/vault/")) {
+            for (var refused : List.of(
+                    Map.of("remove", "/"),
+                    Map.of("remove", "/registry/pods/"),
+                    Map.of("copy", "/vault/", "to", "/registry/x/"))) {
+                assertThat(console.post("/api/bulk/plan", refused).text()).contains("forbidden", "kubectl");
+            }
+            assertThat(console.post("/api/bulk/diff", Map.of("copy", "/vault/", "to", "/open/", "key", "/open/a"))
+                            .text())
+                    .contains("lose its mask");
+            assertThat(console.post("/api/bulk/plan", Map.of("remove", "/vault/"))
+                            .ok()
+                            .get("keys")
+                            .findValuesAsText("key"))
+                    .containsExactly("/vault/a");
+            assertThat(console.post("/api/revoke", Map.of("id", "7", "keys", 0)).status())
+                    .isEqualTo(409);
+        }
+    }
+
+    @Test
+    @LongTest
+    void aDeletionOverManyRevisionsIsListedWholeOrSaysThatItIsNot() {
+        writer.fill(120_000, at -> "/jobs/" + at / 500 + "/" + at, "");
+        long whole = writer.compact();
+        for (int step = 0; step < 20; step++) whole = writer.put("/other", "");
+        try (RunningConsole console = RunningConsole.start("--endpoints", endpoint)) {
+            console.tree();
+            for (int part = 0; part < 240; part++) writer.delete("/jobs/" + part + "/");
+            assertThat(loss(console))
+                    .contains("\"/jobs/\",\"first\":" + (whole + 1), "\"count\":120000,\"partial\":false");
+        }
+        writer.call(
+                Rpc.compact(),
+                CompactionRequest.newBuilder().setRevision(whole + 200).build());
+        try (RunningConsole late = RunningConsole.start("--endpoints", endpoint)) {
+            assertThat(loss(late)).contains("\"count\":20000,\"partial\":true");
+        }
+    }
+
+    private static String loss(Caller console) {
+        console.get("/api/changes").ok();
+        return console.get("/api/timeline").ok().get("bursts").toString();
+    }
+}

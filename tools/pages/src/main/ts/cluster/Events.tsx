@@ -1,0 +1,40 @@
+import type { Cluster } from "../api/contract";
+import { link } from "../app/router";
+import { describe, isLoss, useTimeline } from "../time/timeline";
+import { Card } from "../ui/Card";
+import { clock } from "../ui/format";
+import { Table } from "../ui/Table";
+
+const ROWS_MAX = 6;
+
+export function Events({ events }: Pick<Cluster, "events">) {
+  const losses =
+    useTimeline()
+      .data?.bursts.filter(isLoss)
+      .toSorted((one, other) => other.first - one.first) ?? [];
+  const rows = [
+    ...events.map(({ from, to, text }) => ({
+      time: to,
+      when: `${clock(from)} to ${clock(to)}`,
+      what: <span>{text}</span>,
+    })),
+    ...losses.map((burst) => ({
+      time: burst.time ?? "",
+      when: burst.time ? `about ${clock(burst.time)}` : `revision ${burst.first}`,
+      what: <a href={link("/history", { at: null })}>{describe(burst)}</a>,
+    })),
+  ];
+  return (
+    <Card title="Latest events" hint="Large deletions, and the elections and alarms that this console has seen">
+      <Table
+        label="Latest events"
+        rows={rows.sort((one, other) => other.time.localeCompare(one.time)).slice(0, ROWS_MAX)}
+        empty="There are none."
+        columns={[
+          { title: "When", cell: ({ when }) => when },
+          { title: "Event", look: "wide", cell: ({ what }) => what },
+        ]}
+      />
+    </Card>
+  );
+}

@@ -1,0 +1,30 @@
+import type { History, Revision } from "../api/contract";
+import { Command } from "../ui/Button";
+import { Notice } from "../ui/Notice";
+
+/** A deletion begins with the first mark. Kubernetes would delete a marked object again. */
+export function startOfDeletion(all: Revision[], revision: number): Revision | undefined {
+  const whole = all.find((one) => one.revision < revision && one.kind !== "terminating")?.revision ?? 0;
+  return all.findLast((one) => one.revision > whole);
+}
+
+/** When a key was deleted, and where to find out by whom. */
+export function Deleter({ history: { revisions, audit }, chosen }: { history: History; chosen: number }) {
+  const kind = revisions.find(({ revision }) => revision === chosen)?.kind;
+  const began = startOfDeletion(revisions, chosen);
+  if (!began || (kind !== "deleted" && kind !== "terminating")) return null;
+  const time = began.time ?? began.about;
+  return (
+    <Notice>
+      The deletion began in revision {began.revision}
+      {time && `, at ${began.time ? "" : "about "}${time.slice(0, 19)}Z`}. The store does not record who asked for it.
+      {audit && (
+        <>
+          {" "}
+          Only the API server's audit log does, if it keeps one:
+          <Command text={audit} />
+        </>
+      )}
+    </Notice>
+  );
+}

@@ -1,0 +1,105 @@
+import { useState } from "preact/hooks";
+import type { Takes } from "../api/client";
+import { call } from "../api/client";
+import type { Pair } from "../api/contract";
+import { useAction } from "../api/useAction";
+import { useApi } from "../api/useApi";
+import { useAbout } from "../app/about";
+import { Await } from "../ui/Await";
+import { Badge } from "../ui/Badge";
+import { Button, IconButton } from "../ui/Button";
+import { Confirm } from "../ui/Dialog";
+import { count, plural } from "../ui/format";
+import { KeyName } from "../ui/KeyName";
+
+function save(name: string, content: BlobPart): void {
+  const href = URL.createObjectURL(new Blob([content], { type: "application/octet-stream" }));
+  Object.assign(document.createElement("a"), {
+    href,
+    download: name.replace(/[^\w.]+/g, "-").replace(/^-/, ""),
+  }).click();
+  URL.revokeObjectURL(href);
+}
+
+type Subject = Takes<"GET /api/export">;
+
+export function ExportButton(subject: Subject) {
+  const [open, setOpen] = useState(false);
+  return (
+    <>
+      <Button icon="download" onClick={() => setOpen(true)}>
+        Export
+      </Button>
+      {open && <ExportDialog subject={subject} onClose={() => setOpen(false)} />}
+    </>
+  );
+}
+
+function ExportDialog({ subject, onClose }: { subject: Subject; onClose: () => void }) {
+  const { reveals } = useAbout();
+  const [reveal, setReveal] = useState(false);
+  const file = useApi("GET /api/export", { ...subject, reveal });
+  const name = subject.namespace ?? (subject.prefix || "all keys");
+  const [noun, ending, use] = subject.namespace
+    ? ["object", "yaml", "YAML for kubectl apply"]
+    : ["key", "json", "JSON for an import"];
+  const run = () => {
+    if (file.data) save(`${name}-${file.data.shown.revision}.${ending}`, file.data.text);
+    onClose();
+  };
+  return (
+    <Confirm
+      title={`Export ${name}`}
+      verb="Download"
+      look="primary"
+      action={{ run, running: file.loading || !file.data }}
+      onClose={onClose}
+    >
+      <Await for={file}>
+        {(data) => (
+          <>
+            <p>
+              {plural(data.count, noun)} of revision {data.shown.revision}, as {use}.
+            </p>
+            <ul class="muted">
+              {Object.entries(data.notes).map(([note, keys]) => (
+                <li key={note}>
+                  {note}: {count(keys)}
+                </li>
+              ))}
+              {data.withheld.map((key) => (
+                <li key={key}>
+                  <Badge tone="warn">left out</Badge> <KeyName name={key} />
+                </li>
+              ))}
+            </ul>
+          </>
+        )}
+      </Await>
+      {reveals && (
+        <label class="row">
+          <input type="checkbox" checked={reveal} onChange={() => setReveal(!reveal)} />
+          Include secrets, in the clear
+        </label>
+      )}
+    </Confirm>
+  );
+}
+
+/** Saves a value as it is stored. */
+export function BytesButton({ pair: { key, shown }, reveal }: { pair: Pair; reveal: boolean }) {
+  const { run, error } = useAction(async () => {
+    const { value } = await call("GET /api/key", { key, at: shown.revision, as: "base64", reveal });
+    save(
+      `${key}.bin`,
+      Uint8Array.from(atob(value.text), (byte) => byte.charCodeAt(0)),
+    );
+  });
+  return (
+    <IconButton
+      icon={error ? "error" : "download"}
+      label={error?.message ?? "Download the stored bytes"}
+      onClick={run}
+    />
+  );
+}
