@@ -4,7 +4,9 @@ import "./units.js";
 import { BACKUPS, startAfterLoss } from "./backups.js";
 import { BROWSING } from "./browsing.js";
 import { CONTROLS } from "./controls.js";
+import { DAILY } from "./daily.js";
 import { DEMO } from "./demo.js";
+import { JOBS } from "./jobs.js";
 import { OUTAGE } from "./outage.js";
 import { PLAIN_KEYS } from "./plainKeys.js";
 import { SAFETY } from "./safety.js";
@@ -38,8 +40,8 @@ function suite<T extends { ui: Console; member?: Member }>(name: string, start: 
 // Much of a test is waiting, so two stages run at a time.
 describe("in Chromium", { concurrency: 2 }, () => {
   for (const server of ["Binnacle", "etcd"] as const) {
-    const start = async (): Promise<Stage> => {
-      const member = await Member.start(server);
+    const start = async (content?: "empty"): Promise<Stage> => {
+      const member = await Member.start(server, content);
       return {
         server,
         browser,
@@ -47,7 +49,8 @@ describe("in Chromium", { concurrency: 2 }, () => {
         ui: await Console.start(browser, `--endpoints=${member.url}`, "--allow-writes"),
       };
     };
-    suite(`on ${server}`, start, { ...STORY, ...BROWSING, ...SAFETY, ...UNDO, ...OUTAGE });
+    suite(`on ${server}`, start, { ...STORY, ...BROWSING, ...SAFETY, ...UNDO, ...JOBS, ...OUTAGE });
+    if (server === "etcd") suite("on a plain store", () => start("empty"), DAILY);
   }
 
   const keys = `--encryption-config=${join(RECORDED, "encryption.yaml")}`;

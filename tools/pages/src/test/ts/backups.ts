@@ -30,7 +30,7 @@ export const BACKUPS: Claims = {
     await page.getByRole("slider").fill("1056");
     await shows(card(page, "The moment shown"), "from the backups");
     await shows(card(page, "Compare"), /pods\s*−6/);
-    await link(page.getByRole("banner"), "Undo").click();
+    await link(page, "Put back…").click();
     await page.getByRole("textbox", { name: "Namespace" }).fill("shop");
     await button(page, "Show the plan").click();
     await button(page, "Put back 6 keys").click();

@@ -36,7 +36,7 @@ export const CONTROLS: Claims<{ ui: Console }> = {
     for (const key of ["ArrowRight", "ArrowDown", "Enter"]) await page.keyboard.press(key);
     await shows(card(page, "Selection").getByRole("heading"), "/app/<img");
     await page.keyboard.press("?");
-    await shows(page.getByRole("dialog"), "Time travel");
+    await shows(page.getByRole("dialog"), "History");
     await page.keyboard.press("Escape");
     await page.locator("[role=treeitem]:focus").waitFor();
   },

@@ -8,16 +8,28 @@ export const DEMO: Claims<{ ui: Console }> = {
     await shows(ui.page.locator(".stats"), "Voters serving: 3 of 3", "Up to revision");
   },
 
+  "the demo has a day, a pending pod, users and a certificate": async ({ ui }) => {
+    await shows(card(ui.page, "Certificates"), "valid");
+    const page = await ui.open("/kubernetes?namespace=staging&at=24h+ago");
+    await shows(card(page, "pods"), /catalog-.*1\/1\s*Running/);
+    await shows(card(await ui.open("/kubernetes?troubled=1"), "pods"), /monthly-report.*Insufficient memory.*Pending/);
+    await shows(card(await ui.open("/access"), "Users"), "checkout");
+    await ui.open("/history?last=1h");
+    await page.getByRole("combobox", { name: "Namespace" }).selectOption("shop");
+    await page.getByRole("combobox", { name: "Kind" }).selectOption("configmaps");
+    await shows(card(page, "Changes").locator("tbody tr:only-child"), "info → debug", "kubectl-edit");
+  },
+
   "axe finds nothing serious on any page, nor in an undo": async ({ ui }) => {
     const page = await ui.open("/");
     const pages = await page.getByRole("navigation", { name: "Pages" }).getByRole("link").all();
-    assert.equal(pages.length, 9);
+    assert.equal(pages.length, 8);
     for (const one of pages) {
       await one.click();
       await ui.settled();
       await checkAccessible(page);
     }
-    await link(page.getByRole("banner"), "Undo").click();
+    await link(page.getByRole("banner"), "History").click();
     await link(card(page, "Large deletions"), "Undo").first().click();
     await page.locator(".diff").waitFor();
     await checkAccessible(page);
@@ -26,7 +38,7 @@ export const DEMO: Claims<{ ui: Console }> = {
   },
 
   "a time before all that is known leads to the first moment, and says so": async ({ ui }) => {
-    const page = await ui.open("/time?at=1h+ago");
-    await shows(card(page, "The moment shown"), "Revision", "the first moment known since “1h ago”");
+    const page = await ui.open("/time?at=48h+ago");
+    await shows(card(page, "The moment shown"), "Revision", "the first moment known since “48h ago”");
   },
 };

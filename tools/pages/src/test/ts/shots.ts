@@ -1,9 +1,9 @@
 // Takes pictures of the demo into the directory that is named, at two sizes and in both themes.
 import { join } from "node:path";
 import { Console, openBrowser } from "./support/Console.js";
-import { card, link } from "./support/seeing.js";
+import { button, card, link } from "./support/seeing.js";
 
-const SIZES = { wide: { width: 1440, height: 900 }, narrow: { width: 820, height: 1100 } };
+const SIZES = { small: { width: 1280, height: 600 }, large: { width: 1920, height: 1080 } };
 
 const browser = await openBrowser();
 const ui = await Console.start(browser, "--demo");
@@ -20,11 +20,13 @@ async function shoot(name: string): Promise<void> {
   }
 }
 
-await ui.open("/undo");
+await ui.open("/history");
 await link(card(page, "Large deletions"), "Undo").first().click();
 await page.locator(".diff").waitFor();
 await shoot("undo-plan");
-await ui.open("/time");
+await button(page, "Export").click();
+await shoot("export");
+await ui.open("/history");
 await link(page.getByRole("row", { name: /Namespace .* deleted/ }).first(), "What changed").click();
 await page.locator(".diff").waitFor();
 await shoot("time");
@@ -37,6 +39,12 @@ await shoot("life");
 
 for (const [name, address] of Object.entries({
   keys: "/keys?key=/registry/deployments/shop/web",
+  kubernetes: "/kubernetes",
+  folder: "/keys?prefix=/config/checkout/",
+  copy: "/keys?copy=/config/&to=/old/",
+  import: "/keys?import=1",
+  changes: "/history?last=10m",
+  deleted: "/history?key=/registry/namespaces/staging",
   search: "/keys?q=image",
   history: "/history",
   revisions: "/history?key=/registry/deployments/shop/web",

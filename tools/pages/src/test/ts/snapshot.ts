@@ -8,7 +8,7 @@ export const SNAPSHOT: Claims<{ ui: Console }> = {
     await shows(page.locator(".stats"), /Revision\s*1056/);
     await ui.open("/keys?key=/registry/namespaces/staging&at=953");
     await shows(card(page, "Selection"), "phase: Active");
-    await link(page, "Undo").click();
+    await ui.open("/undo");
     await shows(page.locator("main"), "A snapshot is never written");
   },
 

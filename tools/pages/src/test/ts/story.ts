@@ -59,7 +59,7 @@ export const STORY: Claims<{ ui: Console }> = {
   },
 
   "two moments are compared by namespace and kind": async ({ ui }) => {
-    const page = await ui.open("/time");
+    const page = await ui.open("/history");
     await link(page.getByRole("row", { name: /Namespace staging deleted/ }), "What changed").click();
     await shows(card(page, "The moment shown"), "Revision 953");
     await page.getByLabel("Other moment").fill("1001");

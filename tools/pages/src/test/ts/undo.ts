@@ -22,7 +22,7 @@ export const UNDO: Claims = {
     const whole = await keysOf(member, "staging", 953);
     assert.equal(whole.size, 16);
     const page = await ui.open("/");
-    await link(page, "Undo").click();
+    await link(page, "History").click();
     await link(page.getByRole("row", { name: /Namespace staging deleted/ }), "Undo").click();
     await shows(card(page, "Plan"), "Back to revision 953");
     await link(card(page, "Keys that differ"), /deployments\/\s*staging/).click();

@@ -38,7 +38,7 @@ export class Member {
     readonly program: Program,
   ) {}
 
-  static async start(server: Server): Promise<Member> {
+  static async start(server: Server, content: "recorded" | "empty" = "recorded"): Promise<Member> {
     const [url = "", peer = ""] = await freeUrls(2);
     const data = join(newDirectory(), "data");
     const identity = [
@@ -47,7 +47,8 @@ export class Member {
       `--initial-cluster=m1=${peer}`,
       `--initial-advertise-peer-urls=${peer}`,
     ];
-    execFileSync(join(ETCD, "etcdutl"), ["snapshot", "restore", recordedSnapshot(), ...identity], { stdio: "pipe" });
+    if (content === "recorded")
+      execFileSync(join(ETCD, "etcdutl"), ["snapshot", "restore", recordedSnapshot(), ...identity], { stdio: "pipe" });
     const urls = [`--listen-client-urls=${url}`, `--advertise-client-urls=${url}`, `--listen-peer-urls=${peer}`];
     const member = new Member(url, new Program(SERVERS[server], [...identity, ...urls, "--bcrypt-cost=4"]));
     await member.program.until(async () => (await fetch(`${url}/health`).catch(() => undefined))?.ok);
@@ -78,6 +79,20 @@ export class Member {
   async get(key: string): Promise<string | undefined> {
     const value = (await this.range(key, "")).get(key);
     return value && Buffer.from(value, "base64").toString();
+  }
+
+  /** Deletes the matching keys of Kubernetes. */
+  async deleteAll(pattern: RegExp): Promise<void> {
+    for (const key of (await this.range("/registry/", "/registry0")).keys()) {
+      if (pattern.test(key)) await this.call("kv/deleterange", { key: base64(key) });
+    }
+  }
+
+  /** Saves one with etcd's own tool, and returns the file. */
+  snapshot(): string {
+    const file = join(newDirectory(), "night.db");
+    execFileSync(join(ETCD, "etcdctl"), [`--endpoints=${this.url}`, "snapshot", "save", file], { stdio: "pipe" });
+    return file;
   }
 
   /** Adds a voter that never starts, so that this one is no majority. */

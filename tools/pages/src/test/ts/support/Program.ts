@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
@@ -57,6 +57,12 @@ export class Program {
       if (answer) return answer;
     }
     throw new Error(`${this.#child.spawnargs.join(" ")} did not get ready:\n${this.#output}`);
+  }
+
+  peakMegabytes(): number {
+    return Math.round(
+      Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${this.#child.pid}/status`, "utf8"))?.[1]) * 1.024e-3,
+    );
   }
 
   async kill(): Promise<void> {

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import axe from "axe-core";
 import type { Locator, Page } from "playwright-core";
 
@@ -12,6 +13,12 @@ export function button(within: Page | Locator, name: string | RegExp): Locator {
 
 export function link(within: Page | Locator, name: string | RegExp): Locator {
   return within.getByRole("link", { name, exact: true });
+}
+
+/** Clicks, and returns the file that the browser saves. */
+export async function download(control: Locator): Promise<Buffer> {
+  const [saved] = await Promise.all([control.page().waitForEvent("download"), control.click()]);
+  return readFileSync(await saved.path());
 }
 
 /** Waits until the element has all of these texts, and fails with what it has instead. */
