@@ -57,6 +57,22 @@ final class KubeApiServer implements AutoCloseable {
                 "--service-account-signing-key-file=accounts.key"));
     }
 
+    /** Starts the controllers, once the server is ready. */
+    void startControllers() throws IOException {
+        Files.writeString(home.resolve("controllers.conf"), """
+            current-context: c
+            contexts: [{name: c, context: {cluster: c, user: u}}]
+            clusters: [{name: c, cluster: {server: "https://127.0.0.1:%d", certificate-authority: apiserver.crt}}]
+            users: [{name: u, user: {token: "%s"}}]
+            """.formatted(port, token));
+        start(List.of(
+                programs.resolve("kube-controller-manager").toString(),
+                "--kubeconfig=controllers.conf",
+                "--secure-port=0",
+                "--leader-elect=false",
+                "--flex-volume-plugin-dir=" + home.resolve("plugins")));
+    }
+
     /** Runs kubectl with these space-separated arguments. */
     ToolRun kubectl(String arguments) {
         return kubectl(arguments, "");

@@ -1,0 +1,93 @@
+package io.binnacle.prove.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.prove.Needs;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.process.Repository;
+import io.binnacle.prove.process.ServerProcess;
+import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.ToolRun;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A namespace that Kubernetes' own controllers have deleted comes back from a plain snapshot. */
+@KubernetesTest
+final class SnapshotUndoIT {
+    private static final String KINDS = "deployments,services,configmaps,secrets,serviceaccounts,jobs,cronjobs,roles";
+    private static final String CONTENT = "get " + KINDS + " -n shop -o jsonpath={.items[*].metadata.name}"
+            + "{.items[*].data}{..containers}{..ports}{..rules}{..spec.replicas}";
+    private static final String IDS = "get pods,replicasets," + KINDS + " -n shop -o jsonpath={.items[*].metadata.uid}";
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3.7", "ours"})
+    void byUndoAndByExportAndApply(String server, @TempDir Path temp) throws Exception {
+        ServerSetup setup = ServerSetup.recorded(temp.resolve("member"), List.of("--unsafe-no-fsync"));
+        String endpoints = "--endpoints=" + setup.clientAddress();
+        String snapshot = temp.resolve("night.db").toString();
+        List<String> etcdctl = List.of(Repository.launcher("etcdctl"), endpoints);
+        List<String> binnacle = List.of(Repository.launcher("binnacle"));
+        try (ServerProcess _ = ServerProcess.start(Needs.server(server), setup);
+                EtcdClient client = new EtcdClient(setup.clientAddress(), "");
+                KubeApiServer api = new KubeApiServer(Needs.kubernetes(), temp, setup.clientAddress())) {
+            populate(api);
+            String content = api.kubectl(CONTENT).output();
+            String ids = api.kubectl(IDS).output();
+            ToolRun.of(etcdctl, "snapshot", "save", snapshot).output();
+            delete(api);
+            ToolRun.of(etcdctl, "compact", Long.toString(client.awaitReads())).output();
+
+            ToolRun.of(binnacle, "put-back", endpoints, "--snapshot", snapshot, "--namespace=shop", "--yes")
+                    .output();
+            assertThat(api.kubectl(CONTENT).output())
+                    .contains("cGFzdA==", "web:1")
+                    .isEqualTo(content);
+            api.kubectl("scale deployment web -n shop --replicas=3").output();
+            awaitPods(api, 5);
+            assertThat(api.kubectl(IDS).output()).contains(ids.strip().split(" ", -1));
+
+            delete(api);
+            api.kubectl(
+                            "apply -f -",
+                            ToolRun.of(binnacle, "export", "--snapshot", snapshot, "--namespace=shop", "--show-secrets")
+                                    .output())
+                    .output();
+            awaitPods(api, 4);
+            assertThat(api.kubectl(CONTENT).output()).isEqualTo(content);
+        }
+    }
+
+    private static void populate(KubeApiServer api) throws IOException {
+        api.await("/readyz", "ok"::equals);
+        api.startControllers();
+        api.kubectl("create namespace shop").output();
+        api.await("/api/v1/namespaces/shop/serviceaccounts/default", _ -> true);
+        for (String line : List.of(
+                "create deployment web --image=web:1 --replicas=2",
+                "expose deployment web --port=80",
+                "create service clusterip headless --clusterip=None",
+                "create configmap settings --from-literal=on=yes",
+                "create secret generic password --from-literal=v=past",
+                "create serviceaccount robot",
+                "create role reader --verb=get --resource=pods",
+                "create job once --image=job:1",
+                "create cronjob yearly --image=job:1 --schedule=@yearly",
+                "run bare --image=bare:1")) {
+            api.kubectl(line + " -n shop").output();
+        }
+        awaitPods(api, 4);
+    }
+
+    private static void awaitPods(KubeApiServer api, int count) {
+        api.await("/api/v1/namespaces/shop/pods", list -> list.split("\"phase\"", -1).length == count + 1);
+    }
+
+    private static void delete(KubeApiServer api) {
+        api.kubectl("delete namespace shop --wait=false").output();
+        api.await("/api/v1/namespaces", list -> !list.contains("shop"));
+    }
+}
