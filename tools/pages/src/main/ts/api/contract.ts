@@ -417,6 +417,7 @@ export type Span = {
 export type Step = {
   revision: number;
   time: Time | null;
+  estimated: boolean;
   type: "created" | "scheduled" | "waiting" | "running" | "failed" | "ended" | "terminating" | "deleted" | "event";
   title: string;
   detail: string;

@@ -42,10 +42,10 @@ function Steps({ steps }: { steps: Step[] }) {
   const born = steps.find(({ time }) => time)?.time;
   return (
     <ol class="steps">
-      {steps.map(({ revision, time, type, title, detail, warning, key }, index) => (
+      {steps.map(({ revision, time, estimated, type, title, detail, warning, key }, index) => (
         <li key={index} class={`${warning && type !== "failed" ? "warn" : TONES[type]} ${type}`}>
           <span class="muted when">
-            <When time={time} />
+            <When time={time} about={estimated ? time : null} />
             {born && time && index > 0 && <small>+{duration(Math.floor(secondsBetween(born, time)))}</small>}
           </span>
           <i />

@@ -41,6 +41,7 @@ public interface ObjectContract {
     record Step(
             long revision,
             @Nullable Instant time,
+            boolean estimated,
             StepType type,
             String title,
             String detail,

@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** What happened to a pod up to a moment, with its events and its owners. */
 public record PodLifeRoute(Source source) {
@@ -62,11 +63,14 @@ public record PodLifeRoute(Source source) {
         }
         life.sort(Comparator.comparingLong(Happening::revision));
 
+        List<ObjectContract.Step> steps = new ArrayList<>();
+        for (Happening one : life)
+            steps.add(describe(one, steps.isEmpty() ? null : steps.getLast().time()));
         return new ObjectContract.Life(
                 key,
                 metadata.uid(),
                 new Owners(source, newest.modRevision(), at).of(metadata),
-                life.stream().map(this::describe).toList(),
+                steps,
                 others(
                         newest,
                         at < source.last()
@@ -75,15 +79,18 @@ public record PodLifeRoute(Source source) {
     }
 
     /** The time is that of the change if somebody saw it, else what the object states, else an estimate. */
-    private ObjectContract.Step describe(Happening happening) {
+    private ObjectContract.Step describe(Happening happening, @Nullable Instant previous) {
         PodStep step = happening.step();
         Instant time = happening.revision() == happening.change().revision()
                 ? happening.change().time()
                 : null;
         if (time == null) time = step.stated();
+        Instant estimate = time == null ? source.time(happening.revision()) : null;
+        if (estimate != null && previous != null && estimate.isBefore(previous)) estimate = previous;
         return new ObjectContract.Step(
                 happening.revision(),
-                time == null ? source.time(happening.revision()) : time,
+                time == null ? estimate : time,
+                estimate != null,
                 step.type(),
                 step.title(),
                 step.detail(),

@@ -59,6 +59,9 @@ final class DemoTest {
                         .contains("helm", "argocd-controller", "kubectl", "kube-controller-manager");
                 assertThat(get(console, "life", "key", crashing).findValuesAsText("title"))
                         .containsSubsequence("Scheduled", "Running", "OOMKilled", "CrashLoopBackOff", "Running");
+                JsonNode steps = get(console, "life", "key", crashing).get("steps");
+                assertThat(steps.findValuesAsText("estimated")).startsWith("false", "true");
+                assertThat(steps.findValuesAsText("time").subList(0, 2)).isSorted();
                 assertThat(get(console, "history", "key", SECRET).findValuesAsText("summary"))
                         .containsExactly("data.password changed", "");
                 assertThat(get(console, "usage").at("/rewritten/0/key").asText())
