@@ -7,6 +7,7 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.client.etcd.Rpc;
 import io.binnacle.client.etcd.RpcFailure;
+import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.mvcc.index.KeyRange;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -31,6 +32,10 @@ final class Scan {
     /** Values of one {@link #family} say little about the size of another's, so a page takes fewer of those. */
     private static final int STRANGE_VALUES_MAX = 128;
 
+    /** A store with more families than this has ids in its second folders, not kinds. */
+    private static final int FAMILIES_MAX = 256;
+
+    private static final Bytes REGISTRY = Bytes.utf8(KubernetesKey.USUAL_PREFIX);
     private static final int VALUES_FIRST = 8;
     private static final long PAGE_BYTES = 1 << 20;
 
@@ -44,6 +49,7 @@ final class Scan {
     private @Nullable Bytes position;
 
     private @Nullable Bytes lastFamily;
+    private int families;
     private boolean listedAll;
     private long namesPerPage = NAMES_MAX;
     private long valuesPerPage = VALUES_FIRST;
@@ -110,17 +116,23 @@ final class Scan {
         position = page.getMore() ? Keys.after(pairs.getLast().key()) : last ? null : range.to();
         while (!listed.isEmpty() && passed(listed.element())) listed.remove();
         keysRead += pairs.size();
-        if (!pairs.isEmpty()) lastFamily = family(pairs.getLast().key());
+        if (!pairs.isEmpty() && !Objects.equals(family(pairs.getLast().key()), lastFamily)) {
+            families++;
+            lastFamily = family(pairs.getLast().key());
+        }
         long fitting = PAGE_BYTES * Math.max(1, pairs.size()) / Math.max(1, page.getSerializedSize());
         valuesPerPage = Math.clamp(fitting, 1, Math.min(2 * valuesPerPage, VALUES_MAX));
         return pairs.stream().filter(pair -> keys.test(pair.key())).toList();
     }
 
     /** A key's first two folders, or as many as it has. In Kubernetes that is its kind. */
-    private static Bytes family(Bytes key) {
+    private Bytes family(Bytes key) {
         Bytes first = Keys.child(key, 1);
         Bytes second = Keys.child(key, first.length());
-        return Keys.isFolder(second, first) ? second : Keys.isFolder(first, Bytes.EMPTY) ? first : Bytes.EMPTY;
+        boolean namesKind = families < FAMILIES_MAX || first.equals(REGISTRY);
+        return namesKind && Keys.isFolder(second, first)
+                ? second
+                : Keys.isFolder(first, Bytes.EMPTY) ? first : Bytes.EMPTY;
     }
 
     /** Returns null if the response is too large, so that the caller asks for fewer keys. */
