@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class JsonClient {
     static final String PASSWORD = "open-sesame";
     private static final int CALL_MILLIS_MAX = 5_000;
+    /** A hash reads the whole database, which may be several times the memory limit. */
+    private static final int HASH_MILLIS_MAX = 180_000;
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private volatile @Nullable SSLContext tls;
@@ -63,7 +66,7 @@ final class JsonClient {
             }
             if (!login.isEmpty()) http.setRequestProperty("Authorization", login);
             http.setConnectTimeout(CALL_MILLIS_MAX);
-            http.setReadTimeout(CALL_MILLIS_MAX);
+            http.setReadTimeout(path.endsWith("hashkv") ? HASH_MILLIS_MAX : CALL_MILLIS_MAX);
             http.setDoOutput(true);
             http.getOutputStream().write(body.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
             try (InputStream in = http.getResponseCode() == 200 ? http.getInputStream() : http.getErrorStream()) {
