@@ -65,9 +65,8 @@ public final class SnapFiles {
     /** Writes and syncs the {@link #content} of a snapshot at a term and an index. */
     public Path write(long term, long index, Bytes content) throws IOException {
         Path path = directory.resolve(name(term, index));
-        try (DiskFile file = disk.open(path, Disk.Open.CREATE_OR_TRUNCATE)) {
-            file.write(0, content.asByteBuffer());
-            file.sync();
+        try {
+            disk.write(path, content);
         } catch (IOException failed) {
             try {
                 disk.delete(path);

@@ -46,6 +46,14 @@ public interface Disk {
         }
     }
 
+    /** Writes a small file and syncs it, but not its name. A crash may cut it short. */
+    default void write(Path path, Bytes content) throws IOException {
+        try (DiskFile file = open(path, Open.CREATE_OR_TRUNCATE)) {
+            file.write(0, content.asByteBuffer());
+            file.sync();
+        }
+    }
+
     boolean exists(Path path) throws IOException;
 
     boolean isDirectory(Path path) throws IOException;

@@ -75,10 +75,7 @@ public record RestoreIds(Disk disk, Path root) {
 
     /** A crash may cut the file short. It is only written beside data that is not in use yet. */
     private void write(Path path, List<String> ids) throws IOException {
-        try (DiskFile file = disk.open(path, Disk.Open.CREATE_OR_TRUNCATE)) {
-            file.write(0, Bytes.utf8(String.join("\n", ids) + "\n").asByteBuffer());
-            file.sync();
-        }
+        disk.write(path, Bytes.utf8(String.join("\n", ids) + "\n"));
         disk.syncDirectory(Check.present(path.getParent()));
     }
 }

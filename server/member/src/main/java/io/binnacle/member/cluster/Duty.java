@@ -7,6 +7,7 @@ import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.consensus.Leadership;
 import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.raft.NodeId;
 import java.io.IOException;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -100,6 +101,13 @@ public abstract class Duty implements Agent {
     /** Proposes a request, which is dropped unless this member still leads in that term. */
     protected final void propose(Kind kind, Bytes request, Consumer<Outcome> then) {
         member.proposals().proposeAsLeader(kind, request, Identity.NONE, term, then::accept);
+    }
+
+    /** Hands leadership over, if this member still leads in that term. */
+    protected final void handOver(long heir) {
+        if (heir == NodeId.NONE) return;
+        member.published().leases().expectHandover(term);
+        member.raft().transferLeadership(heir, term);
     }
 
     @Override

@@ -58,7 +58,6 @@ public final class StepDown extends Duty {
             triedInStall = true;
             member.counts().slowDiskTransfers.increment();
         }
-        member.published().leases().expectHandover(term());
-        member.raft().transferLeadership(heir, term());
+        handOver(heir);
     }
 }

@@ -3,7 +3,6 @@ package io.binnacle.member.health;
 import io.binnacle.base.Bytes;
 import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
-import io.binnacle.io.DiskFile;
 import io.binnacle.member.setup.MemberSetup;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,10 +45,7 @@ public final class DatabaseMark {
 
     /** Sets the mark durably. */
     public void set(String text) throws IOException {
-        try (DiskFile file = disk.open(path, Disk.Open.CREATE_OR_TRUNCATE)) {
-            file.write(0, Bytes.utf8(text).asByteBuffer());
-            file.sync();
-        }
+        disk.write(path, Bytes.utf8(text));
         disk.syncDirectory(directory);
     }
 

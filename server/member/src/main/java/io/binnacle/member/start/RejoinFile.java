@@ -4,7 +4,6 @@ import io.binnacle.base.Bytes;
 import io.binnacle.base.json.Json;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.io.Disk;
-import io.binnacle.io.DiskFile;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.setup.MemberSetup;
 import java.io.IOException;
@@ -64,10 +63,7 @@ public final class RejoinFile {
         JsonObject json =
                 new JsonObject().put("loss", note.loss().toJson()).put("replaces", Member.hex(note.replaces()));
         Path draft = root.resolve("rejoin.json.tmp");
-        try (DiskFile file = disk.open(draft, Disk.Open.CREATE_OR_TRUNCATE)) {
-            file.write(0, Bytes.utf8(json + "\n").asByteBuffer());
-            file.sync();
-        }
+        disk.write(draft, Bytes.utf8(json + "\n"));
         disk.rename(draft, path);
         disk.syncDirectory(root);
     }

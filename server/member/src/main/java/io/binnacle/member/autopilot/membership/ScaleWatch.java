@@ -40,7 +40,7 @@ public final class ScaleWatch extends Duty {
     private final CompletableFuture<Void> mayStop = new CompletableFuture<>();
     private Scale scale = Scale.UNKNOWN;
     private long askedNanos;
-    private String failure = "";
+    private boolean failing;
     private boolean advises;
     private boolean stopping;
     private int stopReads;
@@ -92,7 +92,7 @@ public final class ScaleWatch extends Duty {
         boolean forStop = stopping; // an earlier request may have missed the change that the signal follows
         source.read(await(read -> {
             take(read, nowNanos);
-            boolean settled = forStop && (failure.isEmpty() || ++stopReads >= STOP_READS_MAX);
+            boolean settled = forStop && (!failing || ++stopReads >= STOP_READS_MAX);
             if (settled && !scale.excludes(pod.ordinal())) mayStop.complete(null);
         }));
     }
@@ -103,19 +103,20 @@ public final class ScaleWatch extends Duty {
     }
 
     private void take(Scale read, long sinceNanos) {
-        if (!read.failure().isEmpty() && failure.isEmpty()) {
+        if (!read.failure().isEmpty() && !failing) {
             LOG.atWarn()
                     .addKeyValue("error", read.failure())
                     .log("failed to read the StatefulSet; the cluster keeps its size");
         }
-        failure = read.failure();
-        if (!failure.isEmpty()) return;
+        failing = !read.failure().isEmpty();
+        if (failing) return;
         if (read.replicas() != scale.replicas())
             LOG.atInfo().addKeyValue("replicas", read.replicas()).log("read the StatefulSet");
         scale = read;
         askedNanos = sinceNanos;
         report(member.raft().leadership().leader() == NodeId.NONE ? shortfall() : "");
-        if (scale.excludes(pod.ordinal()) && leads()) member.raft().heir(this::stays, await(this::handOver)::accept);
+        if (scale.excludes(pod.ordinal()) && leads())
+            member.raft().heir(this::stays, this.<Long>await(this::handOver)::accept);
     }
 
     private void report(String advice) {
@@ -140,11 +141,5 @@ public final class ScaleWatch extends Duty {
     private boolean stays(long id) {
         Member other = member.membership().member(id);
         return other != null && scale.includes(pod.ordinalAt(other.peerUrls()));
-    }
-
-    private void handOver(Long heir) {
-        if (heir == NodeId.NONE) return;
-        member.published().leases().expectHandover(term());
-        member.raft().transferLeadership(heir, term());
     }
 }
