@@ -43,7 +43,7 @@ export function AllChanges({ timeline }: { timeline: Timeline }) {
           options={KINDS.filter((one) => kubernetes || one !== "terminating")}
           onChange={(kind) => narrow({ kind })}
         />
-        {kubernetes && <ObjectFilter />}
+        {kubernetes && <ObjectFilter bursts={timeline.bursts} />}
         <Form label="Filter" onSubmit={(text) => narrow({ prefix: text("prefix") })}>
           <Field
             name="prefix"
@@ -74,7 +74,8 @@ export function AllChanges({ timeline }: { timeline: Timeline }) {
   );
 }
 
-function ObjectFilter() {
+function ObjectFilter({ bursts }: Pick<Timeline, "bursts">) {
+const deleted = bursts.filter(({ group }) => group === "wholeNamespace").map(({ name }) => name);
   const { data } = useApi("GET /api/kinds", { at: moment() });
   return (
     <>
@@ -82,7 +83,7 @@ function ObjectFilter() {
         label="Namespace"
         all="All namespaces"
         value={param("namespace")}
-        options={data?.namespaces ?? []}
+        options={[...(data?.namespaces ?? []), ...deleted]}
         onChange={(namespace) => narrow({ namespace })}
       />
       <Select

@@ -40,7 +40,7 @@ export function ChangeTable({ changes: newest, timeline }: { changes: Revision[]
     // An object's deletion began with its mark, which the server finds.
     const marked = kind === "terminating" || (kind === "deleted" && key.startsWith(kubernetesPrefix));
     const subject = marked
-      ? { ...lostWith(key, kubernetesPrefix), at: null }
+      ? { ...lostWith(key, kubernetesPrefix), at: null, until: revision }
       : { key, at: shownBy(timeline, revision - 1), deleteNewer: kind === "created" ? 1 : null };
     return (
       <Button icon="undo" href={link("/undo", subject)}>

@@ -14,9 +14,9 @@ export function Deleter({ history: { revisions, audit }, chosen }: { history: Hi
   const began = startOfDeletion(revisions, chosen);
   if (!began || (kind !== "deleted" && kind !== "terminating")) return null;
   const time = began.time ?? began.about;
-  return (
-    <Notice>
-      The deletion began in revision {began.revision}
+  const exact = began !== revisions.at(-1) || !audit;
+return ( <Notice>
+      The deletion began {exact ? "in" : "in or before"} revision {began.revision}
       {time && `, at ${began.time ? "" : "about "}${time.slice(0, 19)}Z`}. The store does not record who asked for it.
       {audit && (
         <>

@@ -12,13 +12,18 @@ import { Table } from "../ui/Table";
 /** Longer cells wrap. */
 const CELL_LENGTH_MAX = 30;
 
-/** A table with kubectl's columns. Finding the troubled pods reads them all, so that is repeated seldom. */
+/** Each request reads the values anew, so only a table within this size is refreshed often. */
+const SMALL_BYTES_MAX = 256 * 1024;
+
+const isSmall = ({ rows, next }: ObjectTable) => next === null && rows.reduce((sum, row) => sum + row.bytes, 0) <= SMALL_BYTES_MAX;
+
+/** A table with kubectl's columns. Finding the troubled pods reads them all. */
 export function Objects({ prefix, troubled }: { prefix: Key; troubled?: boolean }) {
   const live = useLive();
   const table = useApi(
     "GET /api/objects",
     { prefix, troubled, from: param("start"), at: moment() },
-    { again: () => live && (troubled ? 60_000 : 5000) },
+    { again: (data) => live && (!troubled && isSmall(data) ? 5000 : 60_000) },
   );
   return (
     <Await for={table}>

@@ -46,9 +46,9 @@ export function Snapshots({ snapshots }: Pick<Timeline, "snapshots">) {
 
 /** The namespaces and plain keys that a snapshot has and the cluster lacks. Their deletion may be long compacted. */
 export function Gone({ snapshot: { name, revision: at } }: { snapshot: SavedSnapshot }) {
-  const comparison = useApi("GET /api/compare", { from: at });
+  const comparison = useApi("GET /api/compare", { from: at, quick: true });
   const subject = ({ namespace, kind }: Group) =>
-    namespace ? { namespace } : foldersOf(kind).includes(kind) ? { prefix: kind } : { key: kind };
+    namespace ? { namespace } : foldersOf(kind).includes(kind) ? { prefix: kind, onlyMissing: 1 } : { key: kind };
   return (
     <Card title={`Gone since ${name}`}>
       <Await for={comparison}>

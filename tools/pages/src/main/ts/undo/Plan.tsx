@@ -56,7 +56,7 @@ export function Plan({ subject = {}, bulk }: { subject?: Subject; bulk?: Bulk })
   return (
     <>
       <Card title="Plan" hint={data && !bulk && backTo(data.shown)} actions={actions}>
-        <Await for={plan}>{(one) => <Summary plan={one} deleteNewer={subject.deleteNewer} />}</Await>
+        <Await for={plan}>{(one) => <Summary plan={one} subject={subject} />}</Await>
         {data && <Choices plan={data} choice={choice} onChange={setChoice} />}
         {data?.id && !writable && (
           <Notice>
@@ -93,7 +93,7 @@ function backTo({ revision, time, from }: Shown): string {
   return `Back to revision ${revision}${time ? ` of about ${clock(time)}` : ""}${ORIGINS[from]}`;
 }
 
-function Summary({ plan, deleteNewer }: { plan: UndoPlan; deleteNewer?: boolean }) {
+function Summary({ plan, subject: { deleteNewer, onlyMissing } }: { plan: UndoPlan; subject: Subject }) {
   return (
     <>
       <dl class="facts">
@@ -120,7 +120,11 @@ function Summary({ plan, deleteNewer }: { plan: UndoPlan; deleteNewer?: boolean 
           Also delete the keys that did not exist then
         </label>
       )}
-      {plan.id === null && plan.choices.omitted === 0 && (
+      {onlyMissing !== undefined && (onlyMissing ? plan.choices.omitted > 0 : plan.changed > 0 && plan.added > 0) && (
+<label class="toolbar"><input type="checkbox" checked={!onlyMissing} onChange={() => go(changed({ onlyMissing: onlyMissing ? null : 1 }))} />
+Also overwrite the keys that have changed since
+</label>)}
+{plan.id === null && plan.choices.omitted === 0 && (
         <Notice tone="good">There is nothing to write. The cluster has these values already.</Notice>
       )}
       {plan.danger && <Notice tone="bad">{sentence(plan.danger)}</Notice>}

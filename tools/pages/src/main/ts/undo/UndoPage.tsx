@@ -40,7 +40,7 @@ export function UndoPage() {
     href: link("/undo", { scope: one }),
     current: one === scope,
   }));
-  const subject = { [scope]: name, at, deleteNewer: param("deleteNewer") !== undefined };
+  const subject = { [scope]: name, at, until: moment("until"), deleteNewer: param("deleteNewer") !== undefined, onlyMissing: param("onlyMissing") !== undefined };
   if (named && !param("edit")) {
     return (
       <Page
@@ -56,7 +56,7 @@ export function UndoPage() {
           </Button>
         }
       >
-        <Plan key={JSON.stringify(subject)} subject={subject} />
+        <Plan key={JSON.stringify([scope, name, at, subject.until])} subject={subject} />
       </Page>
     );
   }

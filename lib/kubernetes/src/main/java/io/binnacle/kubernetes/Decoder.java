@@ -74,8 +74,9 @@ public final class Decoder {
         }
         boolean whole = encrypted
                 || Masks.mayBeSecret(key, content.bytes())
-                || (!content.tree().exists()
-                        && Masks.isCredential(key.toUtf8(), content.bytes().toUtf8()));
+                || (content.tree().exists()
+                        ? Masks.namesCredential(key.toUtf8())
+                        : Masks.isCredential(key.toUtf8(), content.bytes().toUtf8()));
         return whole ? Decoded.Secrecy.WHOLE : Decoded.Secrecy.CREDENTIALS;
     }
 }

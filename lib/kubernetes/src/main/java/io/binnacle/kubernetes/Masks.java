@@ -43,13 +43,17 @@ final class Masks {
      */
     static boolean isCredential(String name, String text) {
         return !text.isEmpty()
-                && (CREDENTIAL_NAME.matcher(name).find()
-                        || CREDENTIAL_IN_TEXT.matcher(text).find());
+                && (namesCredential(name) || CREDENTIAL_IN_TEXT.matcher(text).find());
+    }
+
+    static boolean namesCredential(String name) {
+        return CREDENTIAL_NAME.matcher(name).find();
     }
 
     /** Like {@link #mask}, and hides credentials too. The name is that of the node's field. */
     static Node credentials(String name, Node node, Node before) {
         if (isSecret(node)) return secret(node, before);
+        if (node instanceof Node.Mapping && namesCredential(name)) return values(node, before, Set.of());
         if (node instanceof Node.Mapping) return each(node, (own, field) -> credentials(own, field, before.get(own)));
         if (isCredential(name, node.text()) || holdsManifest(node.text())) return hide(node, before);
         return elements(node, before, (element, old) -> credentials(name, element, old));

@@ -60,6 +60,8 @@ final class MasksTest {
                 json("redis://:hunter22@db.example"),
                 json("host=db password=hunter22"),
                 decode("/app/db/password", Bytes.utf8(WORD)),
+                decode("/app/api_key", Bytes.utf8("[\"hunter22\"]")),
+                json("{\"password\":{\"value\":\"hunter22\"}}"),
                 decode("/app/secrets/db", Bytes.utf8(WORD)));
         Decoded other = json(WRAPPER.formatted("\"\"", "1"));
         for (Decoded each : hiding) {

@@ -20,6 +20,8 @@ final class QueryFlags {
     private static final Map<String, String> SWITCHES = Map.of(
             "delete-newer",
             "deleteNewer",
+            "only-missing",
+            "onlyMissing",
             "with-leased",
             "withLeased",
             "with-held",

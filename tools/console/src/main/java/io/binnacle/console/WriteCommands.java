@@ -60,6 +60,7 @@ final class WriteCommands {
                         Flag.string("namespace", "this Kubernetes namespace and its objects"),
                         SourceFlags.AT,
                         Flag.bool("delete-newer", "also delete the keys that did not exist then"),
+                        Flag.bool("only-missing", "overwrite no key that exists"),
                         Flag.bool("with-leased", "also put back the keys that had a lease"),
                         Flag.of(FlagType.STRINGS, "without-kind", "", "leave out these kinds, such as pods"),
                         Flag.bool("show-diff", "print the lines that differ, with secrets masked"))

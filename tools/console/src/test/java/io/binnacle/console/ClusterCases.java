@@ -366,8 +366,35 @@ abstract class ClusterCases {
             for (String prefix : List.of("/", "/registry/")) {
                 var all = Map.of("prefix", prefix, "at", at, "deleteNewer", true);
                 assertThat(console.post("/api/undo/plan", all).text()).contains("invalid", "all over Kubernetes");
+                assertThat(danger(console, Map.of("prefix", prefix, "at", at))).contains("all over Kubernetes");
             }
         }
+    }
+
+    @Test
+    void aPlanWarnsOfWritesThatTheUserMayNotMean() {
+        writer.put("/c/same", "old");
+        writer.put("/c/edited", "old");
+        long at = writer.put("/c/gone", "old");
+        writer.delete("/c/gone");
+        writer.put("/c/edited", "new");
+        try (RunningConsole console = console("--allow-writes")) {
+            assertThat(danger(console, Map.of("prefix", "/c/", "at", at, "withoutKeys", "/c/same\n/c/gone")))
+                    .isEmpty();
+            assertThat(danger(console, Map.of("prefix", "/c/", "at", at, "withoutKinds", "Secret")))
+                    .contains("nothing is left out for Secret");
+            String id = undo(console, Map.of("prefix", "/c/", "at", at, "onlyMissing", true));
+            assertThat(writer.read("/c/", 0)).containsEntry("/c/gone", "old").containsEntry("/c/edited", "new");
+            writer.put("/c/gone", "theirs");
+            assertThat(danger(console, Map.of("undo", id))).contains("later writes", "/c/gone");
+            writer.delete("/c/gone");
+            undo(console, Map.of("key", "/c/gone", "until", at + 1));
+            assertThat(writer.read("/c/", 0)).containsEntry("/c/gone", "old");
+        }
+    }
+
+    private static String danger(Caller console, Map<String, ?> subject) {
+        return console.post("/api/undo/plan", subject).ok().path("danger").asText("");
     }
 
     private static String undo(Caller console, Map<String, ?> subject) {

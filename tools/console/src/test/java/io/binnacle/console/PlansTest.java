@@ -110,6 +110,23 @@ final class PlansTest {
     }
 
     @Test
+    void aTimeThatTheConsoleSawLeadsToASnapshotOnceItIsCompacted() {
+        writer.put("/a", "saved");
+        try (RunningConsole console =
+                RunningConsole.start("--endpoints", endpoint, "--snapshot", save(endpoint, "night.db"))) {
+            console.tree();
+            writer.put("/a", "seen");
+            console.get("/api/changes").ok();
+            Instant then = Instant.now();
+            writer.put("/a", "later");
+            writer.put("/a", "now");
+            writer.compact();
+            assertThat(console.get("/api/key", "key", "/a", "at", then).ok().toString())
+                    .contains("saved");
+        }
+    }
+
+    @Test
     void aSnapshotOfAnotherClusterIsNeverTakenForThisOnesPast() {
         try (EtcdCluster other = EtcdCluster.builder().start();
                 Writer theirs = new Writer(other.clientEndpoints().getFirst().toString())) {

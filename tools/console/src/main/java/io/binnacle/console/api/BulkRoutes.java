@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.stream.Stream;
@@ -63,8 +62,7 @@ public record BulkRoutes(Source source, Plans plans) {
         if (query.has("remove")) {
             for (Bytes name :
                     live.names(Keys.under(target, Bytes.utf8(source.decoder().prefix())), 1)) checkPlain(name);
-            return new Plans.Draft(
-                    "delete prefix " + Keys.text(target), keys, true, live, () -> pairs(Map.of()), List.of(), "");
+            return new Plans.Draft("delete prefix " + Keys.text(target), keys, true, live, () -> pairs(Map.of()));
         }
         Bytes from = query.key("copy");
         KeyRange originals = Keys.under(from, first.startsWith(target) ? moved(first, target, from) : from);
@@ -73,9 +71,7 @@ public record BulkRoutes(Source source, Plans plans) {
                 keys,
                 false,
                 live,
-                () -> copies(live.pairs(originals, _ -> true), from, target),
-                List.of(),
-                "");
+                () -> copies(live.pairs(originals, _ -> true), from, target));
     }
 
     private Plans.Draft importing(NavigableMap<Bytes, Bytes> all, Bytes first) throws IOException {
@@ -83,12 +79,15 @@ public record BulkRoutes(Source source, Plans plans) {
         for (Bytes key : all.keySet()) checkPlain(key);
         var keys = new KeySelection(
                 new KeyRange(all.firstKey(), Keys.after(all.lastKey())), all::containsKey, Scope.Shape.RANGE);
-        return new Plans.Draft("import", keys, false, source.at(""), () -> pairs(all.tailMap(first)), List.of(), "");
+        return new Plans.Draft("import", keys, false, source.at(""), () -> pairs(all.tailMap(first)));
     }
 
     private void checkPlain(Bytes key) throws Problem {
         if (key.startsWith(Bytes.utf8(source.decoder().prefix()))) {
-            throw new Problem(Problem.Kind.FORBIDDEN, Keys.text(key) + " is the API server's: change it with kubectl");
+            throw new Problem(
+                    Problem.Kind.FORBIDDEN,
+                    Keys.text(key) + " is the API server's: change it with kubectl. In a store without Kubernetes, give"
+                            + " another --kubernetes-prefix");
         }
         if (!key.startsWith(source.prefix()))
             throw Problem.invalid(Keys.text(key) + " is outside the console's prefix");

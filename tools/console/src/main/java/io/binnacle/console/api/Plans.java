@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +74,8 @@ public final class Plans implements Closeable {
      * @param subject for the log
      * @param deletes whether selected keys that are not wanted are deleted
      * @param past the moment that the wanted keys and their leases come from
-     * @param danger empty, or why the plan needs force
+     * @param dangers why the plan needs force
+     * @param undone the revisions of the plan that this one reverses, or none
      */
     record Draft(
             String subject,
@@ -82,7 +84,12 @@ public final class Plans implements Closeable {
             RevisionView past,
             Wanted wanted,
             List<String> warnings,
-            String danger) {}
+            List<String> dangers,
+            List<Long> undone) {
+        Draft(String subject, KeySelection keys, boolean deletes, RevisionView past, Wanted wanted) {
+            this(subject, keys, deletes, past, wanted, List.of(), List.of(), List.of());
+        }
+    }
 
     record Applied(List<Long> revisions, long written, long clusterId) {}
 
@@ -109,9 +116,10 @@ public final class Plans implements Closeable {
         boolean kept = false;
         try {
             RevisionView live = source.at("");
-            UndoFilter filter = new UndoFilter(source.decoder(), choices);
+            UndoFilter filter = new UndoFilter(source.decoder(), choices, draft.undone);
             List<Contract.PlannedKey> rows = compare(draft, filter, live, plan, warnings);
-            String danger = Stream.of(draft.danger, writes.danger(cluster()))
+            String danger = Stream.of(draft.dangers, filter.dangers(), List.of(writes.danger(cluster())))
+                    .flatMap(List::stream)
                     .filter(one -> !one.isEmpty())
                     .collect(Collectors.joining("; "));
             String id = writes.changes() == 0 ? null : UUID.randomUUID().toString();
@@ -150,7 +158,8 @@ public final class Plans implements Closeable {
         List<Contract.PlannedKey> rows = new ArrayList<>();
         PutBack writes = plan.writes;
         RevisionView past = draft.past;
-        try (OrderedPairs now = live.pairs(draft.keys.range(), draft.keys.filter());
+        try (OrderedPairs now =
+                        live.pairs(draft.keys.range(), draft.keys.filter().and(filter::see));
                 OrderedPairs then = draft.wanted.open()) {
             writes.compare(now, then, filter::admit, difference -> {
                 KeyValue old = difference.to();
@@ -214,7 +223,7 @@ public final class Plans implements Closeable {
                 throw new Problem(Problem.Kind.CONFLICT, "another cluster answers now than when the plan was made");
             }
             List<Contract.Skip> skips = new ArrayList<>();
-            long written = plan.writes.write(cluster(), id -> plan.ttls.getOrDefault(id, LEASE_SECONDS), (key, why) -> {
+            long written = write(plan, (key, why) -> {
                 if (skips.size() == KEYS_MAX) return;
                 skips.add(new Contract.Skip(Bytes.of(key.toByteArray()), why));
             });
@@ -223,6 +232,19 @@ public final class Plans implements Closeable {
             log.info("wrote " + written + " of " + plan.writes.changes() + " keys: " + plan.subject
                     + (written == 0 ? "" : "; the revision before was " + (revisions.getFirst() - 1)));
             return new Contract.UndoResult(written, plan.writes.changes() - written, skips);
+        }
+    }
+
+    private long write(Plan plan, BiConsumer<Bytes, String> skips) throws IOException {
+        try {
+            return plan.writes.write(cluster(), id -> plan.ttls.getOrDefault(id, LEASE_SECONDS), skips);
+        } catch (IOException failure) {
+            List<Long> made = plan.writes.revisions();
+            if (made.isEmpty()) throw failure;
+            String partly =
+                    "wrote only some keys: " + plan.subject + "; the revision before was " + (made.getFirst() - 1);
+            log.warn(partly);
+            throw new Problem(Problem.Kind.UNAVAILABLE, partly + ": " + Log.describe(failure));
         }
     }
 

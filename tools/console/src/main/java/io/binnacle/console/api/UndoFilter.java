@@ -10,10 +10,12 @@ import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.toolkit.restore.Difference;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,27 +28,52 @@ final class UndoFilter {
     private final Decoder decoder;
     private final boolean withLeased;
     private final boolean withHeld;
+    private final boolean onlyMissing;
+    private final List<Long> undone;
     private final Set<String> withoutKeys;
     private final Set<String> withoutKinds;
     private final Map<String, Long> kinds = new TreeMap<>();
     private final List<Contract.PlannedKey> omitted = new ArrayList<>();
+    private final Set<String> unmatched = new TreeSet<>();
+    private @Nullable String changedSince;
     private long count;
     private long leased;
     private long held;
 
-    UndoFilter(Decoder decoder, Query query) {
+    /** {@code undone} are the revisions of the plan that this one reverses, in order, or none. */
+    UndoFilter(Decoder decoder, Query query, List<Long> undone) {
         this.decoder = decoder;
+        this.undone = undone;
+        onlyMissing = query.flag("onlyMissing");
         withLeased = query.flag("withLeased");
         withHeld = query.flag("withHeld");
         withoutKeys = Set.copyOf(query.text("withoutKeys").lines().toList());
         withoutKinds = Set.copyOf(query.text("withoutKinds").lines().toList());
+        unmatched.addAll(withoutKeys);
+        unmatched.addAll(withoutKinds);
+    }
+
+    /** Notes a key of the selection, whether it differs or not. Returns true. */
+    boolean see(Bytes key) {
+        if (!unmatched.isEmpty()) {
+            unmatched.remove(Keys.text(key));
+            unmatched.remove(kind(key));
+        }
+        return true;
     }
 
     boolean admit(Difference write) {
-        boolean wanted = admitLease(write) && admitKind(write.key()) && !withoutKeys.contains(Keys.text(write.key()));
+        see(write.key());
+        KeyValue live = write.from();
+        boolean wanted = (!onlyMissing || write.kind() != Difference.Kind.CHANGED)
+                && admitLease(write)
+                && admitKind(write.key())
+                && !withoutKeys.contains(Keys.text(write.key()));
         if (!wanted && count++ < Plans.KEYS_MAX) {
             omitted.add(new Contract.PlannedKey(Bytes.of(write.key().toByteArray()), write.kind()));
         }
+        if (wanted && live != null && !undone.isEmpty() && Collections.binarySearch(undone, live.modRevision()) < 0)
+            changedSince = Keys.text(write.key());
         return wanted;
     }
 
@@ -61,11 +88,25 @@ final class UndoFilter {
     }
 
     private boolean admitKind(Bytes key) {
-        KubernetesKey object = decoder.key(key);
-        if (object == null) return true;
-        String kind = Keys.text(Bytes.of(RawText.bytes(object.resource())));
+        String kind = kind(key);
+        if (kind.isEmpty()) return true;
         if (kinds.size() < KINDS_MAX || kinds.containsKey(kind)) kinds.merge(kind, 1L, Long::sum);
         return !withoutKinds.contains(kind);
+    }
+
+    private String kind(Bytes key) {
+        KubernetesKey object = decoder.key(key);
+        return object == null ? "" : Keys.text(Bytes.of(RawText.bytes(object.resource())));
+    }
+
+    /** Why the admitted writes may not be what the user means. */
+    List<String> dangers() {
+        List<String> dangers = new ArrayList<>();
+        if (!unmatched.isEmpty())
+            dangers.add("nothing is left out for " + String.join(", ", unmatched)
+                    + ": give a whole key, or a kind as in \"secrets\"");
+        if (changedSince != null) dangers.add("this also reverses later writes of others, such as to " + changedSince);
+        return dangers;
     }
 
     private static boolean hasLease(@Nullable KeyValue pair) {

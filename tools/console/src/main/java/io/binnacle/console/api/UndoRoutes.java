@@ -49,7 +49,12 @@ public record UndoRoutes(Source source, Plans plans, BiFunction<Query, Long, @Nu
                 source.at(undone == null ? revision(query) : undone.revisions().getFirst() - 1);
         if (past.origin() == Origin.BACKUP) source.checkBackups(clusterId);
         RevisionView live = source.at("");
-        if (query.has("prefix") && query.flag("deleteNewer")) checkNotAllObjects(query.key("prefix"), live);
+        List<String> dangers = new ArrayList<>();
+        if (query.has("prefix") && hasAllObjects(query.key("prefix"), live)) {
+            String everywhere = " objects all over Kubernetes: choose a namespace or a longer prefix";
+            if (query.flag("deleteNewer")) throw Problem.invalid("this would delete newer" + everywhere);
+            dangers.add("this would write old" + everywhere);
+        }
         List<String> warnings = new ArrayList<>();
         if (query.has("namespace")) warnings.addAll(missingOutside(query.text("namespace"), live, past));
         Snapshots.Saved saved =
@@ -58,6 +63,7 @@ public record UndoRoutes(Source source, Plans plans, BiFunction<Query, Long, @Nu
             warnings.add(saved.name() + " has no checksum, so damage may not show");
         if (saved != null || query.flag("fromSnapshot"))
             warnings.addAll(source.checkedSnapshots().known().faults());
+        if (saved != null) dangers.add(strangeness(saved));
         var draft = new Plans.Draft(
                 "put back " + subject + " as of revision " + past.revision(),
                 keys,
@@ -65,7 +71,8 @@ public record UndoRoutes(Source source, Plans plans, BiFunction<Query, Long, @Nu
                 past,
                 () -> past.pairs(keys.range(), keys.filter()),
                 warnings,
-                saved == null ? "" : strangeness(saved));
+                dangers,
+                undone == null ? List.of() : undone.revisions());
         return plans.make(draft, query, undone == null ? commands.apply(query, past.revision()) : null);
     }
 
@@ -85,11 +92,10 @@ public record UndoRoutes(Source source, Plans plans, BiFunction<Query, Long, @Nu
         return given.getFirst() + " " + Keys.text(query.key(given.getFirst()));
     }
 
-    private void checkNotAllObjects(Bytes prefix, RevisionView live) throws IOException {
+    private boolean hasAllObjects(Bytes prefix, RevisionView live) throws IOException {
         Bytes registry = Bytes.utf8(source.decoder().prefix());
-        if (!registry.startsWith(prefix) || live.names(Keys.under(registry), 1).isEmpty()) return;
-        throw Problem.invalid(
-                "this would delete newer objects all over Kubernetes: choose a namespace or a longer prefix");
+        return registry.startsWith(prefix)
+                && !live.names(Keys.under(registry), 1).isEmpty();
     }
 
     /** Warns of the objects that belonged to a namespace without being in it, and are gone. */
@@ -129,8 +135,10 @@ public record UndoRoutes(Source source, Plans plans, BiFunction<Query, Long, @Nu
                 ? KeyRange.point(
                         source.decoder().key(new KubernetesKey("namespaces", "", RawText.of(query.key("namespace")))))
                 : selection(query).range();
-        long whole = query.has("prefix") || query.flag("fromSnapshot") ? 0 : beforeDeletion(range.from());
-        if (source.spans().stream().anyMatch(span -> span.first() <= whole && whole <= span.last())) return whole;
+        long whole = query.has("prefix") || query.flag("fromSnapshot")
+                ? 0
+                : beforeDeletion(range.from(), source.revision(query.text("until")));
+        if (source.canShow(whole)) return whole;
         long saved = source.checkedSnapshots().newestWith(range);
         if (saved > 0 || whole > 0) return saved > 0 ? saved : whole;
         List<String> faults = source.snapshots().known().faults();
@@ -148,9 +156,9 @@ public record UndoRoutes(Source source, Plans plans, BiFunction<Query, Long, @Nu
     }
 
     /** A Kubernetes object's deletion begins when it is marked, and a namespace's when its own object is. */
-    private long beforeDeletion(Bytes key) throws IOException {
+    private long beforeDeletion(Bytes key, long until) throws IOException {
         long began = 0;
-        for (Edit edit : source.listed(1, source.revision("")).reversed()) {
+        for (Edit edit : source.listed(1, until).reversed()) {
             if (!edit.key().equals(key)) continue;
             boolean ending = edit.kind() == ChangeLogEntry.Kind.TERMINATING
                     || (edit.kind() == ChangeLogEntry.Kind.DELETED && began == 0);

@@ -29,15 +29,15 @@ public record CompareRoute(Source source) {
     private static final int READ_KEYS_MAX = 1000;
     private static final long READ_BYTES_MAX = 16 << 20;
 
-    /** Takes {@code from}, {@code to}, {@code namespace} and {@code kind}. */
+    /** Takes {@code from}, {@code to}, {@code namespace} and {@code kind}. With {@code quick} it reads no values. */
     public Contract.Comparison answer(Query query) throws IOException {
         if (query.text("from").isEmpty()) throw Problem.invalid("give \"from\": the revision or time to compare with");
         RevisionView from = source.at(query.text("from"));
         RevisionView to = source.at(query.text("to"));
         Differences differences = new Differences(source.decoder(), query.text("namespace"), query.text("kind"));
         Set<Bytes> doubtful = walk(from.keys(KeyRange.ALL), to.keys(KeyRange.ALL), differences);
-        Map<Bytes, Bytes> before = values(from, doubtful);
-        Map<Bytes, Bytes> after = values(to, doubtful);
+        Map<Bytes, Bytes> before = query.flag("quick") ? Map.of() : values(from, doubtful);
+        Map<Bytes, Bytes> after = query.flag("quick") ? Map.of() : values(to, doubtful);
         for (Bytes key : doubtful) {
             if (!Objects.equals(before.getOrDefault(key, Bytes.EMPTY), after.get(key))) {
                 differences.add(key, Kind.CHANGED);

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +112,14 @@ public final class Snapshots implements Closeable {
     Path newest() throws IOException {
         Catalog all = inspect(list(), new ProgressMeter(""));
         known = all;
-        if (!all.saved.isEmpty()) return all.saved.getLast().entry.file;
+        if (!all.saved.isEmpty()) {
+            Saved highest = all.saved.getLast();
+            Saved latest = Collections.max(all.saved, Comparator.comparing(Saved::time));
+            if (latest.last < highest.last && latest.time.isAfter(highest.time))
+                log.warn(highest.name() + " has the highest revision, but " + latest.name()
+                        + " is dated later. After a restore, name the file that you mean");
+            return highest.entry.file;
+        }
         throw Problem.missing("there is no file " + DataLayout.DATABASE + " and no usable snapshot in " + place
                 + some(all.faults.stream()));
     }

@@ -265,6 +265,10 @@ public final class Source implements Closeable {
         return known == null ? null : known.timeline();
     }
 
+    public boolean canShow(long revision) throws IOException {
+        return spans().stream().anyMatch(span -> span.first() <= revision && revision <= span.last());
+    }
+
     /** The ranges of revisions that can be shown, in order; never empty. */
     public List<Span> spans() throws IOException {
         Span held = held();

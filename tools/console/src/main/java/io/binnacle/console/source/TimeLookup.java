@@ -55,7 +55,10 @@ public record TimeLookup(Source source, RevisionClock clock, boolean following) 
         Instant time = parseTime(moment);
         if (!time.isBefore(Instant.now())) return source.last();
         long seen = !following ? 0 : clock.revisionAt(time, source.listed(1, source.last()));
-        if (seen > 0) return seen;
+        if (seen > 0) {
+            long earlier = source.canShow(seen) ? 0 : source.checkedSnapshots().revisionAt(time);
+            return earlier > 0 ? Math.min(earlier, seen) : seen;
+        }
         Timeline timeline = source.timeline();
         Backups backups = source.backups();
         long saved = source.checkedSnapshots().revisionAt(time);
