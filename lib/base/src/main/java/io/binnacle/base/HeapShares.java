@@ -1,9 +1,9 @@
 package io.binnacle.base;
 
 /**
- * Divides the heap among all queues and buffers, so that it suffices when every limit is reached at once. The write
- * path's queues are sized first. Clients get three quarters of the rest; the last quarter is for the key index and the
- * garbage collector.
+ * Divides the heap among all queues and buffers, so that it suffices when all of them are full at once. The write
+ * path's queues are sized first. Clients get three quarters of the rest; the last quarter is for the garbage collector
+ * and the key index, which may {@linkplain #indexBytes grow beyond it}.
  */
 public record HeapShares(long heapBytes) {
 

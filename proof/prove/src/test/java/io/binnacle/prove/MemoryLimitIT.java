@@ -15,6 +15,7 @@ import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
+import io.binnacle.prove.process.Waiting;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -66,7 +67,7 @@ final class MemoryLimitIT {
         try (ServerProcess member = ServerProcess.start(within(512), setup)) {
             client.awaitReads();
             while (watches.size() < 2_000) watch(watches.isEmpty() ? key(keys) : "");
-            assertThat(fill(keys, 0)).isEqualTo(keys);
+            assertThat(fill(0, keys, 0)).isEqualTo(keys);
             assertThat(RawRequests.get(setup.clientPort(), "/metrics")).contains("mvcc_watcher_total 2000");
             assertThat(delete(keys).toString()).contains(NO_MEMORY, "Delete fewer keys at a time");
             while (delete(deleted).toString().contains(NO_MEMORY)) deleted -= 10_000;
@@ -87,7 +88,7 @@ final class MemoryLimitIT {
         int keys;
         try (ServerProcess member = ServerProcess.start(within(limitMiB), setup)) {
             client.awaitReads();
-            keys = fill(5_000_000, 0);
+            keys = fill(0, 5_000_000, 0);
             assertThat(keys).isGreaterThan(limitMiB * 2_000);
             assertThat(anonymousMiB(member)).isLessThan(limitMiB);
             assertThat(member.log().lines()).anyMatch(line -> line.contains("the key index has no room"));
@@ -108,11 +109,24 @@ final class MemoryLimitIT {
         try (ServerProcess _ = ServerProcess.start(within(128), setup)) {
             client.awaitReads();
             client.grant(7, 3600).orThrow();
-            assertThat(fill(5_000_000, 7)).isGreaterThan(30_000);
-            client.put("unleased", "").orThrow();
+            int leased = fill(0, 5_000_000, 7);
+            assertThat(leased).isGreaterThan(30_000);
+            int all = fill(leased, 5_000_000, 0);
+            assertThat(all - leased).as("keys that leave room for the expiry").isBetween(1, 2 * leased);
             client.revoke(7).orThrow();
             client.defragment().orThrow();
-            assertThat(count()).isZero();
+            assertThat(count()).isEqualTo(all - leased);
+        }
+    }
+
+    @Test
+    void inTheModeFullHistoryThatFillsTheIndexIsCompacted() throws Exception {
+        try (ServerProcess member = ServerProcess.start(within(128).under("env", "BINNACLE_AUTOPILOT=full"), setup)) {
+            client.awaitReads();
+            for (int round = 0; round < 600; round++)
+                Waiting.until(
+                        "room", Duration.ofMinutes(1), Duration.ofMillis(100), () -> fill(0, KEYS_PER_TXN, 0) > 0);
+            assertThat(member.log().lines()).anyMatch(line -> line.contains("old values fill the key index"));
         }
     }
 
@@ -124,9 +138,9 @@ final class MemoryLimitIT {
         return "/registry/small/" + (100_000_000 + number);
     }
 
-    /** Puts keys until there are this many or the member has no memory for more, and returns how many it took. */
-    private int fill(int keys, long lease) {
-        for (int first = 0; first < keys; first += KEYS_PER_TXN) {
+    /** Puts keys until there are this many or the member has no memory for more, and returns how many there are. */
+    private int fill(int from, int keys, long lease) {
+        for (int first = from; first < keys; first += KEYS_PER_TXN) {
             TxnRequest.Builder puts = Kv.txn();
             for (int at = 0; at < KEYS_PER_TXN; at++)
                 puts.addSuccess(Kv.op(Kv.put(key(first + at), "v").setLease(lease)));

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -39,10 +40,13 @@ public final class Leases implements LeaseBook {
 
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+    private static final int LARGE_KEYS = 4096;
+
     private final Backend backend;
     private final MemberCounts counts;
     private final long ttlSecondsMin;
     private final ConcurrentHashMap<Long, Lease> byId = new ConcurrentHashMap<>();
+    private final Set<Lease> large = ConcurrentHashMap.newKeySet();
     /**
      * On the leader, every lease in the order of its next expiry check, which renewals do not move. Apply agent only.
      */
@@ -115,6 +119,7 @@ public final class Leases implements LeaseBook {
 
     /** Ends a lease. The caller must delete its keys first, in the same entry. */
     void end(Lease lease) {
+        large.remove(lease);
         byId.remove(lease.id());
         due.remove(lease);
         counts.leasesRevoked.increment();
@@ -138,6 +143,11 @@ public final class Leases implements LeaseBook {
     /** All leases, in no particular order. */
     public Collection<Lease> all() {
         return byId.values();
+    }
+
+    /** The leases that have thousands of keys. */
+    public Collection<Lease> large() {
+        return large;
     }
 
     /** Whether this member is responsible for expiring and renewing leases. */
@@ -295,13 +305,13 @@ public final class Leases implements LeaseBook {
     @Override
     public void attach(long id, Bytes key) {
         Lease lease = byId.get(id);
-        if (lease != null) lease.keys().add(key);
+        if (lease != null && lease.keys().add(key) && lease.keys().size() == LARGE_KEYS) large.add(lease);
     }
 
     @Override
     public void detach(long id, Bytes key) {
         Lease lease = byId.get(id);
-        if (lease != null) lease.keys().remove(key);
+        if (lease != null && lease.keys().remove(key) && lease.keys().size() == LARGE_KEYS - 1) large.remove(lease);
     }
 
     /** Adds a duration to a time, saturating on overflow, which the longest TTLs can cause. */

@@ -5,6 +5,7 @@ import io.binnacle.api.kv.Op;
 import io.binnacle.api.kv.Put;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.base.Allowance;
+import io.binnacle.base.Bytes;
 import io.binnacle.base.text.HumanBytes;
 import io.binnacle.member.apply.Lease;
 import io.binnacle.member.autopilot.space.SpaceGuard;
@@ -15,6 +16,7 @@ import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 
 /**
  * Refuses the writes that the heap could not hold. That must happen before they are proposed: once in the log, a write
@@ -62,6 +64,7 @@ final class IndexMemory {
     long reserve(UnaryCall call, Op write) {
         IndexView index = member.published().kv().index();
         long free = bytes.max() - index.heapBytes();
+        long kept = keptBytes();
         long wanted = 0;
         ArrayDeque<Op> open = new ArrayDeque<>(0);
         for (Op op = write; op != null; op = open.poll()) {
@@ -71,7 +74,7 @@ final class IndexMemory {
             } else if (op instanceof DeleteRange delete) {
                 wanted += deletionBytes(index, KeyRange.of(delete.key(), delete.rangeEnd()));
             } else if (op instanceof Put put) {
-                String lack = lack(put, free);
+                String lack = lack(put, free, kept);
                 if (lack.isEmpty()) continue;
                 bytes.reach();
                 return refuse(call, lack);
@@ -85,19 +88,29 @@ final class IndexMemory {
                         + " is free." + " Delete fewer keys at a time and compact in between");
     }
 
-    /**
-     * Why a put does not fit; empty if it does. Nobody can refuse a lease's expiry, so its keys must stay deletable.
-     */
-    private String lack(Put put, long freeBytes) {
-        if (freeBytes < bytes.max() / RESERVE_PARTS && !space.keys().isVital(put.key()))
+    /** What puts must leave free. Nobody can refuse a lease's expiry, so its keys must stay deletable. */
+    private long keptBytes() {
+        long kept = bytes.max() / RESERVE_PARTS;
+        for (Lease lease : member.published().leases().large()) kept = Math.max(kept, expiryBytes(lease));
+        return kept;
+    }
+
+    /** Why a put does not fit; empty if it does. */
+    private String lack(Put put, long freeBytes, long keptBytes) {
+        if (freeBytes < keptBytes && !space.keys().isVital(put.key()))
             return "the key index is full. Delete keys and compact the history";
         Lease lease = put.lease() == 0 ? null : member.published().leases().find(put.lease());
-        long expiryBytes = lease == null
-                ? 0
-                : (long) lease.keys().size() * (DELETION_BYTES + put.key().length());
-        return expiryBytes > Math.max(freeBytes, bytes.max() / RESERVE_PARTS)
+        long reserve = bytes.max() / RESERVE_PARTS;
+        return lease != null && expiryBytes(lease) > Math.max(freeBytes - reserve, reserve)
                 ? "the lease has too many keys to expire at once. Use more leases"
                 : "";
+    }
+
+    private static long expiryBytes(Lease lease) {
+        Iterator<Bytes> keys = lease.keys().iterator();
+        return keys.hasNext()
+                ? (long) lease.keys().size() * (DELETION_BYTES + keys.next().length())
+                : 0;
     }
 
     private static long deletionBytes(IndexView index, KeyRange range) {

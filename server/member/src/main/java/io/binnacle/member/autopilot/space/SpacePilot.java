@@ -115,7 +115,8 @@ public final class SpacePilot extends Duty {
                 base.sizes(),
                 survey.usedBytes() - base.usedBytes(),
                 counted ? survey.history() : HistorySizes.NONE,
-                KeyLayout.hasCompactor(view.index()));
+                KeyLayout.hasCompactor(view.index()),
+                surveys.isIndexFull());
         Set<Action> possible = EnumSet.allOf(Action.class);
         boolean able = member.health().isReady() && !member.health().state().isDamaged();
         possible.removeIf(action -> !able || !member.autopilot().mayTake(action));

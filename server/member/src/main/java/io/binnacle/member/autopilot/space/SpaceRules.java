@@ -61,9 +61,15 @@ final class SpaceRules {
      * @param grownBytes by how much the bytes in use have grown since
      * @param history none while a compaction runs
      * @param compactedByKubernetes whether its compactor has been here
+     * @param indexFull whether the key index nears its share of the heap
      */
     record Contents(
-            PrefixSizes now, PrefixSizes base, long grownBytes, HistorySizes history, boolean compactedByKubernetes) {}
+            PrefixSizes now,
+            PrefixSizes base,
+            long grownBytes,
+            HistorySizes history,
+            boolean compactedByKubernetes,
+            boolean indexFull) {}
 
     /**
      * The NOSPACE alarms.
@@ -104,8 +110,9 @@ final class SpaceRules {
 
     /** The most urgent step that is possible, or null. */
     static @Nullable Step decide(Observation seen) {
-        for (Step step :
-                new @Nullable Step[] {refuse(seen), compact(seen), disarm(seen), admit(seen), defragment(seen)}) {
+        for (Step step : new @Nullable Step[] {
+            refuse(seen), compact(seen), compactIndex(seen), disarm(seen), admit(seen), defragment(seen)
+        }) {
             if (step != null && seen.possible().contains(step.action())) return step;
         }
         return null;
@@ -161,6 +168,17 @@ final class SpaceRules {
         long revision = history.revisionToFree(Math.max(history.bytes() / 2, wanted - marks.low()));
         return new Compact(
                 revision, use(seen) + ", " + format(history.bytes()) + " by history; up to revision " + revision);
+    }
+
+    /** With small values, history fills the heap before the quota. A little of it is not worth losing. */
+    private static @Nullable Step compactIndex(Observation seen) {
+        Contents contents = seen.contents();
+        HistorySizes history = contents.history();
+        if (!contents.indexFull()
+                || !seen.alarm().leads()
+                || history.records() <= contents.now().all().keys() / 10) return null;
+        long revision = history.revisionToFree(history.bytes() / 2);
+        return new Compact(revision, history.records() + " old values fill the key index; up to revision " + revision);
     }
 
     /** The room that a member needs before it clears an alarm: less if what filled it is refused. */

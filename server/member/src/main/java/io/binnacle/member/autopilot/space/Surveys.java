@@ -1,6 +1,7 @@
 package io.binnacle.member.autopilot.space;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.base.HeapShares;
 import io.binnacle.io.Offload;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.mvcc.MvccView;
@@ -24,7 +25,7 @@ final class Surveys {
     /**
      * One result.
      *
-     * @param history counted only if the store is nearly full
+     * @param history counted only if the store or its index is nearly full
      * @param wantedBytes what was in use, or would have been with the writes that waited
      */
     record Survey(PrefixSizes sizes, HistorySizes history, long revision, long usedBytes, long wantedBytes) {
@@ -50,6 +51,11 @@ final class Surveys {
         return !running && guard.wantedBytes() != 0;
     }
 
+    /** Whether the key index nears the size at which puts are refused. */
+    boolean isIndexFull() {
+        return member.published().kv().index().heapBytes() >= HeapShares.PROCESS.indexBytes() / 4 * 3;
+    }
+
     Survey last() {
         return last;
     }
@@ -69,8 +75,9 @@ final class Surveys {
         if (!limited && used == last.usedBytes() && member.published().kv().revision() == last.revision()) return false;
         long records = last.sizes().all().keys() + last.history().records();
         long rest = Math.max(REST_NANOS_MIN, records * REST_NANOS_PER_RECORD);
-        boolean belowLow =
-                !limited && Math.max(used, last.wantedBytes()) < guard.marks().low();
+        boolean belowLow = !limited
+                && !isIndexFull()
+                && Math.max(used, last.wantedBytes()) < guard.marks().low();
         return member.clock().nanoTime() - endedNanos >= (belowLow ? LOW_USE_FACTOR * rest : rest);
     }
 
@@ -86,6 +93,7 @@ final class Surveys {
         MvccView view = member.published().kv();
         long used = member.database().backend().usedBytes();
         long wanted = Math.max(used, guard.wantedBytes());
+        boolean full = wanted >= guard.marks().low() || isIndexFull();
         offload.run(() -> {
             PrefixSizes sizes = PrefixSizes.take(view.index(), asked);
             for (int at = 0; at < before.length; at++) {
@@ -93,7 +101,7 @@ final class Surveys {
                 long bytes = limit.bytes.addAndGet(sizes.of(limit.prefix).bytes() - before[at]);
                 if (bytes < limit.bytesMax - limit.bytesMax / 10) limit.reached = false;
             }
-            HistorySizes history = wanted >= guard.marks().low() ? HistorySizes.of(view) : HistorySizes.NONE;
+            HistorySizes history = full ? HistorySizes.of(view) : HistorySizes.NONE;
             then.accept(new Survey(sizes, history, view.revision(), used, wanted));
         });
     }
