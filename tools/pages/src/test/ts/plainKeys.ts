@@ -85,21 +85,21 @@ export const PLAIN_KEYS: Claims = {
   },
 
   "an unticked key stays out while the plan widens": async ({ ui, member }) => {
-await member.put("/ticks/a", "old");
-const revision = await member.put("/ticks/b", "old");
-await member.deleteAll(/^\/ticks\/a/);
-await member.put("/ticks/b", "new");
-const page = await ui.open(`/undo?prefix=/ticks/&at=${revision}&onlyMissing=1`);
-await page.getByLabel("Include /ticks/a").click();
-await page.getByLabel("Also overwrite").click();
-await ui.settled();
-await button(page, "Put back 1 key").click();
-await button(page.getByRole("dialog"), "Put back").click();
-await shows(card(page, "Result"), "Put back 1 key.");
-assert.deepEqual([await member.get("/ticks/a"), await member.get("/ticks/b")], [undefined, "old"]);
-},
+    await member.put("/ticks/a", "old");
+    const revision = await member.put("/ticks/b", "old");
+    await member.deleteAll(/^\/ticks\/a/);
+    await member.put("/ticks/b", "new");
+    const page = await ui.open(`/undo?prefix=/ticks/&at=${revision}&onlyMissing=1`);
+    await page.getByLabel("Include /ticks/a").click();
+    await page.getByLabel("Also overwrite").click();
+    await ui.settled();
+    await button(page, "Put back 1 key").click();
+    await button(page.getByRole("dialog"), "Put back").click();
+    await shows(card(page, "Result"), "Put back 1 key.");
+    assert.deepEqual([await member.get("/ticks/a"), await member.get("/ticks/b")], [undefined, "old"]);
+  },
 
-"an undo that deletes says so, wants the prefix typed, and can be undone": async ({ ui, member }) => {
+  "an undo that deletes says so, wants the prefix typed, and can be undone": async ({ ui, member }) => {
     const revision = await member.put("/flags/a", "old");
     await member.put("/flags/b", "new");
     const page = await ui.open(`/undo?prefix=/flags/&at=${revision}&deleteNewer=1`);

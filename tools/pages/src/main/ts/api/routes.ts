@@ -78,14 +78,26 @@ export interface Routes {
   "GET /api/timeline": [{ since?: string }, api.Timeline];
   /** Turns a time into a revision, and a revision into a time. With after, finds the first moment known since. */
   "GET /api/moment": [At & { after?: Time }, api.Shown];
-  "GET /api/compare": [{ from: Moment; to?: Moment; namespace?: string; kind?: string; quick?: boolean }, api.Comparison];
+  "GET /api/compare": [
+    { from: Moment; to?: Moment; namespace?: string; kind?: string; quick?: boolean },
+    api.Comparison,
+  ];
   /**
    * Give one of key, prefix and namespace. Without a moment, a key or namespace returns as it was just before its last
    * deletion began, or the last one up to until. Writes nothing, so it needs no --allow-writes. May answer 202. Instead,
    * undo names a plan that was applied, to reverse it.
    */
   "POST /api/undo/plan": [
-    At & UndoChoice & { key?: Key; prefix?: Key; namespace?: string; undo?: string; until?: Moment; deleteNewer?: boolean; onlyMissing?: boolean },
+    At &
+      UndoChoice & {
+        key?: Key;
+        prefix?: Key;
+        namespace?: string;
+        undo?: string;
+        until?: Moment;
+        deleteNewer?: boolean;
+        onlyMissing?: boolean;
+      },
     api.UndoPlan,
   ];
   "POST /api/undo/apply": [{ id: string; force?: boolean }, api.UndoResult];

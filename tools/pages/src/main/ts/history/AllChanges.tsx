@@ -75,7 +75,7 @@ export function AllChanges({ timeline }: { timeline: Timeline }) {
 }
 
 function ObjectFilter({ bursts }: Pick<Timeline, "bursts">) {
-const deleted = bursts.filter(({ group }) => group === "wholeNamespace").map(({ name }) => name);
+  const deleted = bursts.filter(({ group }) => group === "wholeNamespace").map(({ name }) => name);
   const { data } = useApi("GET /api/kinds", { at: moment() });
   return (
     <>

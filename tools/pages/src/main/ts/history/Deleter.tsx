@@ -15,7 +15,8 @@ export function Deleter({ history: { revisions, audit }, chosen }: { history: Hi
   if (!began || (kind !== "deleted" && kind !== "terminating")) return null;
   const time = began.time ?? began.about;
   const exact = began !== revisions.at(-1) || !audit;
-return ( <Notice>
+  return (
+    <Notice>
       The deletion began {exact ? "in" : "in or before"} revision {began.revision}
       {time && `, at ${began.time ? "" : "about "}${time.slice(0, 19)}Z`}. The store does not record who asked for it.
       {audit && (

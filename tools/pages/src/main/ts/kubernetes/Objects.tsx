@@ -15,7 +15,8 @@ const CELL_LENGTH_MAX = 30;
 /** Each request reads the values anew, so only a table within this size is refreshed often. */
 const SMALL_BYTES_MAX = 256 * 1024;
 
-const isSmall = ({ rows, next }: ObjectTable) => next === null && rows.reduce((sum, row) => sum + row.bytes, 0) <= SMALL_BYTES_MAX;
+const isSmall = ({ rows, next }: ObjectTable) =>
+  next === null && rows.reduce((sum, row) => sum + row.bytes, 0) <= SMALL_BYTES_MAX;
 
 /** A table with kubectl's columns. Finding the troubled pods reads them all. */
 export function Objects({ prefix, troubled }: { prefix: Key; troubled?: boolean }) {

@@ -39,5 +39,8 @@ export function isLoss({ kind, group }: Burst): boolean {
 /** The address of the plan that undoes a burst, if it was a loss with a name. */
 export function undoLink(burst: Burst, at: number): string | undefined {
   if (!isLoss(burst) || burst.group === "all") return undefined;
-  return link("/undo", burst.group === "prefix" ? { prefix: burst.name, onlyMissing: 1, at } : { namespace: burst.name, at });
+  return link(
+    "/undo",
+    burst.group === "prefix" ? { prefix: burst.name, onlyMissing: 1, at } : { namespace: burst.name, at },
+  );
 }

@@ -121,10 +121,16 @@ function Summary({ plan, subject: { deleteNewer, onlyMissing } }: { plan: UndoPl
         </label>
       )}
       {onlyMissing !== undefined && (onlyMissing ? plan.choices.omitted > 0 : plan.changed > 0 && plan.added > 0) && (
-<label class="toolbar"><input type="checkbox" checked={!onlyMissing} onChange={() => go(changed({ onlyMissing: onlyMissing ? null : 1 }))} />
-Also overwrite the keys that have changed since
-</label>)}
-{plan.id === null && plan.choices.omitted === 0 && (
+        <label class="toolbar">
+          <input
+            type="checkbox"
+            checked={!onlyMissing}
+            onChange={() => go(changed({ onlyMissing: onlyMissing ? null : 1 }))}
+          />
+          Also overwrite the keys that have changed since
+        </label>
+      )}
+      {plan.id === null && plan.choices.omitted === 0 && (
         <Notice tone="good">There is nothing to write. The cluster has these values already.</Notice>
       )}
       {plan.danger && <Notice tone="bad">{sentence(plan.danger)}</Notice>}

@@ -40,7 +40,13 @@ export function UndoPage() {
     href: link("/undo", { scope: one }),
     current: one === scope,
   }));
-  const subject = { [scope]: name, at, until: moment("until"), deleteNewer: param("deleteNewer") !== undefined, onlyMissing: param("onlyMissing") !== undefined };
+  const subject = {
+    [scope]: name,
+    at,
+    until: moment("until"),
+    deleteNewer: param("deleteNewer") !== undefined,
+    onlyMissing: param("onlyMissing") !== undefined,
+  };
   if (named && !param("edit")) {
     return (
       <Page
