@@ -46,7 +46,8 @@ spec:
           {{- with .toTime }}{{ $moment = print "--to-time=" . }}{{ end }}
           {{- with .toRevision }}{{ $moment = print "--to-revision=" (int64 .) }}{{ end }}
           {{- $peer := print "--initial-advertise-peer-urls=" $settings.ETCD_INITIAL_ADVERTISE_PEER_URLS }}
-          {{- $args := concat (list "restore" "--mark-compacted" $moment $peer) $once (.extraArgs | default list) }}
+          {{- $log := print "--wal-dir=" $settings.ETCD_DATA_DIR "/member/wal" }}
+          {{- $args := concat (list "restore" "--mark-compacted" $moment $peer $log) $once (.extraArgs | default list) }}
           {{- include "binnacle.etcdbrctl" (list $ $args) | nindent 10 }}
           {{- else }}
           {{- include "binnacle.container" (list $ $.Values) | nindent 10 }}

@@ -36,18 +36,26 @@ public record RestoreIds(Disk disk, Path root) {
 
     /** All ids, with a pending one last. */
     public List<String> read() throws IOException {
-        Path file = root.resolve(isPending() ? PENDING : DONE);
+        return read(root.resolve(isPending() ? PENDING : DONE));
+    }
+
+    private List<String> read(Path file) throws IOException {
         return disk.exists(file) ? disk.read(file, BYTES_MAX).toUtf8().lines().toList() : List.of();
     }
 
-    /** Marks the data in another directory as the outcome of restoring this one under an id. */
+    /**
+     * Marks the data in another directory as the outcome of restoring this one under an id. The earlier ids are kept
+     * there too, for a restore that was interrupted after it had put the old data aside.
+     */
     public void stage(String id, Path other) throws IOException {
-        List<String> ids = new ArrayList<>(read());
+        Path earlier = other.resolve("restores.earlier");
+        if (!read().isEmpty()) write(earlier, read());
+        List<String> ids = new ArrayList<>(read(earlier));
         ids.add(id);
         write(other.resolve(PENDING), ids);
     }
 
-    /** Whether the old cluster was seen to serve after the pending data was made. */
+    /** Whether the cluster was seen to be ahead of the pending data. */
     public boolean isOvertaken() throws IOException {
         return disk.exists(root.resolve(OVERTAKEN));
     }

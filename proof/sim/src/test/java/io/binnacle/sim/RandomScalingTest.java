@@ -48,6 +48,7 @@ class RandomScalingTest {
     }
 
     private static void play(StatefulSet set, int round, Path temp) throws IOException {
+        set.hasMoment &= set.random.nextBoolean();
         int kind = set.random.nextInt(8);
         if (kind < 3 && set.replicas >= 3) {
             set.loseVolume(set.pod(set.random.nextBoolean() ? 0 : set.random.nextInt(set.replicas)));
@@ -105,6 +106,7 @@ class RandomScalingTest {
         int wanted = set.replicas;
         set.note("as advised");
         set.scale(Integer.parseInt(advice.group(1)));
+        assertThat(set.replicas).as("the advised size").isGreaterThan(wanted);
         if (!set.settles()) followAdvice(set); // a pod that was away may know of more members
         set.expectWhole();
         set.scale(wanted);

@@ -60,10 +60,11 @@ final class StatefulSet {
     long apiDownUntil;
     long namesDownUntil;
 
-    /** These two hold for the pods that start from now on. */
+    /** These three hold for the pods that start from now on. */
     String scheme = "http";
 
     String restoreId = "";
+    boolean hasMoment = true;
 
     private final Set<String> acknowledged = new TreeSet<>();
 
@@ -177,6 +178,7 @@ final class StatefulSet {
         acknowledged.addAll(saved);
         note("restore " + id);
         restoreId = id;
+        hasMoment = true;
     }
 
     /** Such a volume needs the restore's id to stay set: without it, only ordinal 0 could tell that it is outdated. */
@@ -247,7 +249,7 @@ final class StatefulSet {
     }
 
     private void runInitContainer(Host host) throws IOException {
-        if (restoreId.isEmpty()) return;
+        if (restoreId.isEmpty() || !hasMoment) return;
         host.disk().faults(_ -> null);
         if (new RestoreIds(host.disk(), DATA).read().contains(restoreId)) return;
         Path old = new MemberFiles(host.disk(), DATA, null).setAside(Instant.EPOCH);

@@ -146,6 +146,33 @@ class StatefulSetTest {
     }
 
     @Test
+    void ordinalZeroHoldsAnEarlierClusterEvenBeforeItServes() throws IOException {
+        scale(5);
+        set.giveUpCluster();
+        set.loseVolume(set.pod(0));
+        set.loseVolume(set.pod(1));
+        scale(2);
+        set.pending.add(1);
+        set.kill(set.pod(1));
+        set.pass(10 * SECOND);
+        set.scale(5);
+        expectWait(2, "may be the right one");
+    }
+
+    @Test
+    void aRestoreThatRunsAgainNeverReplacesLaterWritesEvenAtOneReplica(@TempDir Path temp) throws IOException {
+        scale(3);
+        set.restore("monday", temp);
+        scale(3);
+        set.loseVolume(set.pod(0));
+        set.loseVolume(set.pod(1));
+        expectWait(0, "etcd-2 has data, but no leader");
+        set.scale(1);
+        set.script.hosts.forEach(set::kill);
+        expectWait(0, "those writes would be lost");
+    }
+
+    @Test
     void aRestoredPodThatTheOldClusterHasOvertakenDoesNotStart(@TempDir Path temp) throws IOException {
         scale(3);
         set.restore("monday", temp);

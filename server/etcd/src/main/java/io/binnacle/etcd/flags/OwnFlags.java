@@ -66,7 +66,7 @@ public final class OwnFlags {
                     "root-password-file",
                     FlagValue.TEXT,
                     "",
-                    "A file with the password of root, with which a new cluster enables authentication."),
+                    "A file with root's password, with which a new or restored cluster enables authentication."),
             new Setting(
                     "keep-compiler-priority",
                     FlagValue.BOOL,

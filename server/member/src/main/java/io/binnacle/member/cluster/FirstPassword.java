@@ -50,8 +50,8 @@ public final class FirstPassword extends Duty {
     protected void round() {
         if (isSettled()) {
             if (!member.published().auth().enabled())
-                LOG.warn("authentication is off, as --root-password-file applies only to a new cluster; enable it with"
-                        + " etcdctl");
+                LOG.warn("authentication is off, as --root-password-file applies only to a new or restored cluster;"
+                        + " enable it with etcdctl");
             done = true;
             member.publish();
             return;

@@ -160,5 +160,14 @@ class RecoveryTest {
         assertThat(recover(0, data, wal, "--once=a", "--name=p", "--only-on=p")).contains("already done");
         assertThat(ids.read()).containsExactly("a", "b");
         assertThat(ids.isPending()).isTrue();
+
+        DataDirectory directory = new DataDirectory(data);
+        for (int attempt = 0; attempt < 2; attempt++) { // the first ends with the old data aside
+            directory.stageDatabase();
+            directory.stage(new Once("c", true));
+            directory.setAside(Instant.EPOCH);
+        }
+        directory.install(Instant.EPOCH);
+        assertThat(ids.read()).containsExactly("a", "b", "c");
     }
 }

@@ -86,21 +86,25 @@ public final class PodGuard extends Duty {
     private void judge(PodReport report) {
         boolean same = report.clusterId() == member.clusterId();
         if (same && report.removed().contains(member.id())) throw removal();
-        if (report.serves()
-                && report.restores().size() > restores.size()
-                && report.restores().containsAll(restores)) {
+        if (report.serves() && follows(report.restores(), restores)) {
             throw guard.superseded(
                     "its data is from before the restore " + report.restores().getLast());
         }
         boolean was = foreign;
-        foreign = report.clusterId() != 0 && !same && (was || report.serves());
+        // If both are starting, ordinal 0 comes first. Otherwise the faster pod would choose the cluster.
+        boolean precedes = witness == 0 && !member.health().isReady() && !follows(restores, report.restores());
+        foreign = report.clusterId() != 0 && !same && (was || report.serves() || precedes);
         confirmed |= same && report.serves();
         if (foreign && !was) LOG.atWarn().addKeyValue("reason", conflict()).log("the pods hold two clusters");
     }
 
+    private static boolean follows(List<String> later, List<String> earlier) {
+        return later.size() > earlier.size() && later.containsAll(earlier);
+    }
+
     private String conflict() {
         return "this pod's data, of cluster " + Member.hex(member.clusterId()) + ", may be the right one, but "
-                + pod.name(witness) + " serves another cluster. Restore from the pod whose data is to stay";
+                + pod.name(witness) + " has another cluster. Restore from the pod whose data is to stay";
     }
 
     /** Returns what ends a removed member, so that its pod can join again. Core thread only. */

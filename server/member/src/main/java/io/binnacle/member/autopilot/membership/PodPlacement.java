@@ -155,11 +155,11 @@ final class PodPlacement implements Placement {
             guide = serving.get(Math.floorMod(surveys++, serving.size())); // one may name a deposed leader
             return 0;
         }
-        if (own.holds() == Holds.RESTORED_DATA && isOvertaken(reports.values())) {
-            return obstacle.pause("the cluster has served since this pod was restored, and those writes would be lost."
-                    + " Remove the restore, or scale to 0 and restore under a new id");
-        }
         List<String> objections = new ArrayList<>();
+        if (own.holds() == Holds.RESTORED_DATA && isOvertaken(reports.values())) {
+            objections.add("the cluster is ahead of the restored data, and those writes would be lost."
+                    + " To go on, start the other pods without the restore. Or scale to 0 and restore under a new id");
+        }
         silent.forEach((name, why) -> objections.add(name + " does not answer (" + why + ")"));
         reports.forEach((name, report) -> objection(report).ifPresent(why -> objections.add(name + " " + why)));
         int needed = 1
@@ -172,9 +172,17 @@ final class PodPlacement implements Placement {
         return objections.isEmpty() ? beginCluster(reports.values()) : obstacle.pause(String.join("; ", objections));
     }
 
-    /** A restore that is set without a stop reaches one pod while the others go on. */
+    /**
+     * A restore that is set without a stop reaches one pod while the others go on. One that stays set runs again on a
+     * new volume.
+     */
     private boolean isOvertaken(Collection<PodReport> others) throws IOException {
-        if (!restoreIds.isOvertaken() && others.stream().anyMatch(PodReport::serves)) restoreIds.markOvertaken();
+        String id = pod.restoreId();
+        boolean wentOn = others.stream()
+                .anyMatch(each -> each.serves()
+                        || (each.holds() != Holds.RESTORED_DATA
+                                && each.restores().contains(id)));
+        if (wentOn && !restoreIds.isOvertaken()) restoreIds.markOvertaken();
         return restoreIds.isOvertaken();
     }
 
@@ -208,7 +216,8 @@ final class PodPlacement implements Placement {
             LOG.atInfo().addKeyValue("restore-ids", own.restores()).log("all pods wait; starting on the restored data");
         } else if (!pod.accepts(own.restores())) {
             return obstacle.pause(
-                    "no pod has the data of the restore " + pod.restoreId() + ": see the init containers' logs");
+                    "no pod has the data of the restore " + pod.restoreId() + ": see the init containers' logs."
+                            + " If there are none, set its moment again, or remove the id");
         } else if (own.holds() != Holds.NOTHING) {
             return obstacle.pause(loss.evidence() + ", and no other pod has data: restore from a backup");
         } else if (pod.ordinal() != 0) {
