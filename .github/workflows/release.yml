@@ -29,7 +29,7 @@ jobs:
         with:
           persist-credentials: false
       - id: jdk
-        run: sed -nE 's/^jdk JAVA_RUNTIME_VERSION="([0-9.]+).*/version=\1/p' packages/inputs.lock >>"$GITHUB_OUTPUT"
+        run: sed -nE 's/^jdk JAVA_RUNTIME_VERSION="([0-9]+(\.[0-9]+){0,2}).*/version=\1/p' packages/inputs.lock >>"$GITHUB_OUTPUT"
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -37,6 +37,10 @@ jobs:
       - env:
           SECRET_KEY: ${{ secrets.RELEASE_SECRET_KEY }}
         run: gpg --batch --import <<<"$SECRET_KEY"
+      - if: vars.DEBIAN_SOURCES
+        env:
+          SOURCES: ${{ vars.DEBIAN_SOURCES }}
+        run: echo "$SOURCES" >/tmp/debian.list && echo DEBIAN_SOURCES=/tmp/debian.list >>"$GITHUB_ENV"
       - env:
           RELEASE_URL: ${{ github.server_url }}/${{ github.repository }}
           RELEASE_KEY: ${{ vars.RELEASE_KEY }}
@@ -48,22 +52,25 @@ jobs:
           path: target/release
           compression-level: 0
 
-  arm:
+  try:
     needs: build
-    runs-on: ubuntu-24.04-arm
+    strategy:
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
     timeout-minutes: 15
     steps:
       - uses: actions/download-artifact@v5
         with:
           name: release
       - run: |
-          sudo apt-get install -y ./binnacle_*_arm64.deb
+          sudo apt-get install -y ./binnacle_*_"$(dpkg --print-architecture)".deb
           sudo systemctl start etcd
           etcdctl put greeting hello
           binnacle get greeting
 
   publish:
-    needs: arm
+    needs: try
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:
@@ -77,6 +84,13 @@ jobs:
         with:
           name: release
           path: target/release
+      - name: Maven Central, where it waits to be confirmed
+        env:
+          PORTAL: ${{ vars.CENTRAL_URL }}
+          TOKEN: ${{ secrets.CENTRAL_TOKEN }}
+        run: |
+          curl --fail-with-body --header @- --form "bundle=@target/release/binnacle-${GITHUB_REF_NAME#v}-maven.zip" \
+            "$PORTAL/api/v1/publisher/upload?publishingType=USER_MANAGED" <<<"Authorization: Bearer $TOKEN"
       - name: Images and chart
         env:
           LOGIN: ${{ vars.REGISTRY_USER || github.actor }}
@@ -85,13 +99,6 @@ jobs:
           skopeo login --username "$LOGIN" --password-stdin "${RELEASE_REGISTRY%%/*}" <<<"$PASSWORD"
           helm registry login --username "$LOGIN" --password-stdin "${RELEASE_REGISTRY%%/*}" <<<"$PASSWORD"
           packages/push target/release "$RELEASE_REGISTRY"
-      - name: Maven Central, where it waits to be confirmed
-        env:
-          PORTAL: ${{ vars.CENTRAL_URL }}
-          TOKEN: ${{ secrets.CENTRAL_TOKEN }}
-        run: |
-          curl --fail-with-body --header @- --form "bundle=@target/release/binnacle-${GITHUB_REF_NAME#v}-maven.zip" \
-            "$PORTAL/api/v1/publisher/upload?publishingType=USER_MANAGED" <<<"Authorization: Bearer $TOKEN"
       - name: A draft of the release's page
         env:
           GH_TOKEN: ${{ github.token }}

@@ -39,7 +39,7 @@ record Manual(Workshop shop, List<String> command, Program program) {
                 help.append("\fetcd " + proxy + " start\n").append(ask(proxy, "start", "--help"));
             }
         } else if (program == Program.BINNACLE_CONSOLE) {
-            help.append("\f" + name + "\nTakes the commands of binnacle. Without one, it runs console.\n")
+            help.append("\f" + name + "\nTakes the commands of binnacle. Unless one comes first, it runs console.\n")
                     .append(ask("__manual"));
         } else {
             help.append(ask("__manual"));

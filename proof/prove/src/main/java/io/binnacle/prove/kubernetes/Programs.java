@@ -38,11 +38,11 @@ record Programs(Path kubernetes, String version, RealEtcd etcd, List<Path> image
                         .strip(),
                 RealEtcd.v37().orElseThrow(),
                 List.of(
-                        newest(packages, "binnacle-[0-9].*64(-trained)?.oci.tar", "packages/build --trained image"),
-                        newest(packages, "binnacle-etcdbrctl-.*64.oci.tar", backup)),
+                        newest(packages, "binnacle-[0-9].*amd64(-trained)?.oci.tar", "packages/build --trained image"),
+                        newest(packages, "binnacle-etcdbrctl-.*amd64.oci.tar", backup)),
                 List.of(
-                        newest(packages, "binnacle_.*deb", "packages/build deb"),
-                        newest(packages, "binnacle-etcdbrctl_.*deb", backup)));
+                        newest(packages, "binnacle_.*amd64.deb", "packages/build deb"),
+                        newest(packages, "binnacle-etcdbrctl_.*amd64.deb", backup)));
     }
 
     /** The PATH on a host. */

@@ -43,6 +43,20 @@ final class KubeadmScenario {
             restore();
             check("a deleted Deployment restored", 2);
         }
+        openConsole();
+    }
+
+    /** It must find the store and its certificates in kubeadm's files. */
+    private void openConsole() {
+        Shell.run("openssl rand -hex 32 >/etc/kubernetes/console-token");
+        Shell.run("cp packages/kubernetes/console.yaml /etc/kubernetes/manifests/");
+        Shell.untilSuccess("""
+            api=http://127.0.0.1:2390
+            session=$(jq -R '{token: .}' /etc/kubernetes/console-token |
+              curl -f --json @- -H "Origin: $api" $api/api/session)
+            curl -f -H "Authorization: Bearer $(jq -r .session <<<"$session")" $api/api/kinds | grep %s
+            """.formatted(namespace.name()));
+        Shell.run("rm /etc/kubernetes/manifests/console.yaml");
     }
 
     private void write() {

@@ -101,6 +101,7 @@ final class DebProof {
     private void purge() {
         system.sh("dpkg --purge binnacle binnacle-etcdbrctl; [ ! -e /usr/lib/binnacle ]; [ ! -e /proc/" + pid() + " ]");
         system.sh(OTHERS_FILES + " | diff /run/before -");
+        system.sh("dpkg --purge binnacle-console; [ ! -e /usr/lib/binnacle-console ]");
         Claim.equal(
                 "the owners of data and backups",
                 system.sh("stat -c %U /var/lib/etcd/member/snap/db /var/lib/etcdbrctl/* | uniq"),

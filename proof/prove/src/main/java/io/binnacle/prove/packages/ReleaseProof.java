@@ -78,7 +78,8 @@ record ReleaseProof(Path directory, Built release) {
             "$JAVA_HOME/bin/jar" --extract --file binnacle-*-maven.zip --dir "$1/staged"
             cd "$1/staged/io/binnacle"
             for pom in */*/*.pom; do
-              for field in name description url license developer connection; do grep -q "<$field>" "$pom"; done
+              for field in '^  <name>.' '^  <description>.' '^  <url>https://' '<license>' '<developer>' git:https
+              do grep -q "$field" "$pom"; done
               for needed in $(grep -oP '(?<=<artifactId>)binnacle[^<]*' "$pom"); do ls "$needed/$3"; done
               files=("$pom")
               grep -q '<packaging>pom' "$pom" || files+=("${pom%.pom}"{,-sources,-javadoc}.jar)
