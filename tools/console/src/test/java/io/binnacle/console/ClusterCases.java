@@ -355,7 +355,7 @@ abstract class ClusterCases {
         writer.delete("/c/a");
         writer.put("/c/b", "new");
         writer.put("/c/z", "new");
-        writer.put(NAMESPACE, "{}");
+        long withObject = writer.put(NAMESPACE, "{}");
         try (RunningConsole console = console("--allow-writes")) {
             String id = undo(console, Map.of("prefix", "/c/", "at", at, "deleteNewer", true));
             assertThat(writer.read("/c/", 0)).isEqualTo(Map.of("/c/a", "old", "/c/b", "old"));
@@ -366,7 +366,8 @@ abstract class ClusterCases {
             for (String prefix : List.of("/", "/registry/")) {
                 var all = Map.of("prefix", prefix, "at", at, "deleteNewer", true);
                 assertThat(console.post("/api/undo/plan", all).text()).contains("invalid", "all over Kubernetes");
-                assertThat(danger(console, Map.of("prefix", prefix, "at", at))).contains("all over Kubernetes");
+                assertThat(danger(console, Map.of("prefix", prefix, "at", withObject)))
+                        .contains("all over Kubernetes");
             }
         }
     }

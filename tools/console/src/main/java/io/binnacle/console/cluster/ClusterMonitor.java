@@ -144,7 +144,12 @@ public final class ClusterMonitor implements AutoCloseable {
         ClusterStatus status = null;
         String unusable = null;
         try {
-            status = survey.ask().trustingPeers(each -> reached.contains(each.id()) || given.contains(each.endpoint()));
+            status = survey.ask();
+            // On a busy host, the first look may spend its time on this process's own start.
+            if (reached.isEmpty()
+                    && status.members().stream().anyMatch(each -> each.state() == MemberStatus.State.STALLED))
+                status = survey.ask();
+            status = status.trustingPeers(each -> reached.contains(each.id()) || given.contains(each.endpoint()));
             status.members().stream().filter(each -> each.sample() != null).forEach(each -> reached.add(each.id()));
             events.add(status);
         } catch (CommandFailure files) {
