@@ -87,7 +87,7 @@ export const PLAIN_KEYS: Claims = {
   "an unticked key stays out while the plan widens": async ({ ui, member }) => {
     await member.put("/ticks/a", "old");
     const revision = await member.put("/ticks/b", "old");
-    await member.deleteAll(/^\/ticks\/a/);
+    await member.call("kv/deleterange", { key: base64("/ticks/a") });
     await member.put("/ticks/b", "new");
     const page = await ui.open(`/undo?prefix=/ticks/&at=${revision}&onlyMissing=1`);
     await page.getByLabel("Include /ticks/a").click();
