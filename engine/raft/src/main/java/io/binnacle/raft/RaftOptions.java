@@ -10,7 +10,7 @@ package io.binnacle.raft;
  * @param swiftElections when two members request pre-votes at the same time, the one with the lower ID backs off,
  *     and one that refuses a shorter log repeats its own request. Either saves another election timeout without a
  *     leader. Since collisions are then harmless, members wait at most 1.5 election timeouts for a leader instead of
- *     two. etcd does none of this
+ *     two. A candidate's timeout begins once its own vote is durable. etcd's library does none of this
  * @param readOnly how read indexes are confirmed
  * @param disableProposalForwarding followers drop proposals
  * @param disableConfChangeValidation leaders accept every membership change into the log

@@ -17,6 +17,8 @@ import io.binnacle.sim.world.Host;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three members, of which some have a slow or stalled disk. */
 class SlowDiskTest {
@@ -57,6 +59,17 @@ class SlowDiskTest {
             assertThat(nanosOf(() -> script.get(host, "k"))).isLessThan(SLOW / 4);
             script.run(SECOND);
         }
+    }
+
+    /** The election timeout is a second, and an election takes the candidate's sync and then a voter's. */
+    @ParameterizedTest
+    @ValueSource(ints = {800, 1800})
+    void twoDisksThatSyncAsSlowlyAsAnElectionTimesOutElectALeader(int syncMillis) {
+        script.others(leader).forEach(host -> slow(host, syncMillis * MILLI));
+
+        leader.kill(false);
+
+        script.put(script.leaderOtherThan(leader), "k", "after");
     }
 
     @Test

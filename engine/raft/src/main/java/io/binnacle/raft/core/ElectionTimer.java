@@ -43,6 +43,14 @@ final class ElectionTimer {
         sinceLeader++;
     }
 
+    /**
+     * Takes the place of a tick while a candidate syncs its vote. The voters' disks may be as slow, so they get that
+     * time on top, up to one election timeout.
+     */
+    void postponeElection() {
+        if (sinceLeader > -electionTicks) sinceLeader--;
+    }
+
     boolean isElectionDue() {
         return sinceLeader >= timeoutTicks;
     }

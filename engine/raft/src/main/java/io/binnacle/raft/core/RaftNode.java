@@ -138,6 +138,10 @@ public final class RaftNode {
             leaderRole.tick();
             return;
         }
+        if (core.options.swiftElections() && core.role() == Role.CANDIDATE && !core.tracker.hasVoted(core.id)) {
+            core.timer.postponeElection(); // its own vote is not durable yet, so nobody has been asked
+            return;
+        }
         core.timer.tick();
         if (core.isPromotable() && core.timer.isElectionDue()) {
             core.timer.heardOfLeader(); // restarts the count; same timeout if nothing comes of the campaign

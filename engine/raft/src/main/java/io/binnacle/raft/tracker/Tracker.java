@@ -69,9 +69,7 @@ public final class Tracker {
 
     /** Records a vote; only a member's first vote counts. */
     public void recordVote(long id, boolean yes) {
-        for (int at = 0; at < votes; at++) {
-            if (votersHeard[at] == id) return;
-        }
+        if (hasVoted(id)) return;
         if (votes == votersHeard.length) {
             votersHeard = Arrays.copyOf(votersHeard, 2 * votes);
             granted = Arrays.copyOf(granted, 2 * votes);
@@ -79,6 +77,10 @@ public final class Tracker {
         votersHeard[votes] = id;
         granted[votes] = yes;
         votes++;
+    }
+
+    public boolean hasVoted(long id) {
+        return voteOf(id) != Ballot.Vote.MISSING;
     }
 
     /** The number of voters that granted (if {@code yes}) or rejected the vote. */

@@ -27,6 +27,20 @@ final class SwiftElectionTest {
         assertThat(net.node(2).role()).isEqualTo(Role.LEADER);
     }
 
+    @Test
+    void aSoleVoterKeepsItsTermHoweverLongItsVoteTakesToSync() {
+        RaftNode node = new TestNet(1, RaftOptions.production(false)).node(1);
+        node.campaign();
+        List<Message> onceDurable = node.ready().messages().getFirst().responses();
+        long term = node.term();
+
+        for (int tick = 0; tick < 100; tick++) node.tick();
+        onceDurable.forEach(node::step);
+
+        assertThat(node.role()).isEqualTo(Role.LEADER);
+        assertThat(node.term()).isEqualTo(term);
+    }
+
     /** Member 2 would grant a request that came first, without yielding, and both would become candidates. */
     @Test
     void aRequestDoesNotOvertakeAGrantThatWaitsForTheLog() {
