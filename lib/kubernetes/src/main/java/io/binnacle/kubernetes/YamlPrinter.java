@@ -35,6 +35,11 @@ public final class YamlPrinter {
         return Plain.bounded(printer.out);
     }
 
+    /** Whether a printed document was too long, and lacks its end. */
+    public static boolean isCut(String document) {
+        return Plain.isFull(document);
+    }
+
     /** Begins at the cursor. Further lines have the indent. */
     private void value(Node node, int indent) {
         switch (node) {

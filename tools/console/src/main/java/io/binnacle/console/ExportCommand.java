@@ -44,7 +44,7 @@ final class ExportCommand {
             Contract.Exported done = Preparing.await(() -> new Export(source, query, call.out()::print))
                     .write();
             call.out().flush();
-            source.snapshots().known().faults().forEach(call.err()::line);
+            WriteCommands.warnOfSnapshots(call, source, done.shown().revision());
             call.err().line("Exported from " + WriteCommands.describe(done.shown(), source) + ": " + done.count());
             done.notes().forEach((note, count) -> call.err().line(note + ": " + count));
             done.withheld().forEach(key -> call.err().line("Needs --show-secrets: " + Keys.text(key)));

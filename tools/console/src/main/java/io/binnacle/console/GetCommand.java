@@ -64,7 +64,7 @@ final class GetCommand {
             }
             long revision = Preparing.await(() -> source.revision(flags.string(SourceFlags.AT.name())));
             RevisionView moment = Preparing.await(() -> source.at(revision));
-            source.snapshots().known().faults().forEach(call.err()::line);
+            WriteCommands.warnOfSnapshots(call, source, revision);
             if (source.snapshots().holding(revision) != null)
                 call.err().line("This is " + WriteCommands.describe(moment.shown(), source));
             if (many) {

@@ -47,6 +47,11 @@ final class QueryFlags {
         return new Query(values);
     }
 
+    /** An argument ends at a NUL, which would leave a shorter prefix. */
+    static boolean canWrite(Query query) {
+        return KEYS.values().stream().noneMatch(name -> query.text(name).contains("\\x00"));
+    }
+
     /** The flags as a shell takes them. */
     static List<String> write(Query query) {
         List<String> flags = new ArrayList<>();

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** {@code put-back} and {@code import}: print a plan of the console, ask, and apply it. */
 final class WriteCommands {
@@ -86,8 +87,9 @@ final class WriteCommands {
                         Flag.bool("yes", "write without asking").letter('y'));
     }
 
-    /** The command that makes the same plan as a page of this console. */
-    static String line(Invocation console, Query query, long revision) {
+    /** The command that makes the same plan as a page of this console; null if no argument can hold the key. */
+    static @Nullable String line(Invocation console, Query query, long revision) {
+        if (!QueryFlags.canWrite(query)) return null;
         Stream<String> source = REPEATED.stream()
                 .filter(console.flags()::given)
                 .map(name ->
@@ -129,6 +131,13 @@ final class WriteCommands {
         } catch (IOException failure) {
             throw CommandFailure.of(1, Log.describe(failure));
         }
+    }
+
+    /** Says which snapshots are left out, and whether that of a revision may be of another history. */
+    static void warnOfSnapshots(Invocation call, Source source, long revision) {
+        source.snapshots().known().faults().forEach(call.err()::line);
+        String doubt = source.snapshots().doubt(revision);
+        if (!doubt.isEmpty()) call.err().line("Warning: " + doubt);
     }
 
     static String describe(RevisionView.Shown shown, Source source) {

@@ -391,6 +391,9 @@ abstract class ClusterCases {
             writer.delete("/c/gone");
             undo(console, Map.of("key", "/c/gone", "until", at + 1));
             assertThat(writer.read("/c/", 0)).containsEntry("/c/gone", "old");
+            String overwrote = undo(console, Map.of("key", "/c/edited", "at", at));
+            writer.delete("/c/edited");
+            assertThat(danger(console, Map.of("undo", overwrote))).contains("later writes", "/c/edited");
         }
     }
 

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -142,8 +143,101 @@ final class PlansTest {
         writer.compact();
         assertThat(run("put-back", "--snapshot", folder, "--etcd-key=/a", "-y").refusal())
                 .contains("none of this cluster's members");
+        assertThat(run("export", "--snapshot", folder, "--prefix=/", "--at=2").err())
+                .contains("none of this cluster's members");
+        assertThat(run("get", "--snapshot", folder, "/a", "--at=2").err()).contains("none of this cluster's members");
+        try (RunningConsole console = RunningConsole.start("--endpoints", endpoint, "--snapshot", folder)) {
+            Await.until(() -> console.get("/api/timeline").text(), text -> text.contains("other.db has none of"));
+        }
         run("put-back", "--snapshot", folder, "--etcd-key=/a", "-y", "--force").ok();
         assertThat(writer.read("/", 0)).isEqualTo(Map.of("/a", "theirs"));
+    }
+
+    @Test
+    void aSnapshotThatARestoreHasOvertakenIsNotTakenForTheNewest() throws IOException {
+        writer.put("/a", "wednesday");
+        Path wednesday = save(endpoint, "wednesday.db");
+        writer.put("/a", "monday");
+        Files.setLastModifiedTime(
+                save(endpoint, "monday.db"), FileTime.from(Instant.now().minus(Duration.ofDays(2))));
+        writer.delete("/a");
+        writer.compact();
+
+        assertThat(run("put-back", "--snapshot", folder, "--etcd-key=/a", "-y").refusal())
+                .contains("monday.db may be from before a restore");
+        assertThat(Run.of("get", "--snapshot", folder, "/a").err()).containsOnlyOnce("from before a restore");
+        run("put-back", "--snapshot", wednesday, "--etcd-key=/a", "-y").ok();
+        assertThat(writer.read("/", 0)).isEqualTo(Map.of("/a", "wednesday"));
+    }
+
+    @Test
+    void theUndoOfADeletionTakesASnapshotFromBeforeIt() {
+        long whole = writer.put("/a", "whole");
+        save(endpoint, "before.db");
+        writer.put("/other", "");
+        try (RunningConsole console = RunningConsole.start("--endpoints", endpoint, "--snapshot", folder)) {
+            console.tree();
+            long deleted = writer.delete("/a");
+            writer.put("/a", "made again");
+            console.get("/api/changes").ok();
+            writer.compact();
+            save(endpoint, "after.db");
+
+            assertThat(console.post("/api/undo/plan", Map.of("key", "/a", "until", deleted))
+                            .ok()
+                            .at("/shown/revision")
+                            .asLong())
+                    .isEqualTo(whole);
+        }
+    }
+
+    @Test
+    void aFileThatGrowsIsLeftAloneUntilItRests() throws IOException {
+        Path copy = Files.writeString(folder.resolve("copy.db"), "the first part");
+        try (RunningConsole console = RunningConsole.start("--endpoints", endpoint, "--snapshot", folder)) {
+            Supplier<String> timeline = () -> console.get("/api/timeline").text();
+            Await.until(timeline, text -> text.contains("copy.db is left out"));
+            Await.until(
+                    () -> {
+                        assertThat(copy.toFile().setLastModified(System.currentTimeMillis()))
+                                .isTrue();
+                        return timeline.get();
+                    },
+                    text -> !text.contains("copy.db"));
+            Files.setLastModifiedTime(copy, FileTime.from(Instant.now().minusSeconds(60)));
+            Await.until(timeline, text -> text.contains("copy.db is left out"));
+        }
+    }
+
+    @Test
+    void theFlagsOfPutBackLeaveOutWhatTheyNameOrWriteNothing() {
+        List<String> keys = List.of("/registry/pods/a/b", "/registry/secrets/a/b", "/registry/secrets/a/c");
+        writer.put("/registry/namespaces/a", "{}");
+        keys.forEach(key -> writer.put(key, "old"));
+        String from = "--snapshot=" + save(endpoint, "night.db");
+        keys.forEach(key -> writer.put(key, "new"));
+
+        for (String mistaken : List.of("--without-key=secrets", "--without-kind=/registry/secrets/a/b")) {
+            assertThat(run("put-back", from, "--namespace=a", mistaken, "-y").refusal())
+                    .contains("nothing is left out");
+        }
+        run("put-back", from, "--namespace=a", "--only-missing", "-y").ok();
+        run("put-back", from, "--namespace=a", "--without-kind=pods", "--without-key=" + keys.get(1), "-y")
+                .ok();
+
+        assertThat(keys.stream().map(writer.read("/", 0)::get)).containsExactly("new", "new", "old");
+    }
+
+    @Test
+    void noCommandIsPrintedThatAShellWouldCutShort() {
+        long at = writer.put("/a/\0x", "old");
+        writer.delete("/a/");
+        try (RunningConsole console = RunningConsole.start("--endpoints", endpoint)) {
+            assertThat(console.post("/api/undo/plan", Map.of("prefix", "/a/\\x00x", "at", at))
+                            .ok()
+                            .hasNonNull("command"))
+                    .isFalse();
+        }
     }
 
     @Test
@@ -166,6 +260,7 @@ final class PlansTest {
                 all + all,
                 all.replace("/empty", "/text"),
                 all.replace("LwD/", "!"),
+                all.replace("/text", "\\udc80"),
                 "[null]")) {
             assertThat(run("import", Files.writeString(file, bad), "-y").failure())
                     .containsPattern("line \\d of the file")

@@ -5,6 +5,7 @@ import io.binnacle.archive.history.Scope;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.console.contract.Contract;
+import io.binnacle.console.source.Edit;
 import io.binnacle.console.source.FailoverClient;
 import io.binnacle.console.source.Problem;
 import io.binnacle.console.source.RevisionView;
@@ -75,7 +76,7 @@ public final class Plans implements Closeable {
      * @param deletes whether selected keys that are not wanted are deleted
      * @param past the moment that the wanted keys and their leases come from
      * @param dangers why the plan needs force
-     * @param undone the revisions of the plan that this one reverses, or none
+     * @param undone what the plan that this one reverses did to each key, or nothing
      */
     record Draft(
             String subject,
@@ -85,9 +86,9 @@ public final class Plans implements Closeable {
             Wanted wanted,
             List<String> warnings,
             List<String> dangers,
-            List<Long> undone) {
+            Map<Bytes, Edit> undone) {
         Draft(String subject, KeySelection keys, boolean deletes, RevisionView past, Wanted wanted) {
-            this(subject, keys, deletes, past, wanted, List.of(), List.of(), List.of());
+            this(subject, keys, deletes, past, wanted, List.of(), List.of(), Map.of());
         }
     }
 

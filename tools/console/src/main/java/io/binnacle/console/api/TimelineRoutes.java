@@ -171,6 +171,7 @@ public record TimelineRoutes(Source source) {
         if (holdings != null && !holdings.fault().isEmpty()) notes.add("Backups: " + holdings.fault() + ".");
         Snapshots.Catalog snapshots = source.snapshots().known();
         snapshots.faults().forEach(fault -> notes.add(fault + "."));
+        snapshots.doubts().values().forEach(doubt -> notes.add(doubt + "."));
         if (backups == null && snapshots.saved().isEmpty() && first > 1) {
             notes.add("Revisions before " + first
                     + " are compacted. To see them, give --snapshot or name the store of backups.");

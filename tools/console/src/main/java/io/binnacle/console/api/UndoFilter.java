@@ -1,16 +1,17 @@
 package io.binnacle.console.api;
 
 import io.binnacle.api.kv.KeyValue;
+import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.text.RawText;
 import io.binnacle.console.contract.Contract;
+import io.binnacle.console.source.Edit;
 import io.binnacle.console.source.Keys;
 import io.binnacle.console.web.Query;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.toolkit.restore.Difference;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,19 +30,19 @@ final class UndoFilter {
     private final boolean withLeased;
     private final boolean withHeld;
     private final boolean onlyMissing;
-    private final List<Long> undone;
+    private final Map<Bytes, Edit> undone;
     private final Set<String> withoutKeys;
     private final Set<String> withoutKinds;
     private final Map<String, Long> kinds = new TreeMap<>();
     private final List<Contract.PlannedKey> omitted = new ArrayList<>();
-    private final Set<String> unmatched = new TreeSet<>();
+    private final Set<String> unmatchedKeys;
+    private final Set<String> unmatchedKinds;
     private @Nullable String changedSince;
     private long count;
     private long leased;
     private long held;
 
-    /** {@code undone} are the revisions of the plan that this one reverses, in order, or none. */
-    UndoFilter(Decoder decoder, Query query, List<Long> undone) {
+    UndoFilter(Decoder decoder, Query query, Map<Bytes, Edit> undone) {
         this.decoder = decoder;
         this.undone = undone;
         onlyMissing = query.flag("onlyMissing");
@@ -49,22 +50,19 @@ final class UndoFilter {
         withHeld = query.flag("withHeld");
         withoutKeys = Set.copyOf(query.text("withoutKeys").lines().toList());
         withoutKinds = Set.copyOf(query.text("withoutKinds").lines().toList());
-        unmatched.addAll(withoutKeys);
-        unmatched.addAll(withoutKinds);
+        unmatchedKeys = new TreeSet<>(withoutKeys);
+        unmatchedKinds = new TreeSet<>(withoutKinds);
     }
 
     /** Notes a key of the selection, whether it differs or not. Returns true. */
     boolean see(Bytes key) {
-        if (!unmatched.isEmpty()) {
-            unmatched.remove(Keys.text(key));
-            unmatched.remove(kind(key));
-        }
+        if (!unmatchedKeys.isEmpty()) unmatchedKeys.remove(Keys.text(key));
+        if (!unmatchedKinds.isEmpty()) unmatchedKinds.remove(kind(key));
         return true;
     }
 
     boolean admit(Difference write) {
         see(write.key());
-        KeyValue live = write.from();
         boolean wanted = (!onlyMissing || write.kind() != Difference.Kind.CHANGED)
                 && admitLease(write)
                 && admitKind(write.key())
@@ -72,9 +70,15 @@ final class UndoFilter {
         if (!wanted && count++ < Plans.KEYS_MAX) {
             omitted.add(new Contract.PlannedKey(Bytes.of(write.key().toByteArray()), write.kind()));
         }
-        if (wanted && live != null && !undone.isEmpty() && Collections.binarySearch(undone, live.modRevision()) < 0)
-            changedSince = Keys.text(write.key());
+        if (wanted && hasChangedSince(write)) changedSince = Keys.text(write.key());
         return wanted;
+    }
+
+    private boolean hasChangedSince(Difference write) {
+        Edit own = undone.get(write.key());
+        if (own == null) return false;
+        KeyValue live = write.from();
+        return live == null ? own.kind() != ChangeLogEntry.Kind.DELETED : live.modRevision() != own.revision();
     }
 
     private boolean admitLease(Difference write) {
@@ -102,9 +106,11 @@ final class UndoFilter {
     /** Why the admitted writes may not be what the user means. */
     List<String> dangers() {
         List<String> dangers = new ArrayList<>();
-        if (!unmatched.isEmpty())
-            dangers.add("nothing is left out for " + String.join(", ", unmatched)
-                    + ": give a whole key, or a kind as in \"secrets\"");
+        if (!unmatchedKeys.isEmpty())
+            dangers.add("nothing is left out for " + String.join(", ", unmatchedKeys) + ": give a whole key");
+        if (!unmatchedKinds.isEmpty())
+            dangers.add("nothing is left out for " + String.join(", ", unmatchedKinds)
+                    + ": give a kind, as in \"secrets\"");
         if (changedSince != null) dangers.add("this also reverses later writes of others, such as to " + changedSince);
         return dangers;
     }

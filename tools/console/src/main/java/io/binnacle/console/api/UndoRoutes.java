@@ -1,13 +1,10 @@
 package io.binnacle.console.api;
 
-import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.archive.history.Scope;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.Check;
 import io.binnacle.base.text.RawText;
-import io.binnacle.client.etcd.Rpc;
 import io.binnacle.console.contract.Contract;
 import io.binnacle.console.source.Edit;
 import io.binnacle.console.source.Keys;
@@ -25,9 +22,11 @@ import io.binnacle.restore.OrderedPairs;
 import io.binnacle.toolkit.restore.KeySelection;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +43,8 @@ public record UndoRoutes(Source source, Plans plans, BiFunction<Query, Long, @Nu
         long clusterId = plans.clusterId();
         String subject = subject(query);
         Plans.Applied undone = query.has("undo") ? plans.applied(query.text("undo"), clusterId) : null;
-        KeySelection keys = undone == null ? selection(query) : writtenBy(undone);
+        NavigableMap<Bytes, Edit> written = undone == null ? Collections.emptyNavigableMap() : writtenBy(undone);
+        KeySelection keys = undone == null ? selection(query) : selection(written.navigableKeySet());
         RevisionView past =
                 source.at(undone == null ? revision(query) : undone.revisions().getFirst() - 1);
         if (past.origin() == Origin.BACKUP) source.checkBackups(clusterId);
@@ -63,7 +63,7 @@ public record UndoRoutes(Source source, Plans plans, BiFunction<Query, Long, @Nu
             warnings.add(saved.name() + " has no checksum, so damage may not show");
         if (saved != null || query.flag("fromSnapshot"))
             warnings.addAll(source.checkedSnapshots().known().faults());
-        if (saved != null) dangers.add(strangeness(saved));
+        if (saved != null) dangers.add(source.snapshots().doubt(past.revision()));
         var draft = new Plans.Draft(
                 "put back " + subject + " as of revision " + past.revision(),
                 keys,
@@ -72,18 +72,8 @@ public record UndoRoutes(Source source, Plans plans, BiFunction<Query, Long, @Nu
                 () -> past.pairs(keys.range(), keys.filter()),
                 warnings,
                 dangers,
-                undone == null ? List.of() : undone.revisions());
+                written);
         return plans.make(draft, query, undone == null ? commands.apply(query, past.revision()) : null);
-    }
-
-    /** A snapshot does not have its cluster's id, but it has those of the members. */
-    private String strangeness(Snapshots.Saved saved) throws Problem {
-        boolean shared = Check.present(source.connection())
-                .call(Rpc.memberList(), MemberListRequest.getDefaultInstance())
-                .getMembersList()
-                .stream()
-                .anyMatch(member -> saved.members().contains(member.getID()));
-        return shared ? "" : saved.name() + " has none of this cluster's members, so it may be of another cluster";
     }
 
     private static String subject(Query query) throws Problem {
@@ -117,29 +107,33 @@ public record UndoRoutes(Source source, Plans plans, BiFunction<Query, Long, @Nu
         return List.of("also gone, but outside the namespace and so not in this plan: " + String.join(", ", gone));
     }
 
-    private KeySelection writtenBy(Plans.Applied undo) throws IOException {
-        NavigableSet<Bytes> keys = new TreeSet<>();
-        for (long revision : undo.revisions()) source.edits(revision, revision).forEach(edit -> keys.add(edit.key()));
-        if (keys.size() != undo.written()) {
+    private NavigableMap<Bytes, Edit> writtenBy(Plans.Applied undo) throws IOException {
+        NavigableMap<Bytes, Edit> edits = new TreeMap<>();
+        for (long revision : undo.revisions())
+            source.edits(revision, revision).forEach(edit -> edits.put(edit.key(), edit));
+        if (edits.size() != undo.written()) {
             throw Problem.missing(
                     "the keys of that undo are not all listed: put their prefix or namespace back to revision "
                             + (undo.revisions().getFirst() - 1));
         }
+        return edits;
+    }
+
+    private static KeySelection selection(NavigableSet<Bytes> keys) {
         return new KeySelection(new KeyRange(keys.first(), Keys.after(keys.last())), keys::contains, Scope.Shape.RANGE);
     }
 
-    /** Without a moment: just before the deletion if that can be shown, or else the newest snapshot that has it. */
+    /** Without a moment: just before the deletion if that can be shown, or else the last snapshot that had it. */
     private long revision(Query query) throws IOException {
         if (!query.text("at").isEmpty()) return source.revision(query.text("at"));
         KeyRange range = query.has("namespace")
                 ? KeyRange.point(
                         source.decoder().key(new KubernetesKey("namespaces", "", RawText.of(query.key("namespace")))))
                 : selection(query).range();
-        long whole = query.has("prefix") || query.flag("fromSnapshot")
-                ? 0
-                : beforeDeletion(range.from(), source.revision(query.text("until")));
+        long until = source.revision(query.text("until"));
+        long whole = query.has("prefix") || query.flag("fromSnapshot") ? 0 : beforeDeletion(range.from(), until);
         if (source.canShow(whole)) return whole;
-        long saved = source.checkedSnapshots().newestWith(range);
+        long saved = source.checkedSnapshots().newestWith(range, whole > 0 ? whole : until);
         if (saved > 0 || whole > 0) return saved > 0 ? saved : whole;
         List<String> faults = source.snapshots().known().faults();
         if (query.flag("fromSnapshot"))

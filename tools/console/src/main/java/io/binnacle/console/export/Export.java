@@ -92,8 +92,7 @@ public final class Export {
         Decoded value = decoder.decode(pair);
         if (pair.lease() != 0) {
             note("Left out because they end with a lease");
-        } else if (!query.flag("reveal")
-                && (value.isMasked() || !value.encryption().isEmpty())) {
+        } else if (!query.flag("reveal") && isSecret(value)) {
             withhold(pair.key());
         } else {
             if (decoder.key(pair.key()) != null) note("Keys of Kubernetes, which an import refuses");
@@ -127,7 +126,7 @@ public final class Export {
         Node object = value.revealed().tree();
         if (Summaries.isRoutine(key) || Manifest.isGenerated(key, object, selecting)) {
             note("Left out because controllers make them");
-        } else if (!query.flag("reveal") && (value.isMasked() || key.kind().equals("secrets"))) {
+        } else if (!query.flag("reveal") && (isSecret(value) || key.kind().equals("secrets"))) {
             withhold(pair.key());
         } else if (value.metadata() == null) {
             throw Problem.invalid((Keys.text(pair.key()) + " is no readable object. " + value.note()).strip());
@@ -135,6 +134,8 @@ public final class Export {
             note("Left out because they had finished or were being deleted");
         } else {
             String yaml = YamlPrinter.print(Manifest.of(key, object));
+            if (YamlPrinter.isCut(yaml))
+                throw Problem.invalid(Keys.text(pair.key()) + " is too large for an export: put it back instead");
             if (value.format() == ValueFormat.PROTOBUF
                     && UNKNOWN_FIELD.matcher(yaml).find())
                 note("Objects with fields of a newer Kubernetes, named field_N, which kubectl refuses");
@@ -142,6 +143,10 @@ public final class Export {
                 note("Claims that bind only once their volume exists and its claimRef has no uid");
             sink.write((count++ == 0 ? "" : "---\n") + yaml);
         }
+    }
+
+    private static boolean isSecret(Decoded value) {
+        return value.isMasked() || !value.encryption().isEmpty();
     }
 
     private void withhold(Bytes key) {

@@ -60,7 +60,12 @@ public final class KeysJson {
     }
 
     private static Bytes field(JsonParser in, JsonNode element, String name) throws IOException {
-        if (element.path(name).isTextual()) return Bytes.utf8(element.path(name).textValue());
+        if (element.path(name).isTextual()) {
+            String text = element.path(name).textValue();
+            if (text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE))
+                throw invalid(in, "the " + name + " has half a surrogate pair: give its bytes in " + name + "Base64");
+            return Bytes.utf8(text);
+        }
         if (element.path(name + "Base64").isTextual())
             return Bytes.of(element.path(name + "Base64").binaryValue());
         throw invalid(in, "expected a string in " + name + " or " + name + "Base64");

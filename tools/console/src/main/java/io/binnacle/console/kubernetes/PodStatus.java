@@ -12,10 +12,7 @@ final class PodStatus {
     private PodStatus() {}
 
     static String ready(Node pod) {
-        Set<String> lasting = new HashSet<>(sidecars(pod));
-        pod.get("spec", "containers")
-                .elements()
-                .forEach(one -> lasting.add(one.get("name").text()));
+        Set<String> lasting = lasting(pod);
         return PodStep.statuses(pod)
                         .filter(one -> lasting.contains(one.get("name").text())
                                 && one.get("ready").text().equals("true"))
@@ -23,8 +20,12 @@ final class PodStatus {
                 + "/" + lasting.size();
     }
 
+    /** Those of init containers count only until the pod is initialized. */
     static String restarts(Node pod) {
+        Set<String> lasting = lasting(pod);
+        boolean initialized = Columns.holds(pod, "Initialized");
         return Long.toString(PodStep.statuses(pod)
+                .filter(one -> !initialized || lasting.contains(one.get("name").text()))
                 .mapToLong(one -> one.get("restartCount").whole())
                 .sum());
     }
@@ -65,6 +66,14 @@ final class PodStatus {
     private static String reason(Node container) {
         return container.get("state", "waiting", "reason").text()
                 + container.get("state", "terminated", "reason").text();
+    }
+
+    private static Set<String> lasting(Node pod) {
+        Set<String> names = new HashSet<>(sidecars(pod));
+        pod.get("spec", "containers")
+                .elements()
+                .forEach(one -> names.add(one.get("name").text()));
+        return names;
     }
 
     private static List<String> sidecars(Node pod) {

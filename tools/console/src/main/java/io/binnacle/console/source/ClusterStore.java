@@ -11,6 +11,8 @@ import io.binnacle.api.etcdserverpb.LeaseLeasesRequest;
 import io.binnacle.api.etcdserverpb.LeaseStatus;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
+import io.binnacle.api.etcdserverpb.Member;
+import io.binnacle.api.etcdserverpb.MemberListRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RangeResponse;
 import io.binnacle.api.etcdserverpb.ResponseHeader;
@@ -36,6 +38,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A running cluster, as one member has it. All reads of keys are serializable, so they need no quorum. */
@@ -138,6 +141,12 @@ final class ClusterStore implements Store {
             if (problem.kind() == Problem.Kind.FORBIDDEN) return null;
             throw problem;
         }
+    }
+
+    Set<Long> memberIds() throws Problem {
+        return connection.call(Rpc.memberList(), MemberListRequest.getDefaultInstance()).getMembersList().stream()
+                .map(Member::getID)
+                .collect(Collectors.toSet());
     }
 
     @Override

@@ -13,10 +13,12 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +37,8 @@ public final class Snapshots implements Closeable {
     private static final int OPEN_MAX = 3;
     private static final int NAMED_MAX = 3;
     private static final int TAIL_REVISIONS = 100;
+    /** A file that has changed is left alone until it has rested for this long. */
+    private static final Duration REST = Duration.ofSeconds(2);
 
     /**
      * A usable snapshot and the revisions that it holds.
@@ -59,8 +63,17 @@ public final class Snapshots implements Closeable {
     /** A file as the folder lists it. One that is written again is another entry. */
     public record Entry(Path file, long bytes, Instant modified) {}
 
-    /** The usable snapshots by their last revision, and why each other file is left out. */
-    public record Catalog(List<Saved> saved, List<String> faults) {}
+    /**
+     * The usable snapshots by their last revision.
+     *
+     * @param faults why each other file is left out
+     * @param doubts why a usable one may be of another history
+     */
+    public record Catalog(List<Saved> saved, List<String> faults, Map<Saved, String> doubts) {
+        Catalog() {
+            this(new ArrayList<>(), new ArrayList<>(), new LinkedHashMap<>());
+        }
+    }
 
     private final @Nullable Path place;
     private final Path scratch;
@@ -70,7 +83,8 @@ public final class Snapshots implements Closeable {
     private final Jobs<Catalog> catalogs = new Jobs<>(1, _ -> {});
     private final Jobs<Long> searches = new Jobs<>(OPEN_MAX, _ -> {});
     private final Map<Entry, Saved> inspected = new ConcurrentHashMap<>();
-    private volatile Catalog known = new Catalog(List.of(), List.of());
+    private final Map<Path, Entry> listed = new ConcurrentHashMap<>();
+    private volatile Catalog known = new Catalog();
 
     /** Without a place there are no snapshots. */
     Snapshots(@Nullable Path place, Path scratch, Decoder decoder, Log log) {
@@ -98,13 +112,40 @@ public final class Snapshots implements Closeable {
                 all.faults.add(one.name()
                         + " is of another cluster, or from before a restore: open it alone, and export from it");
             }
+            if (store instanceof ClusterStore cluster) doubtStrangers(all, cluster.memberIds());
+            doubtOvertaken(all, store instanceof ClusterStore ? held.first() : Long.MAX_VALUE);
             return all;
         });
         return known;
     }
 
+    /** A snapshot does not have its cluster's id, but it has those of the members. */
+    private static void doubtStrangers(Catalog all, Set<Long> members) {
+        for (Saved one : all.saved) {
+            if (Collections.disjoint(one.members, members))
+                all.doubts.put(
+                        one, one.name() + " has none of this cluster's members, so it may be of another cluster");
+        }
+    }
+
+    /** A restore takes the revision back. The store itself vouches for the snapshots from {@code vouched} on. */
+    private static void doubtOvertaken(Catalog all, long vouched) {
+        Saved latest = null;
+        for (Saved one : all.saved) {
+            if (all.doubts.containsKey(one)) continue;
+            if (latest == null || !latest.time.isAfter(one.time)) {
+                latest = one;
+            } else if (latest.last < one.last && one.last < vouched) {
+                all.doubts.put(
+                        one,
+                        one.name() + " may be from before a restore, as " + latest.name()
+                                + " has a lower revision and a later date: name the file that you mean");
+            }
+        }
+    }
+
     /** Makes the next look compare again, since the store's history may be another. */
-    void doubt() {
+    void forget() {
         catalogs.clear();
     }
 
@@ -114,10 +155,8 @@ public final class Snapshots implements Closeable {
         known = all;
         if (!all.saved.isEmpty()) {
             Saved highest = all.saved.getLast();
-            Saved latest = Collections.max(all.saved, Comparator.comparing(Saved::time));
-            if (latest.last < highest.last && latest.time.isAfter(highest.time))
-                log.warn(highest.name() + " has the highest revision, but " + latest.name()
-                        + " is dated later. After a restore, name the file that you mean");
+            doubtOvertaken(all, Long.MAX_VALUE);
+            if (all.doubts.containsKey(highest)) log.warn(all.doubts.remove(highest));
             return highest.entry.file;
         }
         throw Problem.missing("there is no file " + DataLayout.DATABASE + " and no usable snapshot in " + place
@@ -138,17 +177,26 @@ public final class Snapshots implements Closeable {
             }
         }
         if (entries.size() >= FILES_MAX) throw Problem.invalid(place + " has too many files: name one of them");
+        listed.keySet().retainAll(entries.stream().map(Entry::file).collect(Collectors.toSet()));
+        entries.removeIf(this::isBeingWritten);
+        entries.forEach(entry -> listed.put(entry.file, entry));
         return entries;
+    }
+
+    /** Each new size would begin the check of the folder again, and so hold up the other snapshots. */
+    private boolean isBeingWritten(Entry entry) {
+        return !listed.getOrDefault(entry.file, entry).equals(entry)
+                && Duration.between(entry.modified, Instant.now()).abs().compareTo(REST) < 0;
     }
 
     private Catalog inspect(List<Entry> entries, ProgressMeter told) {
         inspected.keySet().retainAll(entries);
-        Catalog all = new Catalog(new ArrayList<>(), new ArrayList<>());
+        Catalog all = new Catalog();
         for (Entry entry : entries) {
             told.set(all.saved.size() + all.faults.size(), entries.size());
             try {
                 Saved saved = inspected.get(entry);
-                all.saved.add(saved == null ? inspect(entry) : saved);
+                all.saved.add(saved == null ? inspect(entry, told.part()) : saved);
                 inspected.put(entry, all.saved.getLast());
             } catch (IOException unusable) {
                 all.faults.add(entry.file.getFileName() + " is left out: " + Log.describe(unusable));
@@ -158,8 +206,7 @@ public final class Snapshots implements Closeable {
         return all;
     }
 
-    private Saved inspect(Entry entry) throws IOException {
-        ProgressMeter unseen = new ProgressMeter("");
+    private Saved inspect(Entry entry, ProgressMeter unseen) throws IOException {
         try (SnapshotFile file = SnapshotFile.open(entry.file, scratch, unseen)) {
             SnapshotHash hash = SnapshotHash.check(file.plain(), unseen);
             if (hash == SnapshotHash.WRONG) throw new IOException("its checksum is wrong");
@@ -209,6 +256,12 @@ public final class Snapshots implements Closeable {
                 .orElse(null);
     }
 
+    /** Why the snapshot that holds a revision may be of another history; empty if nothing says so. */
+    public String doubt(long revision) {
+        Saved saved = holding(revision);
+        return saved == null ? "" : known.doubts.getOrDefault(saved, "");
+    }
+
     /** The revision of the newest snapshot that was saved by a time, or 0. */
     long revisionAt(Instant time) {
         return known.saved.stream()
@@ -240,9 +293,10 @@ public final class Snapshots implements Closeable {
                 .store();
     }
 
-    /** The revision of the newest snapshot with a key of the range that is not marked for deletion, or 0. */
-    public long newestWith(KeyRange range) throws IOException {
-        List<Saved> all = known.saved;
+    /** The last revision up to a limit at which a snapshot ends with an unmarked key of the range, or 0. */
+    public long newestWith(KeyRange range, long revisionMax) throws IOException {
+        List<Saved> all =
+                known.saved.stream().filter(one -> one.last <= revisionMax).toList();
         return searches.await(List.of(range, all), "Searching the snapshots", Source.WAIT_NANOS, told -> {
             for (Saved one : all.reversed()) {
                 told.set(all.size() - all.indexOf(one), all.size());

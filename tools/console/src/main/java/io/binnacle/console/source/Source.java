@@ -128,7 +128,7 @@ public final class Source implements Closeable {
     private void forget() {
         indexes.clear();
         summaries.clear();
-        snapshots.doubt();
+        snapshots.forget();
     }
 
     private void start(String job, Routine routine) {
