@@ -98,6 +98,7 @@ public final class PackagesProof {
     private void archives() throws IOException {
         long started = System.nanoTime();
         Path unpacked = unpack(release.server(".tar.gz"), "an archive");
+        checkAuthorities(unpacked);
         Container member = memberFrom(
                 unpacked,
                 "--volume=" + unpack(release.backup(".tar.gz"), "backup") + ":/mnt:ro",
@@ -117,6 +118,15 @@ public final class PackagesProof {
         member.stopMember();
     }
 
+    /** No proof reaches a public server, so an empty store would go unnoticed. */
+    private static void checkAuthorities(Path unpacked) {
+        String listed = Shell.run(
+                "\"$JAVA_HOME/bin/keytool\" -list -keystore \"$(find \"$1\" -name cacerts)\" | grep -c"
+                        + " trustedCertEntry",
+                unpacked);
+        Claim.that(Integer.parseInt(listed.strip()) > 100, "the runtime has too few authorities: " + listed);
+    }
+
     private void prefix() throws IOException {
         long started = System.nanoTime();
         Path prefix = directory.resolve("a prefix");
@@ -131,11 +141,15 @@ public final class PackagesProof {
 
     private void freshClone() throws IOException {
         long started = System.nanoTime();
-        Path clone = directory.resolve("a clone");
-        host("git", "clone", "--quiet", "file://" + checkout, clone.toString());
-        String first = host("sh", "-c", "cd / && BINNACLE_AOT=off \"$0/bin/etcd\" --version 2>&1", clone.toString());
+        Path clone = directory.resolve("home/a clone");
+        // An ordinary user builds, from empty caches. Only root may enter the proof's folder, hence the mount.
+        String first = Shell.run("""
+            git clone --quiet "file://$PWD" "$1" && chown -R nobody "${1%/*}" && cd /
+            unshare --mount bash -euc 'mount --bind "$0" /mnt && exec runuser -u nobody -- "$@"' "${1%/*}" \\
+              env HOME=/mnt MAVEN_OPTS=-Duser.home=/mnt BINNACLE_AOT=off \\
+              sh -c '"$0/etcd" --version && "$0/binnacle" console --help' '/mnt/a clone/bin' 2>&1
+            """, clone);
         Claim.contains("the first start", first, "] Binnacle server\n", "etcd Version: ");
-        host(clone + "/bin/binnacle", "console", "--help"); // builds it, and etcdbrctl
         Container member = memberFrom(clone, "--volume=" + System.getProperty("java.home") + ":/opt/jdk:ro");
         member.doMainJob("read-only clone", started);
         Operator operator = new Operator(member);

@@ -17,6 +17,7 @@ record ReleaseProof(Path directory, Built release) {
         asOwner(keys, """
             gpg --batch --pinentry-mode loopback --passphrase throwaway --quick-generate-key throwaway ed25519
             packages/inputs --pin
+            git diff --quiet || echo "the committed inputs.lock is stale: pin it before a tag"
             git diff --quiet || git -c user.name=proof -c user.email= commit --quiet --all --message "Pin today's inputs"
             git rev-parse HEAD >"$2.commit"
             rm -rf "$2"
@@ -87,6 +88,9 @@ record ReleaseProof(Path directory, Built release) {
                 gpgv --keyring "$1/key.gpg" "$file.asc" "$file"
                 for sum in md5 sha1; do ${sum}sum --check <<<"$(<"$file.$sum")  $file"; done
               done
+            done
+            for public in embedded junit server; do
+              "$JAVA_HOME/bin/jar" --list --file binnacle-$public/*/*-javadoc.jar | grep -x index.html
             done
             ! grep -E 'SNAPSHOT|revision}|release.url|binnacle-(proof|prove|sim|bench|tally)' */*/*.pom
             """, directory, release.directory(), VERSION);
