@@ -104,6 +104,7 @@ final class ConsoleCommand {
                 Routes routes = new Routes(source, demo, writable, call, log);
                 Site site = new Site(
                         flags.given("listen") ? address : orAnyPort(address), key, token, routes.table(), log)) {
+            routes.prepare();
             source.follow();
             call.out().line(site.url(token == null ? site.token() : "TOKEN")).flush();
             call.err()

@@ -2,6 +2,7 @@ package io.binnacle.console;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Release;
+import io.binnacle.base.Threads;
 import io.binnacle.command.Invocation;
 import io.binnacle.console.api.AccessRoute;
 import io.binnacle.console.api.BulkRoutes;
@@ -19,6 +20,7 @@ import io.binnacle.console.cluster.ClusterMonitor;
 import io.binnacle.console.cluster.ClusterRoute;
 import io.binnacle.console.cluster.LoadRoute;
 import io.binnacle.console.contract.Contract;
+import io.binnacle.console.contract.ContractJson;
 import io.binnacle.console.export.Export;
 import io.binnacle.console.kubernetes.CompareRoute;
 import io.binnacle.console.kubernetes.DiffRoute;
@@ -69,6 +71,12 @@ final class Routes implements Closeable {
         plans = new Plans(source, log);
         undo = new UndoRoutes(
                 source, plans, (query, revision) -> writable ? null : WriteCommands.line(call, query, revision));
+    }
+
+    /** Begins what the first page would wait for: a look at the members, and the classes that write JSON. */
+    void prepare() throws Problem {
+        if (source.connection() != null) monitor.noteInterest();
+        Threads.platform("prepare", log::error).daemon().start(() -> ContractJson.of(about.get()));
     }
 
     Map<String, Route> table() {

@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Polls the members, but only while a page is asking, because each survey adds entries to their Raft log. */
+/** Polls the members, but only at first and while a page is asking: each survey adds entries to their Raft log. */
 public final class ClusterMonitor implements AutoCloseable {
     private static final Duration STATUS_PERIOD = Duration.ofSeconds(5);
     private static final Duration METRICS_PERIOD = Duration.ofSeconds(2);
@@ -69,7 +69,8 @@ public final class ClusterMonitor implements AutoCloseable {
         return connection;
     }
 
-    private synchronized void noteInterest() throws Problem {
+    /** Polls for the next minute. */
+    public synchronized void noteInterest() throws Problem {
         FailoverClient connection = connection();
         if (!isWanted()) statuses.clear(); // they are out of date
         askedNanos = System.nanoTime();
