@@ -72,6 +72,19 @@ class SlowDiskTest {
         script.put(script.leaderOtherThan(leader), "k", "after");
     }
 
+    /** etcd's candidates wait for up to two election timeouts. */
+    @Test
+    void aCandidateWaitsForTheVoteOfASlowDiskThatIsBehind() {
+        slow(follower, 1600 * MILLI);
+        script.isolate(follower, true);
+        script.put(leader, "k", "not on the slow disk");
+
+        leader.kill(false);
+        script.isolate(follower, false);
+
+        assertThat(script.leaderOtherThan(leader)).isNotEqualTo(follower);
+    }
+
     @Test
     void aSlowLeaderHandsOverOnceAndAllSlowOnesKeepLeading() {
         slow(leader, SLOW);

@@ -109,6 +109,7 @@ final class Core {
     void becomeCandidate() {
         Check.that(role != Role.LEADER, "invalid transition [leader -> candidate]");
         reset(term + 1);
+        timer.awaitVotes();
         vote = id;
         role = Role.CANDIDATE;
         info(hex(id) + " became candidate at term " + term);

@@ -28,6 +28,11 @@ final class ElectionTimer {
         timeout(electionTicks + random.nextInt(spreadTicks));
     }
 
+    /** Allows up to two election timeouts whatever the spread, since each voter must sync its vote. */
+    void awaitVotes() {
+        if (spreadTicks < electionTicks) timeout(electionTicks + random.nextInt(electionTicks));
+    }
+
     /** Sets the election timeout, in ticks. */
     void timeout(int ticks) {
         timeoutTicks = ticks;
