@@ -60,7 +60,8 @@ export function Plan({ subject = {}, bulk }: { subject?: Subject; bulk?: Bulk })
         {data && <Choices plan={data} choice={choice} onChange={setChoice} />}
         {data?.id && !writable && (
           <Notice>
-            This console is read-only. To carry out the plan, start it with <code>--allow-writes</code>, or run:
+            This console is read-only. To carry out the plan, start it with <code>--allow-writes</code>
+            {data.command ? ", or run:" : "."}
             {data.command && <Command text={data.command} />}
           </Notice>
         )}
