@@ -57,9 +57,18 @@ final class FormerPeers {
     }
 
     void called(DiallingPeer caller) {
-        if (asking || !isSuspect(caller) || (!member.health().isReady() && strangers.containsKey(caller.id()))) return;
+        if (asking || !isSuspect(caller) || (!member.health().isReady() && hasHadItsTime(caller))) return;
         suspect = caller;
         ask();
+    }
+
+    /** Each member of a cluster that cannot be asked would otherwise hold the start up for one more request. */
+    private boolean hasHadItsTime(DiallingPeer caller) {
+        return strangers.containsKey(caller.id()) || (isOverdue(caller) && strangers.containsValue(caller.clusterId()));
+    }
+
+    private boolean isOverdue(DiallingPeer caller) {
+        return caller.clusterId() != member.clusterId() && member.clock().nanoTime() - giveUpNanos >= 0;
     }
 
     /** Whom a member that has not served yet must wait for; empty for nobody. */
@@ -75,9 +84,7 @@ final class FormerPeers {
         asking = true;
         queries.members(caller.clusterId(), caller.peerUrls(), members -> {
             if (members == null || members.isEmpty()) {
-                boolean givesUp = caller.clusterId() != member.clusterId()
-                        && member.clock().nanoTime() - giveUpNanos >= 0;
-                end(caller, givesUp || strangers.containsValue(caller.clusterId()));
+                end(caller, isOverdue(caller) || strangers.containsValue(caller.clusterId()));
             } else if (!isSuspect(caller) || !namesThisMember(caller, members) || hasNewToken(caller, members)) {
                 end(caller, true);
             } else if (file.restore() == 0) {
