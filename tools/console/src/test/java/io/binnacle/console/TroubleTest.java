@@ -63,16 +63,17 @@ class TroubleTest {
     @LongTest
     void itListsAnElectionAndLeavesAMemberThatIsCutOff() {
         try (EtcdCluster cluster = EtcdCluster.builder().withNodes(3).start();
-                Writer writer = new Writer(cluster.clientEndpoints().getLast().toString());
-                RunningConsole console = RunningConsole.start("--endpoints", endpoints(cluster))) {
-            cluster.members().get(1).makeLeader();
-            console.get("/api/cluster").ok();
-            cluster.members().getLast().makeLeader();
-            Await.until(() -> console.get("/api/cluster").text(), text -> text.contains("etcd2 became the leader"));
-            console.tree();
-            cluster.members().getFirst().cutOff();
-            writer.put("a", "1");
-            Await.until(() -> console.get("/api/tree").json().path("keys").asInt(), keys -> keys == 1);
+                Writer writer = new Writer(cluster.clientEndpoints().getLast().toString())) {
+            cluster.members().get(1).makeLeader(); // before the console's first look, which it takes at its start
+            try (RunningConsole console = RunningConsole.start("--endpoints", endpoints(cluster))) {
+                console.get("/api/cluster").ok();
+                cluster.members().getLast().makeLeader();
+                Await.until(() -> console.get("/api/cluster").text(), text -> text.contains("etcd2 became the leader"));
+                console.tree();
+                cluster.members().getFirst().cutOff();
+                writer.put("a", "1");
+                Await.until(() -> console.get("/api/tree").json().path("keys").asInt(), keys -> keys == 1);
+            }
         }
     }
 
