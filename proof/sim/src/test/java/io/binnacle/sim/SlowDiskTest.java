@@ -4,6 +4,7 @@ import static io.binnacle.sim.Script.MILLI;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.base.Seed;
 import io.binnacle.io.sim.DiskFault;
 import io.binnacle.io.sim.DiskOperation;
@@ -11,13 +12,16 @@ import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.setup.MemberLimits;
+import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.client.Rpc;
 import io.binnacle.sim.world.Bounds;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three members, of which some have a slow or stalled disk. */
@@ -104,7 +108,7 @@ class SlowDiskTest {
 
     @Test
     void withoutAutopilotASlowOrStalledLeaderKeepsItsOfficeAndItsClients() throws Exception {
-        restartLeader(Mode.OFF);
+        restartAll(Mode.OFF);
 
         slow(leader, SLOW);
         write(follower, 6 * SECOND);
@@ -119,7 +123,7 @@ class SlowDiskTest {
 
     @Test
     void byDefaultOnlyAStallMovesTheLeaderAndItsClientsStay() throws Exception {
-        restartLeader(Mode.SELF);
+        restartAll(Mode.SELF);
         slow(leader, SLOW);
         write(follower, 10 * SECOND);
         assertThat(script.core.actions(leader)).isEmpty();
@@ -140,6 +144,70 @@ class SlowDiskTest {
         script.run(10 * SECOND);
 
         assertThat(script.core.actions(leader)).doesNotContain("hand-over");
+    }
+
+    /** The core of a member whose disk was slow before runs on in the stall. Any other waits with its log. */
+    @ParameterizedTest
+    @CsvSource({
+        "false,false,false",
+        "true,false,false",
+        "false,true,false",
+        "true,true,false",
+        "false,false,true",
+        "true,false,true",
+        "false,true,true",
+        "true,true,true"
+    })
+    void watchesThatRequireALeaderOutlastAStallOfAllDisks(boolean slowLeader, boolean slowFollowers, boolean busy)
+            throws Exception {
+        restartAll(Mode.SELF);
+        if (slowLeader) slow(leader, 20 * MILLI);
+        if (slowFollowers) script.others(leader).forEach(host -> slow(host, 20 * MILLI));
+        List<Watching> watches = new ArrayList<>();
+        script.hosts.forEach(host -> watches.add(watchWithLeader(host)));
+        script.run(SECOND);
+        script.put(leader, "k", "in the logs, but not yet in the databases");
+        script.run(25 * MILLI);
+
+        script.hosts.forEach(host -> delay(host, "/", 20 * SECOND));
+        if (busy) write(leader, SECOND);
+        script.run(10 * SECOND);
+        assertThat(script.hosts)
+                .map(script::member)
+                .allMatch(member -> member.health().isDiskStalled());
+        script.hosts.forEach(host -> watches.add(watchWithLeader(host)));
+        script.hosts.forEach(host -> host.disk().faults(_ -> null));
+        script.run(20 * SECOND);
+
+        assertThat(watches).map(watch -> watch.end).containsOnlyNulls();
+        watches.forEach(watch -> watch.heard.clear());
+        script.put(leader, "k", "after");
+        script.until(
+                "all see it",
+                () -> watches.stream().noneMatch(watch -> watch.events().isEmpty()));
+    }
+
+    @Test
+    void aMemberThatIsCutOffEndsSuchAWatchOnceItsDiskAnswers() throws Exception {
+        restartAll(Mode.SELF);
+        slow(follower, SLOW);
+        Watching watch = watchWithLeader(follower);
+        script.run(SECOND);
+        delay(follower, LOG, 9 * SECOND);
+        script.put(follower, "k", "v");
+
+        script.isolate(follower, true);
+        script.run(8 * SECOND);
+        assertThat(watch.end).isNull();
+        script.run(5 * SECOND);
+
+        assertThat(watch.end).asString().contains("no leader");
+    }
+
+    private Watching watchWithLeader(Host host) {
+        WatchCreateRequest create =
+                WatchCreateRequest.newBuilder().setKey(Script.utf8("k")).build();
+        return new Watching(script, host, 1, Metadata.of("hasleader", "true"), create);
     }
 
     @Test
@@ -169,11 +237,13 @@ class SlowDiskTest {
                 .isZero();
     }
 
-    private void restartLeader(Mode mode) throws Exception {
-        leader.stop();
-        leader.autopilot(new AutopilotSettings(mode, SECOND));
-        script.start(leader);
-        script.awaitReady();
+    private void restartAll(Mode mode) throws Exception {
+        for (Host host : script.hosts) {
+            host.stop();
+            host.autopilot(new AutopilotSettings(mode, SECOND));
+            script.start(host);
+            script.awaitReady();
+        }
         script.lead(leader);
     }
 

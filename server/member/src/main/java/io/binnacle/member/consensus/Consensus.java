@@ -324,6 +324,7 @@ final class Consensus implements Agent {
     private int takeStored() {
         int work = 0;
         for (Message batch = appends.nextStored(); batch != null; batch = appends.nextStored()) {
+            leader.logStored();
             // the acknowledged data is durable even if a snapshot is not yet installed
             outbound.send(batch.responses());
             if (batch.snapshot() != null) {
@@ -489,6 +490,7 @@ final class Consensus implements Agent {
         if (now.sameAs(before)) return;
         if (now.local() && (!before.local() || now.term() != before.term())) proposals.elected();
         if (now.local() != before.local()) heartbeats.forget();
-        leader.publish(now, raft.committed());
+        // A member that takes over from its leader is about to write its vote.
+        leader.publish(now, raft.committed(), !appends.isEmpty() || raft.role() == Role.CANDIDATE);
     }
 }

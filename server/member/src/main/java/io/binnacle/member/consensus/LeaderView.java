@@ -24,6 +24,9 @@ final class LeaderView {
 
     private volatile long leaderChanges;
 
+    /** Whether the log was writing when the leader was lost, and has finished no write since. */
+    private volatile boolean lostDuringWrite;
+
     LeaderView(long self, Clock clock) {
         this.self = self;
         this.clock = clock;
@@ -43,6 +46,15 @@ final class LeaderView {
         return leadership;
     }
 
+    boolean missesLeader() {
+        return leadership.leader() == NodeId.NONE && !lostDuringWrite;
+    }
+
+    /** Records that the log has finished a write. */
+    void logStored() {
+        if (lostDuringWrite) lostDuringWrite = false;
+    }
+
     long leaderChanges() {
         return leaderChanges;
     }
@@ -57,7 +69,7 @@ final class LeaderView {
     }
 
     /** Publishes a changed leadership; {@code committed} is the core's commit index. */
-    void publish(Leadership now, long committed) {
+    void publish(Leadership now, long committed, boolean logIsWriting) {
         Leadership before = leadership;
         if (!now.leadsAlone()) {
             localReadsFrom = Long.MAX_VALUE;
@@ -65,6 +77,7 @@ final class LeaderView {
             localReadsFrom = committed; // others may already have applied it and responded
         }
         if (now.leader() != before.leader()) {
+            if (now.leader() == NodeId.NONE) lostDuringWrite = logIsWriting;
             if (before.leader() != NodeId.NONE) log("lost", before.leader(), now.term());
             if (now.leader() != NodeId.NONE) {
                 long seen = leaderChanges + 1; // there is only one writer

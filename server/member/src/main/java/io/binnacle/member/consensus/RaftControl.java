@@ -203,6 +203,14 @@ public final class RaftControl {
         return consensus.leadsSurely();
     }
 
+    /**
+     * Whether this member has no leader, not counting a loss during a write to the log that has yet to end. The others
+     * may be silent because they wait for the same storage. etcd notices nothing during such a write either.
+     */
+    public boolean missesLeader() {
+        return consensus.leaderView().missesLeader();
+    }
+
     /** Blocks until the given member is known to lead, for at most this long. Returns whether it does. */
     public boolean awaitLeader(long id, long nanos) throws InterruptedException {
         return consensus.leaderView().awaitLeader(id, nanos);

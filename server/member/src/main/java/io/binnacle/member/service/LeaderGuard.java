@@ -4,8 +4,8 @@ import io.binnacle.member.apply.Refusal;
 import io.binnacle.rpc.Call;
 
 /**
- * Ends a stream that requires a leader ({@code hasleader}) after three election timeouts without one. A shorter wait
- * would drop all streams on every election. Runs on the call's event loop.
+ * Ends a stream that requires a leader ({@code hasleader}) once the member has missed one for three election timeouts.
+ * A shorter wait would drop all streams on every election. Runs on the call's event loop.
  */
 final class LeaderGuard {
 
@@ -35,8 +35,7 @@ final class LeaderGuard {
 
     private void check() {
         if (call.ended()) return;
-        boolean led = services.member().raft().leadership().leader() != 0;
-        leaderless = led ? 0 : leaderless + 1;
+        leaderless = services.member().raft().missesLeader() ? leaderless + 1 : 0;
         if (leaderless < LEADERLESS_CHECKS_MAX) {
             schedule();
             return;

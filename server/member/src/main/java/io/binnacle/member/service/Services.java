@@ -205,8 +205,7 @@ public final class Services {
     }
 
     private boolean hasLeaderIfAsked(Call call) {
-        if (member.raft().leadership().leader() != 0
-                || !"true".equals(call.headers().get("hasleader"))) {
+        if (!member.raft().missesLeader() || !"true".equals(call.headers().get("hasleader"))) {
             return true;
         }
         refuse(call, Refusal.NO_LEADER);
