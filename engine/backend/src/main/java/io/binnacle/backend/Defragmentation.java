@@ -32,6 +32,8 @@ final class Defragmentation implements DefragmentJob {
     private static final int HARMLESS_LAG = 3;
 
     private static final long RETRY_NANOS = 50_000_000L;
+    /** Each new try to move pages commits the idle steps, which grow the file under an older view. So they back off. */
+    private static final long MOVE_RETRY_NANOS_MAX = 1_000_000_000L;
     /** How long to wait for older views while no page can be moved. */
     private static final long STALL_NANOS = 10_000_000_000L;
 
@@ -165,7 +167,7 @@ final class Defragmentation implements DefragmentJob {
     private boolean pack(BoltFile file, long now) {
         boolean grown = file.sizeBytes() > bytesBefore + bytesBefore / 32 + GROWTH_BYTES;
         if (grown && file.readerLag() > HARMLESS_LAG) {
-            if (!waitForViews(now)) phase = Phase.MOVE;
+            if (!waitForViews(now, RETRY_NANOS)) phase = Phase.MOVE;
             return false;
         }
         movedAtNanos = now;
@@ -194,9 +196,10 @@ final class Defragmentation implements DefragmentJob {
     }
 
     /** Postpones the next step, or returns false if older views have stalled the phase for too long. */
-    private boolean waitForViews(long now) {
-        if (now - movedAtNanos >= STALL_NANOS) return false;
-        nextStepNanos = now + RETRY_NANOS;
+    private boolean waitForViews(long now, long nanos) {
+        long leftNanos = STALL_NANOS - (now - movedAtNanos);
+        if (leftNanos <= 0) return false;
+        nextStepNanos = now + Math.min(nanos, leftNanos);
         return true;
     }
 
@@ -208,7 +211,8 @@ final class Defragmentation implements DefragmentJob {
             heldBack = false;
             movedAtNanos = now;
         } else if (++idleSteps > IDLE_STEPS) {
-            if (!heldBack || !waitForViews(now)) phase = Phase.SETTLE;
+            long retryNanos = Math.clamp(now - movedAtNanos, RETRY_NANOS, MOVE_RETRY_NANOS_MAX);
+            if (!heldBack || !waitForViews(now, retryNanos)) phase = Phase.SETTLE;
             idleSteps = 0;
             heldBack = false;
             return false;

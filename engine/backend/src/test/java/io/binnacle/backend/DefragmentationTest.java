@@ -149,11 +149,11 @@ final class DefragmentationTest {
     /** Runs a job to its end. Time passes only while it waits. */
     private DefragmentJob defragment(Runnable beforeStep) throws Exception {
         DefragmentJob job = backend.defragment();
-        for (int step = 0; step < 1000 && job.state() == DefragmentJob.State.RUNNING; step++) {
+        for (int step = 0; step < 5000 && job.state() == DefragmentJob.State.RUNNING; step++) {
             beforeStep.run();
             if (backend.committer().doWork() > 0) continue;
-            clock.advanceMillis(1000);
-            waited = waited.plusSeconds(1);
+            clock.advanceMillis(50);
+            waited = waited.plusMillis(50);
         }
         assertThat(job.state()).isEqualTo(DefragmentJob.State.DONE);
         return job;
