@@ -16,6 +16,7 @@ for i in range(3):
 def write():
     while True: call('/v3/kv/put', {'key': b64('b')}, wait=0.2); time.sleep(0.1)
 threading.Thread(target=write, daemon=True).start(); time.sleep(1)
+if any(watches(i, 'handled') for i in range(3)): broken('a watch ended before the stall')
 for i in range(3): delay(i, 60)
 time.sleep(8)
 for i in range(3): delay(i, 0)
