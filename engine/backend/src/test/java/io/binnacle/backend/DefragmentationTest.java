@@ -149,7 +149,7 @@ final class DefragmentationTest {
     /** Runs a job to its end. Time passes only while it waits. */
     private DefragmentJob defragment(Runnable beforeStep) throws Exception {
         DefragmentJob job = backend.defragment();
-        for (int step = 0; step < 5000 && job.state() == DefragmentJob.State.RUNNING; step++) {
+        for (int step = 0; step < 1000 && job.state() == DefragmentJob.State.RUNNING; step++) {
             beforeStep.run();
             if (backend.committer().doWork() > 0) continue;
             clock.advanceMillis(50);
