@@ -204,6 +204,69 @@ class SlowDiskTest {
         assertThat(watch.end).asString().contains("no leader");
     }
 
+    @Test
+    void anHeirWhoseDiskAloneStallsEndsSuchAWatch() throws Exception {
+        restartAll(Mode.SELF);
+        Watching watch = watchWithLeader(follower);
+        script.run(SECOND);
+        delay(follower, LOG, 20 * SECOND);
+
+        script.member(leader).raft().transferLeadership(script.member(follower).id());
+        script.run(5 * SECOND);
+
+        assertThat(watch.end).asString().contains("no leader");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aQuietClusterKeepsItsLeaderAndServesReadsWhileAllDisksStall(boolean oneIsDown) throws Exception {
+        restartAll(Mode.SELF);
+        if (oneIsDown) follower.kill(false);
+        delay(leader, DATABASE, 20 * SECOND);
+        script.put(leader, "k", "v");
+        script.run(25 * MILLI);
+        script.hosts.forEach(host -> delay(host, "/", 20 * SECOND));
+
+        script.run(8 * SECOND);
+
+        assertThat(script.member(leader).health().isDiskStalled()).isTrue();
+        assertThat(script.core.actions(leader)).isEmpty();
+        assertThat(nanosOf(() -> script.get(leader, "k"))).isLessThan(SLOW);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 150})
+    void aLeaderWhoseDatabaseHasStalledHandsOverByTheNextWrite(int waitingMebibytes) throws Exception {
+        restartAll(Mode.SELF);
+        delay(leader, DATABASE, 60 * SECOND);
+        String value = "x".repeat(1 << 20);
+        for (int put = 0; put < waitingMebibytes; put++) script.put(follower, "k", value);
+        script.run(8 * SECOND);
+
+        assertThat(nanosOf(() -> script.put(follower, "k", "v"))).isLessThan(SLOW);
+        script.run(SECOND);
+
+        assertThat(script.leader()).isNotEqualTo(leader);
+    }
+
+    @Test
+    void aLeaderHandsOverIfNothingCommitsWithoutItsStalledLog() throws Exception {
+        restartAll(Mode.SELF);
+        Host heir = script.others(leader).getFirst();
+        Host unreached = script.others(leader).getLast();
+        slow(leader, 20 * MILLI);
+        script.run(SECOND);
+        script.net.cut(leader, unreached, true);
+        script.net.cut(unreached, leader, true);
+        delay(leader, LOG, 60 * SECOND);
+
+        script.api.sendPut(heir, "k", "v", SECOND);
+        script.run(4 * SECOND);
+
+        assertThat(script.core.actions(leader)).containsExactly("hand-over");
+        assertThat(nanosOf(() -> script.put(unreached, "k", "v"))).isLessThan(SLOW);
+    }
+
     private Watching watchWithLeader(Host host) {
         WatchCreateRequest create =
                 WatchCreateRequest.newBuilder().setKey(Script.utf8("k")).build();

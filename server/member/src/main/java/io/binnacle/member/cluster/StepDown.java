@@ -6,20 +6,22 @@ import io.binnacle.raft.NodeId;
 
 /**
  * Hands leadership over while this member must not keep it. A leader with suspect keys sends no database, so a new
- * member could not catch up under it. One with a stalled disk soon stops taking entries.
+ * member could not catch up under it. One with a stalled disk stops taking entries once its buffers fill.
  */
 public final class StepDown extends Duty {
-    /**
-     * One transfer is tried per stall. Otherwise members whose disks all stall would pass leadership around for ever.
-     */
+    /** One transfer is tried per stall, or members whose databases all stall would pass leadership around. */
     private boolean triedInStall;
 
+    /** The watchdog's last sample. */
     private long diskWaitNanos;
+    /** The commit index at that time. */
+    private long committed;
+
     /**
-     * Whether the core thread has missed samples of the watchdog. It was then itself blocked on the disk, and since it
-     * runs again, the stall that the watchdog still reports is over.
+     * Whether an entry was committed between the last two samples, or a voter has one that the local log still writes.
+     * Otherwise the others may have stalled too, and a transfer would only leave its heir without a leader.
      */
-    private boolean coreWasBlocked;
+    private boolean othersStore;
 
     /** Tries at most once in two election timeouts. */
     public StepDown(LocalMember member) {
@@ -30,8 +32,13 @@ public final class StepDown extends Duty {
     @Override
     protected void turn() {
         long now = member.health().diskWaitNanos();
-        if (now != diskWaitNanos) coreWasBlocked = now - diskWaitNanos > DiskWatchdog.PERIOD_NANOS;
+        if (now == diskWaitNanos) return;
+        // A core that missed samples was itself blocked on the disk. It runs again, so that stall is over.
+        boolean consecutive = now - diskWaitNanos == DiskWatchdog.PERIOD_NANOS;
+        othersStore = consecutive
+                && (member.raft().committed() > committed || member.raft().trailsAVoter());
         diskWaitNanos = now;
+        committed = member.raft().committed();
         if (!member.health().isDiskStalled()) triedInStall = false;
     }
 
@@ -42,7 +49,7 @@ public final class StepDown extends Duty {
                 || (!member.health().state().mayLead()
                         && member.health().isDiskStalled()
                         && !triedInStall
-                        && !coreWasBlocked
+                        && othersStore
                         && DiskWatchdog.isDispensable(member));
     }
 

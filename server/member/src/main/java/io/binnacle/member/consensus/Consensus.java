@@ -227,7 +227,7 @@ final class Consensus implements Agent {
         return admission;
     }
 
-    /** The Raft core. Use only inside {@link #execute}. */
+    /** The Raft core. Use only on the core thread. */
     RaftNode raft() {
         return raft;
     }
@@ -490,7 +490,6 @@ final class Consensus implements Agent {
         if (now.sameAs(before)) return;
         if (now.local() && (!before.local() || now.term() != before.term())) proposals.elected();
         if (now.local() != before.local()) heartbeats.forget();
-        // A member that takes over from its leader is about to write its vote.
-        leader.publish(now, raft.committed(), !appends.isEmpty() || raft.role() == Role.CANDIDATE);
+        leader.publish(now, raft.committed(), !appends.isEmpty());
     }
 }

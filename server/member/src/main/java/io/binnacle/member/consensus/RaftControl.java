@@ -149,6 +149,12 @@ public final class RaftControl {
         }
     }
 
+    /** Whether this member leads, and another voter has stored more of the log. Use only on the core thread. */
+    public boolean trailsAVoter() {
+        RaftNode raft = consensus.raft();
+        return raft.confState().voters().stream().anyMatch(voter -> raft.match(voter) > raft.match(raft.id()));
+    }
+
     /** Starts an election without waiting for the timeout, unless there is a leader or votes are being counted. */
     public void campaign() {
         boolean taken = consensus.execute(() -> {

@@ -26,7 +26,11 @@ final class LeaderGuard {
      * Guards an admitted stream if its client requires a leader. {@code release} runs before the guard ends the call.
      */
     static void watch(Services services, Call call, Runnable release) {
-        if ("true".equals(call.headers().get("hasleader"))) new LeaderGuard(services, call, release).schedule();
+        if (requiresLeader(call)) new LeaderGuard(services, call, release).schedule();
+    }
+
+    static boolean requiresLeader(Call call) {
+        return "true".equals(call.headers().get("hasleader"));
     }
 
     private void schedule() {

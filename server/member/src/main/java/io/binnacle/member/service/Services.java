@@ -205,9 +205,7 @@ public final class Services {
     }
 
     private boolean hasLeaderIfAsked(Call call) {
-        if (!member.raft().missesLeader() || !"true".equals(call.headers().get("hasleader"))) {
-            return true;
-        }
+        if (!member.raft().missesLeader() || !LeaderGuard.requiresLeader(call)) return true;
         refuse(call, Refusal.NO_LEADER);
         return false;
     }
