@@ -17,6 +17,7 @@ final class ControlPlane {
     private final Host workers;
     private final Api api;
     private int release;
+    private long retriedPods;
 
     /** Runs {@code kubeadm init} on the host. */
     ControlPlane(Site site, Host first, String configuration) throws IOException {
@@ -104,11 +105,22 @@ final class ControlPlane {
                 spec: {containers: [{name: web, image: "web:%d"}]}
             """.formatted(replicas, ++release));
         Patience.until("the rollout of release " + release, () -> {
+            retryAbandonedPods();
             JsonNode status = live.get(DEPLOYMENT).path("status");
             return status.path("observedGeneration").equals(applied.at("/metadata/generation"))
                     && Stream.of("replicas", "updatedReplicas", "availableReplicas")
                             .allMatch(count -> status.path(count).asInt() == replicas);
         });
+    }
+
+    /** Unlike a kubelet, kwok gives up on a pod if the API server has lost its connection to a member. */
+    private void retryAbandonedPods() {
+        long abandoned = workers.read("/var/log/kwok.log")
+                .lines()
+                .filter(line -> line.contains("failed to apply stage") && line.contains("code = Unavailable"))
+                .count();
+        if (abandoned > retriedPods) workers.run("systemctl restart kwok");
+        retriedPods = abandoned;
     }
 
     /** Kills a host, which is then no longer expected to serve. */
