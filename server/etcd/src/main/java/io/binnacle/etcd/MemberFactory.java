@@ -237,7 +237,9 @@ final class MemberFactory {
 
             @Override
             public void log(Level level, String line) {
-                switch (level) {
+                // Routine beside a slow disk, where two batches in flight may end at the same entry.
+                boolean routine = line.endsWith(" missing from unstable log; ignoring");
+                switch (routine ? Level.DEBUG : level) {
                     case DEBUG -> raft.debug(line);
                     case INFO -> raft.info(line);
                     case WARN -> raft.warn(line);
