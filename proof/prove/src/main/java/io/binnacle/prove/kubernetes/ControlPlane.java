@@ -113,13 +113,16 @@ final class ControlPlane {
         });
     }
 
-    /** Unlike a kubelet, kwok gives up on a pod if the API server has lost its connection to a member. */
+    /** Unlike a kubelet, kwok gives up on a pod if the API server's connection to a member times out. */
     private void retryAbandonedPods() {
         long abandoned = workers.read("/var/log/kwok.log")
                 .lines()
-                .filter(line -> line.contains("failed to apply stage") && line.contains("code = Unavailable"))
+                .filter(line -> line.contains("failed to apply stage"))
+                .filter(line -> line.contains("keepalive ping failed") || line.contains("connection timed out"))
                 .count();
-        if (abandoned > retriedPods) workers.run("systemctl restart kwok");
+        if (abandoned == retriedPods) return;
+        System.out.println("restarting kwok, which has given up on a pod");
+        workers.run("systemctl restart kwok");
         retriedPods = abandoned;
     }
 
