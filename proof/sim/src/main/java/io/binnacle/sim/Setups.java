@@ -37,7 +37,11 @@ final class Setups {
     private final Map<Integer, String> addresses = new HashMap<>();
     private int moves;
 
-    private record Initial(Map<String, List<String>> cluster, boolean existing) {}
+    private record Initial(Map<String, List<String>> cluster, boolean existing, String token) {
+        Initial(Map<String, List<String>> cluster, boolean existing) {
+            this(cluster, existing, "sim");
+        }
+    }
 
     Setups(SplittableRandom random, int members) {
         this.members = members;
@@ -100,6 +104,10 @@ final class Setups {
         others.put(number, new Initial(cluster, existing));
     }
 
+    void defaultFlags(int number) {
+        others.put(number, new Initial(Map.of(name(number), List.of(address(number))), false, "etcd-cluster"));
+    }
+
     private String name(int number) {
         return names.getOrDefault(number, "m" + number);
     }
@@ -109,7 +117,7 @@ final class Setups {
         return new MemberSetup(
                 new MemberSetup.Attributes(name(number), List.of("http://10.0.0." + number + ":2379")),
                 new MemberSetup.Cluster(
-                        List.of(address(number)), initial.cluster(), "sim", initial.existing(), 1, false),
+                        List.of(address(number)), initial.cluster(), initial.token(), initial.existing(), 1, false),
                 new MemberSetup.Timing(
                         tickNanos, true, electionTicks, true, TimeUnit.SECONDS.toNanos(5) + 2 * electionNanos()),
                 new MemberSetup.Log(DATA.resolve("member/wal"), snapshotCount, 2, catchupEntries, 2, logBytesMax),

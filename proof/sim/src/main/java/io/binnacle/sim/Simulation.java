@@ -339,6 +339,11 @@ final class Simulation implements Cluster, LifeWatcher {
     }
 
     @Override
+    public void defaultFlags(Host host) {
+        setups.defaultFlags(host.number());
+    }
+
+    @Override
     public boolean namesOnlyItself(Host host) {
         return setups.of(host.number()).cluster().initialCluster().size() == 1;
     }
