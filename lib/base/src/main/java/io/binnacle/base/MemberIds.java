@@ -10,6 +10,9 @@ import java.util.TreeSet;
 /** Derives member and cluster IDs as etcd does at bootstrap. */
 public final class MemberIds {
 
+    /** The default of {@code --initial-cluster-token}. */
+    public static final String DEFAULT_TOKEN = "etcd-cluster";
+
     private MemberIds() {}
 
     /** The ID of an initial member, derived from its sorted peer URLs and the cluster token. */

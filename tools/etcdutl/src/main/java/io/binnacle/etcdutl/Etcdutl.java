@@ -1,5 +1,6 @@
 package io.binnacle.etcdutl;
 
+import io.binnacle.base.MemberIds;
 import io.binnacle.base.Release;
 import io.binnacle.command.Command;
 import io.binnacle.command.Completion;
@@ -117,7 +118,7 @@ public final class Etcdutl {
                         Flag.of(
                                 FlagType.STRING,
                                 "initial-cluster-token",
-                                "etcd-cluster",
+                                MemberIds.DEFAULT_TOKEN,
                                 "Initial cluster token for the etcd cluster during restore bootstrap"),
                         Flag.of(
                                 FlagType.STRING,

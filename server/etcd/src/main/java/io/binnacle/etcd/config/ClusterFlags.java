@@ -1,5 +1,6 @@
 package io.binnacle.etcd.config;
 
+import io.binnacle.base.MemberIds;
 import io.binnacle.etcd.flags.ConfigError;
 import io.binnacle.etcd.flags.Flags;
 import io.binnacle.member.setup.Pod;
@@ -33,7 +34,7 @@ public record ClusterFlags(
         return new ClusterFlags(
                 nameAlone ? InitialCluster.ofName(name, peerUrls) : cluster,
                 flags.text("initial-cluster-state", "new"),
-                flags.text("initial-cluster-token", "etcd-cluster"),
+                flags.text("initial-cluster-token", MemberIds.DEFAULT_TOKEN),
                 flags.bool("strict-reconfig-check", true),
                 flags.bool("enable-v2", false),
                 flags.integer("max-learners", 1),

@@ -1,5 +1,6 @@
 package io.binnacle.etcdbrctl.restore;
 
+import io.binnacle.base.MemberIds;
 import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Console;
 import io.binnacle.command.Flag;
@@ -52,7 +53,11 @@ public final class RestoreFlags {
                         "initial-cluster",
                         "default=http://localhost:2380",
                         "the members of the restored cluster, as name=url,name=url"),
-                Flag.of(FlagType.STRING, "initial-cluster-token", "etcd-cluster", "the restored cluster's token"),
+                Flag.of(
+                        FlagType.STRING,
+                        "initial-cluster-token",
+                        MemberIds.DEFAULT_TOKEN,
+                        "the restored cluster's token"),
                 Flag.of(FlagType.STRINGS, PEER_URLS, "http://localhost:2380", "the member's peer URLs"),
                 Flag.of(
                                 FlagType.STRING,
