@@ -4,22 +4,18 @@ import static io.binnacle.sim.Script.MILLI;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.base.Seed;
 import io.binnacle.member.cluster.AutoCompactor;
 import io.binnacle.member.cluster.CompactionPolicy;
+import io.binnacle.member.logging.CapturedLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** Members auto-compact on etcd's schedule. Runs on virtual time. */
 class AutoCompactorTest {
@@ -28,23 +24,11 @@ class AutoCompactorTest {
     private static final long STEP_MILLIS = TimeUnit.MINUTES.toMillis(6);
 
     private final Script script = Script.strict(SEED);
-    private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
-
-    @BeforeEach
-    void listen() {
-        lines.start();
-        logger().setLevel(Level.INFO);
-        logger().addAppender(lines);
-    }
+    private final CapturedLog lines = new CapturedLog(AutoCompactor.class.getName(), Level.INFO);
 
     @AfterEach
     void leave() {
-        logger().detachAppender(lines);
-        logger().setLevel(null);
-    }
-
-    private static Logger logger() {
-        return (Logger) LoggerFactory.getLogger(AutoCompactor.class);
+        lines.close();
     }
 
     private void found(CompactionPolicy policy, int members) throws Exception {

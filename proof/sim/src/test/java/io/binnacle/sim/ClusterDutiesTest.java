@@ -4,9 +4,6 @@ import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.binnacle.api.kv.RaftRequest.Kind;
 import io.binnacle.api.membershippb.DowngradeInfoSetRequest;
 import io.binnacle.base.Bytes;
@@ -17,6 +14,7 @@ import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.consensus.LocalMember;
+import io.binnacle.member.logging.CapturedLog;
 import io.binnacle.member.peer.PeerAnswer;
 import io.binnacle.rpc.Metadata;
 import io.binnacle.sim.fault.DatabaseDamage;
@@ -25,7 +23,6 @@ import io.binnacle.wal.WalReading;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** Three members agree on a version and detect which of them has corrupted keys. */
 class ClusterDutiesTest {
@@ -117,17 +114,10 @@ class ClusterDutiesTest {
     void eachMemberWarnsOnceOfAMemberWhosePatchReleaseIsTooOld() throws Exception {
         reportVersion(1, "3.6.13");
         reportVersion(2, "3.6.16");
-        ListAppender<ILoggingEvent> lines = new ListAppender<>();
-        lines.start();
-        Logger logger = (Logger) LoggerFactory.getLogger("io.binnacle.member.cluster.VersionSurvey");
-        logger.setLevel(Level.WARN);
-        logger.addAppender(lines);
-        try {
+        var lines = new CapturedLog("io.binnacle.member.cluster.VersionSurvey", Level.WARN);
+        try (lines) {
             found(false, false);
             script.run(60 * SECOND);
-        } finally {
-            logger.detachAppender(lines);
-            logger.setLevel(null);
         }
 
         assertThat(lines.list)
