@@ -1,6 +1,7 @@
 package io.binnacle.sim;
 
 import io.binnacle.api.etcdserverpb.Member;
+import io.binnacle.base.MemberIds;
 import io.binnacle.member.setup.MemberSetup;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -16,6 +17,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Setups {
 
+    private static final String TOKEN = "sim";
     private static final Path DATA = Path.of("/d/data");
 
     /** The vote checks assume at least this timeout. */
@@ -39,7 +41,7 @@ final class Setups {
 
     private record Initial(Map<String, List<String>> cluster, boolean existing, String token) {
         Initial(Map<String, List<String>> cluster, boolean existing) {
-            this(cluster, existing, "sim");
+            this(cluster, existing, TOKEN);
         }
     }
 
@@ -104,8 +106,15 @@ final class Setups {
         others.put(number, new Initial(cluster, existing));
     }
 
-    void defaultFlags(int number) {
-        others.put(number, new Initial(Map.of(name(number), List.of(address(number))), false, "etcd-cluster"));
+    /**
+     * Once none of the cluster's hosts has a founder's address, nothing tells its token from a new one, which asks for
+     * a new cluster. The flags then leave the token out. One such address is enough, because no operator adds a member
+     * at an old one.
+     */
+    void nameOnlyItself(int number, List<Integer> hosts) {
+        boolean shown = hosts.stream().anyMatch(each -> founders.containsValue(List.of(address(each))));
+        String token = shown ? TOKEN : MemberIds.DEFAULT_TOKEN;
+        others.put(number, new Initial(Map.of(name(number), List.of(address(number))), false, token));
     }
 
     private String name(int number) {

@@ -339,8 +339,8 @@ final class Simulation implements Cluster, LifeWatcher {
     }
 
     @Override
-    public void defaultFlags(Host host) {
-        setups.defaultFlags(host.number());
+    public void nameOnlyItself(Host host) {
+        setups.nameOnlyItself(host.number(), hosts().stream().map(Host::number).toList());
     }
 
     @Override

@@ -3,10 +3,12 @@ package io.binnacle.sim;
 import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
 import io.binnacle.base.Seed;
 import io.binnacle.io.Disk;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.apply.Member;
+import io.binnacle.member.logging.CapturedLog;
 import io.binnacle.member.start.StartError;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
@@ -268,6 +270,43 @@ class AmnesiaTest {
         script.put(b, "k", "own");
         script.run(10 * SECOND);
         assertThat(value(b)).isEqualTo("own");
+    }
+
+    @Test
+    void theOldTokenIsRecognisedAfterTheFounderWasReplacedAtItsAddress() throws IOException {
+        removeFounder();
+        wipe(a);
+        script.api.addMember(c, a.number(), false);
+        script.start(a, Script.naming(script.hosts), true);
+        script.converged();
+        wipe(b);
+
+        startAlone(b);
+
+        assertThat(script.end(b)).contains("calls it as a peer");
+    }
+
+    @Test
+    void withoutTheFoundersAddressTheOldTokenLooksNewAndTheMemberWarnsOnce() throws IOException {
+        removeFounder();
+        String id = Member.hex(script.member(b).id());
+        script.damaged.add(b);
+        wipe(b);
+
+        try (var lines = new CapturedLog("io.binnacle.member.guard.FormerPeers", Level.WARN)) {
+            startAlone(b);
+            script.put(b, "k", "own");
+            script.run(10 * SECOND);
+
+            assertThat(lines.list).hasSize(1);
+            assertThat(lines.list.getFirst().getKeyValuePairs().toString()).contains("binnacle member replace " + id);
+        }
+    }
+
+    private void removeFounder() {
+        script.lead(c);
+        script.api.removeMember(c, script.member(a).id());
+        script.end(a);
     }
 
     @Test

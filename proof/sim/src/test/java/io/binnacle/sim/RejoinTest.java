@@ -227,6 +227,27 @@ class RejoinTest {
         cluster.assertNothingChanges();
     }
 
+    /** Without one founder's address, the cluster id does not show the token. The successors' ids do. */
+    @ParameterizedTest
+    @ValueSource(strings = {"new", "alone"})
+    void theTokenIsRecognisedAfterEachFounderHasRejoinedOrLeft(String flags) throws IOException {
+        Host added = cluster.newHost();
+        script.run(6 * SECOND); // members must have been connected for five seconds
+        script.api.addMember(a, added.number(), false);
+        start(added, "existing");
+        script.run(6 * SECOND);
+        cluster.remove(cluster.id(c));
+        script.end(c);
+        script.hosts.remove(c);
+
+        for (Host host : List.of(a, b, a, b, a)) {
+            script.run(10 * SECOND); // the leader rests between two removals
+            long old = cluster.wipe(host);
+            start(host, flags);
+            cluster.awaitInPlaceOf(host, old);
+        }
+    }
+
     @Test
     void aWipedMemberWithANewTokenDoesNotJoinTheOldCluster() throws IOException {
         script.damaged.add(c);

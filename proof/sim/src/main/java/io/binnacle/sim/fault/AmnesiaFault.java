@@ -1,7 +1,6 @@
 package io.binnacle.sim.fault;
 
 import io.binnacle.base.Check;
-import io.binnacle.base.MemberIds;
 import io.binnacle.base.json.Json;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.apply.Member;
@@ -198,20 +197,9 @@ final class AmnesiaFault {
         }
         if (victim.rejoins() && !cluster.namesAPeer(victim)) cluster.flags(victim, cluster.hosts(), true);
         switch (random.nextInt(3)) {
-            case 0 -> nameOnlyItself();
+            case 0 -> cluster.nameOnlyItself(victim);
             case 1 -> cluster.flags(victim, cluster.hosts(), true);
             default -> {} // the flags of its first start
-        }
-    }
-
-    /** Once no member's id comes from the cluster's token, that token looks new, and so asks for a new cluster. */
-    private void nameOnlyItself() {
-        String token = before.setup().cluster().initialClusterToken();
-        if (before.membership().members().stream()
-                .anyMatch(each -> each.id() == MemberIds.member(each.peerUrls(), token))) {
-            cluster.flags(victim, List.of(victim), false);
-        } else {
-            cluster.defaultFlags(victim);
         }
     }
 

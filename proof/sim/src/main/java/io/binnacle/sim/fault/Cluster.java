@@ -22,8 +22,8 @@ public interface Cluster {
     /** Changes the flags of a host's later starts, so that they name these hosts as a new or an existing cluster. */
     void flags(Host host, List<Host> named, boolean existing);
 
-    /** Leaves the {@code --initial-cluster} flags out of a host's later starts, the token too. */
-    void defaultFlags(Host host);
+    /** Changes the flags of a host's later starts, so that they name it alone as a new cluster. */
+    void nameOnlyItself(Host host);
 
     /** Whether a host's flags name only itself. */
     boolean namesOnlyItself(Host host);

@@ -1,15 +1,19 @@
 package io.binnacle.member.guard;
 
+import io.binnacle.base.MemberIds;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.setup.MemberSetup;
-import io.binnacle.member.start.Losses;
+import io.binnacle.member.start.ClusterToken;
+import io.binnacle.member.start.Remedy;
 import io.binnacle.member.transport.DiallingPeer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Detects that a sole voter has forgotten its peers. Nobody joins its cluster without its consent, so an unknown caller
@@ -27,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FormerPeers {
 
-    private static final String DEFAULT_TOKEN = "etcd-cluster";
+    private static final Logger LOG = LoggerFactory.getLogger(FormerPeers.class);
     private static final int STRANGERS_MAX = 64;
     private static final int UNANSWERED_ELECTIONS_MAX = 3;
 
@@ -45,6 +49,7 @@ final class FormerPeers {
     private @Nullable DiallingPeer suspect;
 
     private boolean asking;
+    private boolean warned;
     private long nextNanos;
 
     FormerPeers(LocalMember member, GuardFile file, PeerQueries queries) {
@@ -86,7 +91,10 @@ final class FormerPeers {
         queries.members(caller.clusterId(), caller.peerUrls(), members -> {
             if (members == null || members.isEmpty()) {
                 end(caller, isOverdue(caller) || strangers.containsValue(caller.clusterId()));
-            } else if (!isSuspect(caller) || !namesThisMember(caller, members) || hasNewToken(caller, members)) {
+            } else if (!isSuspect(caller) || !namesThisMember(caller, members)) {
+                end(caller, true);
+            } else if (hasNewToken(caller, members)) {
+                warnOnce(caller);
                 end(caller, true);
             } else if (file.restore() == 0) {
                 throw lost(caller);
@@ -134,13 +142,24 @@ final class FormerPeers {
         if (strangers.size() < STRANGERS_MAX) strangers.put(caller.id(), caller.clusterId());
     }
 
-    /**
-     * Whether the operator meant to found a new cluster: the token is not the default, and yields none of these ids.
-     */
+    /** Whether the operator meant to found a new cluster: the token is neither the default nor the caller's. */
     private boolean hasNewToken(DiallingPeer caller, List<Member> members) {
         return caller.clusterId() != member.clusterId()
-                && !member.setup().cluster().initialClusterToken().equals(DEFAULT_TOKEN)
-                && !new Losses(member.setup()).tokenExplains(members);
+                && !member.setup().cluster().initialClusterToken().equals(MemberIds.DEFAULT_TOKEN)
+                && !ClusterToken.founded(member.setup().cluster(), caller.clusterId(), members);
+    }
+
+    /** An old token looks new too, once the founders' addresses are gone. */
+    private void warnOnce(DiallingPeer caller) {
+        if (warned) return;
+        warned = true;
+        LOG.atWarn()
+                .addKeyValue("remote-cluster-id", Member.hex(caller.clusterId()))
+                .addKeyValue(
+                        "remedy",
+                        "if it is meant to be part of that cluster, it has lost its data, so stop it. "
+                                + Remedy.replace(caller.to(), member.setup()))
+                .log("serving a cluster with a new token, although a running one lists this member");
     }
 
     /**

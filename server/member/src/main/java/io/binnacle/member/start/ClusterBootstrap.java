@@ -58,18 +58,19 @@ final class ClusterBootstrap {
                 .filter(member -> member.id() == decision.memberId())
                 .findAny()
                 .orElse(null);
-        if ((self == null || self.hasRun()) && hasOurToken(found, decision)) {
-            losses.raiseEmpty(found.clusterId(), found.members());
-        }
+        boolean sameCluster = found.clusterId() == decision.clusterId();
+        // A new token is the operator's word that this is a new cluster, whoever else runs at those addresses.
+        boolean sameToken = sameCluster || ClusterToken.founded(setup.cluster(), found.clusterId(), found.members());
+        if ((self == null || self.hasRun()) && sameToken) losses.raiseEmpty(found.clusterId(), found.members());
         if (self != null) checkNeverRan(self);
-        if (losses.rejoins() && found.clusterId() != decision.clusterId() && losses.tokenExplains(found.members())) {
+        if (sameCluster) return decision;
+        if (losses.rejoins() && sameToken) {
             throw new StartError("cluster " + Member.hex(found.clusterId())
                     + " already runs at the addresses in --initial-cluster, with"
                     + " the same token. To join it, run 'etcdctl member add' and use --initial-cluster-state=existing."
                     + " To found another, use a new --initial-cluster-token");
         }
-        if (found.clusterId() != decision.clusterId()
-                && found.members().stream().anyMatch(losses::isListedAs)) {
+        if (found.members().stream().anyMatch(losses::isListedAs)) {
             LOG.atWarn()
                     .addKeyValue("remote-cluster-id", Member.hex(found.clusterId()))
                     .addKeyValue(
@@ -79,11 +80,6 @@ final class ClusterBootstrap {
                     .log("founding a new cluster, although a running one lists this member");
         }
         return decision;
-    }
-
-    /** A new token is the operator's word that this is a new cluster, whoever else runs at those addresses. */
-    private boolean hasOurToken(RemoteCluster.Found found, NewIdentity decision) {
-        return found.clusterId() == decision.clusterId() || losses.tokenExplains(found.members());
     }
 
     /** An id that has run may have voted and acknowledged entries, of which an empty directory knows nothing. */

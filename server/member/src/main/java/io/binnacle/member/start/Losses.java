@@ -1,6 +1,5 @@
 package io.binnacle.member.start;
 
-import io.binnacle.base.MemberIds;
 import io.binnacle.io.Disk;
 import io.binnacle.io.RestoreIds;
 import io.binnacle.member.apply.Member;
@@ -26,12 +25,6 @@ public record Losses(MemberSetup setup) {
     boolean isListedAs(Member member) {
         return member.name().equals(setup.attributes().name())
                 || !Collections.disjoint(member.peerUrls(), setup.cluster().advertisePeerUrls());
-    }
-
-    /** Whether any of these members has the id that this member's token would give it. */
-    public boolean tokenExplains(List<Member> members) {
-        String token = setup.cluster().initialClusterToken();
-        return members.stream().anyMatch(each -> each.id() == MemberIds.member(each.peerUrls(), token));
     }
 
     /** Throws the error that begins a rejoin, unless there can be none. The loss gains the peers in the flags. */
