@@ -9,6 +9,7 @@ import io.binnacle.io.Disk;
 import io.binnacle.io.sim.SimDisk;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.logging.CapturedLog;
+import io.binnacle.member.peer.PeerAnswer;
 import io.binnacle.member.start.StartError;
 import io.binnacle.sim.world.Host;
 import java.io.IOException;
@@ -116,6 +117,36 @@ class AmnesiaTest {
         script.start(b, Map.of("stranger", List.of(Setups.peerUrl(b.number()))), false);
         script.run(6 * SECOND);
         assertThat(script.member(b).health().isReady()).isTrue();
+    }
+
+    @Test
+    void aCallerThatCannotBeAskedDoesNotHideOneThatCan() throws IOException {
+        script.net.cut(b, a, true);
+        script.net.cut(c, b, true);
+        wipe(b);
+        startAlone(b);
+        var member = script.member(b);
+        script.run(SECOND / 2);
+
+        script.net.cut(c, b, false);
+
+        assertThat(script.end(b)).contains("calls it as a peer");
+        assertThat(member.raft().leaderChanges()).isZero();
+    }
+
+    @Test
+    void aCallerThatRefusesQuestionsDoesNotHideOneThatAnswersSlowly() throws IOException {
+        script.net.overrides.response = (urls, path) ->
+                urls.contains(Setups.peerUrl(c.number())) ? new PeerAnswer.Failed("connection refused") : null;
+        wipe(b);
+        startAlone(b);
+        var member = script.member(b);
+        script.run(1); // both peers have dialled
+
+        a.pause(4 * SECOND);
+
+        assertThat(script.end(b)).contains("calls it as a peer");
+        assertThat(member.raft().leaderChanges()).isZero();
     }
 
     @Test

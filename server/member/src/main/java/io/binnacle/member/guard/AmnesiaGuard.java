@@ -217,7 +217,7 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
         if (leftNanos > 0) {
             repeatIn(leftNanos);
         } else if (!formerPeers.waitsFor().isEmpty() && !notice.isReleased()) {
-            formerPeers.ask();
+            formerPeers.askAll();
         } else if (!busy
                 || now - startedNanos >= LISTEN_NANOS_MAX
                 || !admission.peers().isEmpty()) {

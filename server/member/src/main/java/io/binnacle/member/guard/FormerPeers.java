@@ -9,9 +9,12 @@ import io.binnacle.member.start.ClusterToken;
 import io.binnacle.member.start.Remedy;
 import io.binnacle.member.transport.DiallingPeer;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.SequencedSet;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,11 +23,11 @@ import org.slf4j.LoggerFactory;
  * is either from a past that it has lost, or from an unrelated cluster. Confined to the core thread.
  *
  * <ol>
- *   <li>An unknown caller becomes the suspect. A member that has not served yet waits until the suspect is judged.
- *   <li>The suspect is asked for its member list. It is harmless if that lacks this member, or if the operator has
- *       given this member a new cluster token.
+ *   <li>An unknown caller becomes a suspect. A member that has not served yet waits until all suspects are judged.
+ *   <li>Each is asked for its member list at once, so one that is silent hides no other. It is harmless if the list
+ *       lacks this member, or if the operator has given this member a new cluster token.
  *   <li>A suspect of another cluster that cannot be asked is given up for now, and asked again when it next calls.
- *       Until this member serves, so are the other members of that cluster.
+ *       Until this member serves, so are members of that cluster that call later.
  *   <li>Otherwise this member has lost its data, and {@link DataLoss} ends it. If it was restored from a snapshot, it
  *       stops only while the old cluster still has a quorum.
  * </ol>
@@ -32,6 +35,7 @@ import org.slf4j.LoggerFactory;
 final class FormerPeers {
 
     private static final Logger LOG = LoggerFactory.getLogger(FormerPeers.class);
+    private static final int SUSPECTS_MAX = 16;
     private static final int STRANGERS_MAX = 64;
     private static final int UNANSWERED_ELECTIONS_MAX = 3;
 
@@ -45,10 +49,11 @@ final class FormerPeers {
      */
     private final Map<Long, Long> strangers = new HashMap<>();
 
-    /** The caller that is yet to be judged. */
-    private @Nullable DiallingPeer suspect;
+    /** The callers that are yet to be judged. */
+    private final SequencedSet<DiallingPeer> suspects = new LinkedHashSet<>();
+    /** The suspects whose answer is due. */
+    private final Set<DiallingPeer> asked = new HashSet<>();
 
-    private boolean asking;
     private boolean warned;
     private long nextNanos;
 
@@ -63,9 +68,9 @@ final class FormerPeers {
     }
 
     void called(DiallingPeer caller) {
-        if (asking || !isSuspect(caller) || (!member.health().isReady() && hasHadItsTime(caller))) return;
-        suspect = caller;
-        ask();
+        if (!isSuspect(caller) || (!member.health().isReady() && hasHadItsTime(caller))) return;
+        if (suspects.size() < SUSPECTS_MAX) suspects.add(caller);
+        askAll();
     }
 
     /** Each member of a cluster that cannot be asked would otherwise hold the start up for one more request. */
@@ -79,15 +84,19 @@ final class FormerPeers {
 
     /** Whom a member that has not served yet must wait for; empty for nobody. */
     String waitsFor() {
-        DiallingPeer caller = suspect;
-        return caller == null ? "" : evidence(caller) + ". It waits until that member says whether it has lost data";
+        if (suspects.isEmpty()) return "";
+        return evidence(suspects.getFirst()) + ". It waits until that member says whether it has lost data";
     }
 
-    /** Asks the suspect for its members, unless that is under way or was just done. */
-    void ask() {
-        DiallingPeer caller = suspect;
-        if (caller == null || asking || member.clock().nanoTime() - nextNanos < 0) return;
-        asking = true;
+    /** Asks each suspect whose answer is not due for its members, unless a question has just ended. */
+    void askAll() {
+        if (member.clock().nanoTime() - nextNanos < 0) return;
+        for (DiallingPeer caller : List.copyOf(suspects)) {
+            if (asked.add(caller)) ask(caller);
+        }
+    }
+
+    private void ask(DiallingPeer caller) {
         queries.members(caller.clusterId(), caller.peerUrls(), members -> {
             if (members == null || members.isEmpty()) {
                 end(caller, isOverdue(caller) || strangers.containsValue(caller.clusterId()));
@@ -134,12 +143,11 @@ final class FormerPeers {
 
     private void end(DiallingPeer caller, boolean harmless) {
         MemberSetup.Timing timing = member.setup().timing();
-        asking = false;
-        nextNanos =
-                member.clock().nanoTime() + (member.health().isReady() ? timing.electionNanos() : timing.tickNanos());
-        if (!harmless) return;
-        suspect = null;
-        if (strangers.size() < STRANGERS_MAX) strangers.put(caller.id(), caller.clusterId());
+        boolean serves = member.health().isReady();
+        asked.remove(caller);
+        nextNanos = member.clock().nanoTime() + (serves ? timing.electionNanos() : timing.tickNanos());
+        if (harmless || serves) suspects.remove(caller);
+        if (harmless && strangers.size() < STRANGERS_MAX) strangers.put(caller.id(), caller.clusterId());
     }
 
     /** Whether the operator meant to found a new cluster: the token is neither the default nor the caller's. */
