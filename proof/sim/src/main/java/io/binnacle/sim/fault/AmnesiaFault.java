@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>For a wipe or a rollback, wait until the peers have stored enough of the victim's progress to detect it.
  *   <li>In three cases of four, let some peers lag and take down the rest, which have the victim's newest writes.
  *   <li>Replace the victim's disk, and start it. A wiped victim whose flags name only itself starts only once a peer
- *       can reach it, since nothing else tells it from the founder of a new cluster.
+ *       can call it and be called back, since it may otherwise take itself for a new cluster's founder.
  *   <li>In mode {@code full}, wait until it votes again. Otherwise replace it, unless it has caught up by itself.
  * </ol>
  */
@@ -220,7 +220,11 @@ final class AmnesiaFault {
         if (givenUp) return true;
         return image == null
                 && cluster.namesOnlyItself(victim)
-                && others.stream().noneMatch(other -> other.life() != null && net.reaches(other, victim));
+                && others.stream().noneMatch(this::canWarnVictim);
+    }
+
+    private boolean canWarnVictim(Host peer) {
+        return peer.life() != null && net.reaches(peer, victim) && net.reaches(victim, peer);
     }
 
     /** Whether a process has exited because it is the victim and has detected its loss. */
