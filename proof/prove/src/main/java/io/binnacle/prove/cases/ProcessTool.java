@@ -111,7 +111,7 @@ public record ProcessTool(List<String> command) implements Tool {
         private final Thread thread;
 
         Pump(InputStream in) {
-            thread = Thread.ofVirtual().start(() -> {
+            thread = Thread.ofPlatform().daemon().start(() -> {
                 try (in) {
                     in.transferTo(bytes);
                 } catch (IOException e) {

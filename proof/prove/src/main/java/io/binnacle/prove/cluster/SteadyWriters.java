@@ -32,6 +32,8 @@ public final class SteadyWriters implements AutoCloseable {
     private static final int UNAVAILABLE = 14;
     private static final int DEADLINE_EXCEEDED = 4;
     private static final int WRONG_ERRORS_MAX = 100;
+    /** Members that are down refuse at once. Without a pause, the writers would starve all other virtual threads. */
+    private static final Duration BACKOFF = Duration.ofMillis(2);
 
     private final List<List<EtcdClient>> clients = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
@@ -79,6 +81,7 @@ public final class SteadyWriters implements AutoCloseable {
                             wrong.add(code + ": " + message);
                         }
                         member = (member + 1) % members.size();
+                        Waiting.pause(BACKOFF);
                     }
                 }
             }

@@ -15,7 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The most recent lines of a server's output, filled by a virtual thread. Thread-safe. */
+/** The most recent lines of a server's output, filled by a thread of its own. Thread-safe. */
 public final class ServerLog {
     private static final int LINES_MAX = 4000;
     private static final long END_SECONDS_MAX = 5;
@@ -28,7 +28,7 @@ public final class ServerLog {
 
     static ServerLog follow(InputStream output) {
         ServerLog log = new ServerLog();
-        Thread.ofVirtual().name("server-log").start(() -> log.readAll(output));
+        Thread.ofPlatform().daemon().name("server-log").start(() -> log.readAll(output));
         return log;
     }
 
