@@ -79,7 +79,9 @@ final class CuresIT {
                     () -> cluster.client(0).put(large) instanceof CallResult.Failed<?> failed
                             && failed.message().contains("space exceeded"));
 
-            ToolRun full = await("\"history\"", "doctor -w json --observe=0" + at);
+            String doctor = "doctor -w json --observe=0" + at;
+            await("/registry/hot/", doctor); // our member counts its prefixes at most once a second
+            ToolRun full = await("\"history\"", doctor);
             JsonNode report = JsonMapper.builder().build().readTree(full.stdout());
             assertThat(full.exit()).isEqualTo(3);
             assertThat(report.at("/prefixes/0/name").asText()).isEqualTo("/registry/hot/");
