@@ -46,11 +46,8 @@ final class LauncherIT {
     void coldStaleAndReadOnlyStartsSayTheSameBytes(@TempDir Path temp) throws Exception {
         Needs.ourServer();
         Path copy = temp.resolve("copy");
-        Files.createDirectories(copy.resolve("server/etcd/target"));
-        Directories.copy(Repository.root().resolve("bin"), copy.resolve("bin"));
-        Directories.copy(Repository.root().resolve("server/etcd/target/dist"), copy.resolve("server/etcd/target/dist"));
+        copyProgram("server/etcd", copy);
         Path caches = copy.resolve("server/etcd/target/dist/aot");
-        Directories.delete(caches);
         Said version = run(copy, VERSION, OFF);
         Said wrong = run(copy, WRONG, OFF);
         assertThat(version.exit).isZero();
@@ -99,12 +96,8 @@ final class LauncherIT {
         Path dist = Repository.root().resolve("tools/etcdctl/target/dist");
         if (!Files.exists(dist.resolve("complete"))) throw Skip.absent("a build of etcdctl");
         Path copy = temp.resolve("a copy's place"); // a name that a shell must quote
-        Files.createDirectories(copy.resolve("tools/etcdctl/target"));
-        Directories.copy(Repository.root().resolve("bin"), copy.resolve("bin"));
-        Directories.copy(dist, copy.resolve("tools/etcdctl/target/dist"));
-        Directories.delete(copy.resolve("tools/etcdctl/target/dist/aot"));
+        copyProgram("tools/etcdctl", copy);
         Path note = copy.resolve("tools/etcdctl/target/dist/quick");
-        Files.deleteIfExists(note);
         List<String> words = List.of("get", "a b", "c'd", "$e", "--no-such-flag");
         Path link = Files.createSymbolicLink(temp.resolve("link"), copy.resolve("bin/etcdctl"));
         Said slow = tool(copy.resolve("bin/etcdctl"), words, OFF);
@@ -181,6 +174,15 @@ final class LauncherIT {
                     .isEqualTo(new Said(0, "OK\n", ""));
             assertThat(tool(Path.of(bin, "etcdctl"), List.of("get", "clé"), posix))
                     .isEqualTo(new Said(0, "clé\nключ\n", ""));
+        }
+    }
+
+    /** Copies the launchers and a module's build, but not its caches, which another test may be training. */
+    private static void copyProgram(String module, Path copy) throws IOException {
+        String dist = module + "/target/dist";
+        Files.createDirectories(copy.resolve(dist));
+        for (String part : List.of("bin", dist + "/lib", dist + "/complete")) {
+            Directories.copy(Repository.root().resolve(part), copy.resolve(part));
         }
     }
 
