@@ -92,7 +92,7 @@ final class MemoryLimitIT {
             keys = fill(0, 5_000_000, 0);
             assertThat(keys).isGreaterThan(limitMiB * 2_000);
             assertThat(anonymousMiB(member)).isLessThan(limitMiB);
-            assertThat(member.log().lines()).anyMatch(line -> line.contains("the key index has no room"));
+            awaitLine(member, "the key index has no room");
             member.kill();
         }
         try (ServerProcess _ = ServerProcess.start(within(limitMiB), setup)) {
@@ -156,12 +156,17 @@ final class MemoryLimitIT {
             for (int round = 0; round < 600; round++)
                 Waiting.until(
                         "room", Duration.ofMinutes(1), Duration.ofMillis(100), () -> fill(0, KEYS_PER_TXN, 0) > 0);
-            assertThat(member.log().lines()).anyMatch(line -> line.contains("old values fill the key index"));
+            awaitLine(member, "old values fill the key index");
         }
     }
 
     private static ServerCommand within(int limitMiB) {
         return Needs.ourServer().under("env", "JAVA_TOOL_OPTIONS=-XX:MaxRAM=" + limitMiB + "m");
+    }
+
+    /** A member queues its log lines, so an answer can overtake one. */
+    private static void awaitLine(ServerProcess member, String text) {
+        Waiting.until(text, Duration.ofMinutes(1), () -> member.log().contains(text));
     }
 
     private static String key(int number) {
