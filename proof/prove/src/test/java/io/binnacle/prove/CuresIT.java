@@ -15,6 +15,7 @@ import io.binnacle.etcdctl.Etcdctl;
 import io.binnacle.io.DataLayout;
 import io.binnacle.prove.cases.EmbeddedServer;
 import io.binnacle.prove.client.CallResult;
+import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.ServerCommand;
@@ -131,6 +132,9 @@ final class CuresIT {
 
     private static void replace(Cluster cluster, ServerCommand server, String at) throws Exception {
         assertThat(binnacle(0, "member replace m2" + at + PATIENT)).contains("nothing was done");
+        // A recovery reads the others' client URLs from the database, which a young member may not have committed.
+        cluster.client(2).awaitReads();
+        EtcdClient.await("a defragmentation", cluster.client(2)::defragment);
         cluster.kill(2);
         assertThat(await("binnacle member replace m2", "doctor --observe=0" + at)
                         .exit())
