@@ -133,7 +133,7 @@ final class CuresIT {
     private static void replace(Cluster cluster, ServerCommand server, String at) throws Exception {
         assertThat(binnacle(0, "member replace m2" + at + PATIENT)).contains("nothing was done");
         // A recovery reads the others' client URLs from the database. A member that has just started may not have
-        // committed them, and a defragmentation makes it do so.
+        // committed them. A defragmentation commits them.
         cluster.client(2).awaitReads();
         EtcdClient.await("a defragmentation", cluster.client(2)::defragment);
         cluster.kill(2);

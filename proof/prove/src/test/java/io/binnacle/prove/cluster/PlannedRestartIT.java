@@ -18,7 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A leader that is told to stop loses none of the writes that its followers forward, and waits for no watch. */
+/** A leader that is told to stop fails no write that its followers forward in time, and waits for no watch. */
 @LongTest
 final class PlannedRestartIT {
 

@@ -71,8 +71,8 @@ public final class LeadershipHandover {
 
     /**
      * Followers sent their writes here until they heard of the election. No log has taken those, so the core forwards
-     * them to the new leader. They arrive within a heartbeat interval, and a read that follows them confirms that they
-     * have left.
+     * them to the new leader. Unless a follower stalls, they arrive within a heartbeat interval. A read that follows
+     * them confirms that they have left.
      */
     private void forwardLateProposals() {
         MemberSetup.Timing timing = member.setup().timing();
