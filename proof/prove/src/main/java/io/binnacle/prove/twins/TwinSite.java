@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 /** Three hosts that run one kind of server, their operator, and a client that knows what it wrote. Not thread-safe. */
@@ -27,6 +28,8 @@ final class TwinSite implements AutoCloseable {
     private static final Duration SLACK = Duration.ofSeconds(4);
     /** Allows for an election and for the start of three JVMs, while other scripts run. */
     private static final Duration SLACK_AFTER_START = Duration.ofSeconds(20);
+    /** Both servers refuse membership changes until enough members have been connected for this long. */
+    private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(5);
 
     /** The site has failed, so the rest of the script would mean nothing. */
     static final class Failed extends Exception {
@@ -46,6 +49,8 @@ final class TwinSite implements AutoCloseable {
     private final RealEtcd tools;
     private int writes;
     private long observedNanos = System.nanoTime();
+    /** When the members that started last will have served for the health interval. */
+    private long healthyNanos = observedNanos;
 
     TwinSite(ServerCommand server, RealEtcd tools, Path directory) throws IOException {
         this.directory = directory;
@@ -98,25 +103,32 @@ final class TwinSite implements AutoCloseable {
     }
 
     /**
-     * Repeats a command until it succeeds, since a cluster refuses membership changes that follow each other closely.
+     * Repeats a command until it succeeds. Both servers refuse membership changes for 5 s after a peer connects. A slow
+     * join uses up that wait and a fast one does not, so these refusals are not timed.
      */
     void etcdctl(TwinHost at, String... words) throws Failed {
         List<String> line =
                 new ArrayList<>(List.of(tools.ctl(), "--endpoints=" + at.address(), "--command-timeout=20s"));
         line.addAll(List.of(words));
-        await("etcdctl " + words[0], () -> {
-            if (ToolRun.of(line).exit() == 0) return true;
+        AtomicLong began = new AtomicLong(System.nanoTime());
+        boolean done = within(SERVE_MAX, () -> {
+            ToolRun run = ToolRun.of(line);
+            if (run.exit() == 0) return true;
+            boolean tooEarly = run.stderr().contains("unhealthy cluster") && System.nanoTime() - healthyNanos < 0;
             Waiting.pause(Duration.ofSeconds(1));
+            if (tooEarly) began.set(System.nanoTime());
             return false;
         });
+        observeSince(began.get(), "etcdctl " + words[0], done);
     }
 
     /** Waits for a leader among these hosts. */
     TwinHost leader(List<TwinHost> among) throws Failed {
         List<TwinHost> found = new ArrayList<>();
-        await(
-                "somebody leads",
-                () -> found.addAll(among.stream().filter(TwinHost::leads).toList()));
+        long began = System.nanoTime();
+        BooleanSupplier led =
+                () -> found.addAll(among.stream().filter(TwinHost::leads).toList());
+        observeSince(began, "somebody leads", within(SERVE_MAX, led));
         return found.getFirst();
     }
 
@@ -163,6 +175,7 @@ final class TwinSite implements AutoCloseable {
         within(SERVE_MAX, () -> waiting.removeIf(host -> put(host) && findLost(host, lost)) && waiting.isEmpty());
         boolean started = hosts.stream().anyMatch(host -> host.hasStartedSince(observedNanos));
         observedNanos = System.nanoTime();
+        if (started) healthyNanos = observedNanos + HEALTH_INTERVAL.toNanos();
         String failure = waiting.isEmpty()
                 ? ""
                 : waiting.getFirst().name + " does not serve\n"
@@ -175,10 +188,8 @@ final class TwinSite implements AutoCloseable {
                 started ? SLACK_AFTER_START : SLACK));
     }
 
-    /** Records how long it takes for a claim to hold. */
-    private void await(String claim, BooleanSupplier holds) throws Failed {
-        long began = System.nanoTime();
-        boolean held = within(SERVE_MAX, holds);
+    /** Records whether a claim has come true, and how long that took. */
+    private void observeSince(long began, String claim, boolean held) throws Failed {
         record(new TwinObservation(claim, held ? "" : "no", 0, Duration.ofNanos(System.nanoTime() - began), SLACK));
     }
 
