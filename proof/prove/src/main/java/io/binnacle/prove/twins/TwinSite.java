@@ -103,8 +103,8 @@ final class TwinSite implements AutoCloseable {
     }
 
     /**
-     * Repeats a command until it succeeds. Both servers refuse membership changes for 5 s after a peer connects. A slow
-     * join uses up that wait and a fast one does not, so these refusals are not timed.
+     * Repeats a command until it succeeds. Refusals as "unhealthy cluster" are not timed before {@link #healthyNanos},
+     * since a slow join uses up that wait and a fast one does not.
      */
     void etcdctl(TwinHost at, String... words) throws Failed {
         List<String> line =
