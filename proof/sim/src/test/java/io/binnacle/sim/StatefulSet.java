@@ -12,6 +12,7 @@ import io.binnacle.io.sim.PowerLost;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
+import io.binnacle.member.autopilot.membership.MembershipRoute;
 import io.binnacle.member.autopilot.membership.Scale;
 import io.binnacle.member.autopilot.membership.ScaleWatch;
 import io.binnacle.member.peer.PeerAnswer;
@@ -59,6 +60,7 @@ final class StatefulSet {
     int replicas;
     long apiDownUntil;
     long namesDownUntil;
+    boolean losesJoinRequests;
 
     /** These three hold for the pods that start from now on. */
     String scheme = "http";
@@ -90,7 +92,9 @@ final class StatefulSet {
             host.scale(this::readScale);
             script.names.put(host, "etcd-" + ordinal);
         }
-        script.net.overrides.response = this::lookUp;
+        script.net.overrides.response = (urls, path) -> losesJoinRequests && path.equals(MembershipRoute.PATH)
+                ? new PeerAnswer.Failed("connection reset")
+                : lookUp(urls, path);
         script.net.overrides.drops = message -> isUnnamed(message.from()) && isUnnamed(message.to());
     }
 

@@ -173,6 +173,21 @@ class StatefulSetTest {
     }
 
     @Test
+    void aRestoreThatRunsAgainRemembersTheClusterThatDidNotAdmitIt(@TempDir Path temp) throws IOException {
+        scale(3);
+        set.restore("monday", temp);
+        scale(3);
+        set.losesJoinRequests = true;
+        set.loseVolume(set.pod(0));
+        expectWait(0, "the leader does not admit it");
+        set.scale(1);
+        set.script.hosts.forEach(set::kill);
+        expectWait(0, "those writes would be lost");
+        set.losesJoinRequests = false;
+        scale(3);
+    }
+
+    @Test
     void aRestoredPodThatTheOldClusterHasOvertakenDoesNotStart(@TempDir Path temp) throws IOException {
         scale(3);
         set.restore("monday", temp);

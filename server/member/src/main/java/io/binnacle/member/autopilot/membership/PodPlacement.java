@@ -148,6 +148,8 @@ final class PodPlacement implements Placement {
             boolean counts = each.holds() != Holds.NOTHING && pod.accepts(each.restores());
             if (counts && holders.add(each.peerUrl()) && own.holds() == Holds.NOTHING) note();
         }
+        // Recorded even if a pod serves, since that pod may be gone before this one has joined.
+        boolean overtaken = own.holds() == Holds.RESTORED_DATA && isOvertaken(reports.values());
         List<PodReport> serving = reports.values().stream()
                 .filter(each -> each.serves() && pod.accepts(each.restores()))
                 .toList();
@@ -156,7 +158,7 @@ final class PodPlacement implements Placement {
             return 0;
         }
         List<String> objections = new ArrayList<>();
-        if (own.holds() == Holds.RESTORED_DATA && isOvertaken(reports.values())) {
+        if (overtaken) {
             objections.add("the cluster is ahead of the restored data, and those writes would be lost."
                     + " To go on, start the other pods without the restore. Or scale to 0 and restore under a new id");
         }
