@@ -9,10 +9,15 @@ import org.jspecify.annotations.Nullable;
  * A page being rewritten by the open transaction: parallel arrays of references into byte arrays, no object per key.
  * A loaded page is copied once into one array that all its elements refer to. Grows without bound until it is spilled
  * into pages. Owned by the writer's thread.
+ *
+ * <p>A leaf with large values is not copied, since a transaction may delete more bytes than the heap holds. Its values
+ * stay in the old page, which cannot be reused before the transaction has ended.
  */
 final class Node {
 
     private static final int CAPACITY_MIN = 8;
+    /** A leaf is copied if its average element is no larger. */
+    private static final int COPIED_ELEMENT_BYTES_MAX = 256;
 
     /** False for a branch; a root may change from branch to leaf when it collapses. */
     boolean leaf;
@@ -38,7 +43,9 @@ final class Node {
     /** Leaf: like {@link #keyRefs}; branch: page ids of children. */
     private long[] valueRefs;
 
-    private byte[] @Nullable [] valueArrays; // leaf
+    /** Leaf: the {@code byte[]} or {@link Page} that holds each value. */
+    private Object[] valueSources;
+
     private byte[] flags; // leaf
     private @Nullable Node[] children; // branch: the loaded children
 
@@ -48,34 +55,53 @@ final class Node {
         keyArrays = new byte[size][];
         keyRefs = new long[size];
         valueRefs = new long[size];
-        valueArrays = new byte[leaf ? size : 0][];
+        valueSources = new Object[leaf ? size : 0];
         flags = new byte[leaf ? size : 0];
         children = new Node[leaf ? 0 : size];
     }
 
-    /** A copy of a page's content. */
+    /** Loads a page's content. */
     static Node of(Page page) {
         Node node = new Node(page.leaf, page.count + page.count / 4);
         node.pageId = page.id;
         node.pageSpan = page.id == 0 ? 0 : page.span;
+        if (page.leaf && page.usedBytes() > page.count * COPIED_ELEMENT_BYTES_MAX) {
+            node.referTo(page);
+        } else {
+            node.copy(page);
+        }
+        node.count = page.count;
+        node.bytes = node.sizeOf(0, page.count);
+        return node;
+    }
+
+    private void referTo(Page page) {
+        for (int index = 0; index < page.count; index++) {
+            Bytes key = page.key(index);
+            keyArrays[index] = key.array();
+            keyRefs[index] = ref(key.offset(), key.length());
+            valueSources[index] = page;
+            valueRefs[index] = ref(page.valueAt(index), page.valueLength(index));
+            flags[index] = (byte) page.flags(index);
+        }
+    }
+
+    private void copy(Page page) {
         byte[] data = new byte[page.usedBytes()];
         page.memory.get(page.base, data);
         for (int index = 0; index < page.count; index++) {
             int keyAt = page.keyAt(index) - page.base;
             int keyLength = page.keyLength(index);
-            node.keyArrays[index] = data;
-            node.keyRefs[index] = ref(keyAt, keyLength);
+            keyArrays[index] = data;
+            keyRefs[index] = ref(keyAt, keyLength);
             if (page.leaf) {
-                node.valueArrays[index] = data;
-                node.valueRefs[index] = ref(keyAt + keyLength, page.valueLength(index));
-                node.flags[index] = (byte) page.flags(index);
+                valueSources[index] = data;
+                valueRefs[index] = ref(keyAt + keyLength, page.valueLength(index));
+                flags[index] = (byte) page.flags(index);
             } else {
-                node.valueRefs[index] = page.child(index);
+                valueRefs[index] = page.child(index);
             }
         }
-        node.count = page.count;
-        node.bytes = node.sizeOf(0, page.count);
-        return node;
     }
 
     int count() {
@@ -112,8 +138,10 @@ final class Node {
     }
 
     Bytes value(int index) {
-        byte[] array = valueArrays[index];
-        return array == null ? Bytes.EMPTY : Bytes.of(array, (int) (valueRefs[index] >>> 32), (int) valueRefs[index]);
+        int at = (int) (valueRefs[index] >>> 32);
+        return valueSources[index] instanceof Page page
+                ? page.copy(at, valueLength(index))
+                : Bytes.of((byte[]) valueSources[index], at, valueLength(index));
     }
 
     /** Size of one element with its key and value. */
@@ -166,7 +194,7 @@ final class Node {
     /** Leaf: sets the value at an existing index. */
     void set(int index, Bytes value, int flag) {
         bytes += value.length() - valueLength(index);
-        valueArrays[index] = value.array();
+        valueSources[index] = value.array();
         valueRefs[index] = ref(value.offset(), value.length());
         flags[index] = (byte) flag;
     }
@@ -176,7 +204,7 @@ final class Node {
         open(index, 1);
         keyArrays[index] = key.array();
         keyRefs[index] = ref(key.offset(), key.length());
-        valueArrays[index] = value.array();
+        valueSources[index] = value.array();
         valueRefs[index] = ref(value.offset(), value.length());
         flags[index] = (byte) flag;
         bytes += elementBytes(index);
@@ -189,7 +217,7 @@ final class Node {
         System.arraycopy(keyRefs, index + 1, keyRefs, index, moved);
         System.arraycopy(valueRefs, index + 1, valueRefs, index, moved);
         if (leaf) {
-            System.arraycopy(valueArrays, index + 1, valueArrays, index, moved);
+            System.arraycopy(valueSources, index + 1, valueSources, index, moved);
             System.arraycopy(flags, index + 1, flags, index, moved);
         } else {
             System.arraycopy(children, index + 1, children, index, moved);
@@ -206,7 +234,7 @@ final class Node {
         System.arraycopy(right.keyRefs, 0, keyRefs, at, right.count);
         System.arraycopy(right.valueRefs, 0, valueRefs, at, right.count);
         if (leaf) {
-            System.arraycopy(right.valueArrays, 0, valueArrays, at, right.count);
+            System.arraycopy(right.valueSources, 0, valueSources, at, right.count);
             System.arraycopy(right.flags, 0, flags, at, right.count);
         } else {
             System.arraycopy(right.children, 0, children, at, right.count);
@@ -223,7 +251,7 @@ final class Node {
         keyArrays = child.keyArrays;
         keyRefs = child.keyRefs;
         valueRefs = child.valueRefs;
-        valueArrays = child.valueArrays;
+        valueSources = child.valueSources;
         flags = child.flags;
         children = child.children;
         adoptChildren();
@@ -276,8 +304,13 @@ final class Node {
         }
         for (int index = from; index < to; index++) {
             sink.bytes(keyArrays[index], (int) (keyRefs[index] >>> 32), keyLength(index));
-            byte[] value = leaf ? valueArrays[index] : null;
-            if (value != null) sink.bytes(value, (int) (valueRefs[index] >>> 32), valueLength(index));
+            if (!leaf) continue;
+            int at = (int) (valueRefs[index] >>> 32);
+            if (valueSources[index] instanceof Page page) {
+                sink.bytes(page.memory, at, valueLength(index));
+            } else {
+                sink.bytes((byte[]) valueSources[index], at, valueLength(index));
+            }
         }
     }
 
@@ -298,7 +331,7 @@ final class Node {
             System.arraycopy(keyRefs, index, keyRefs, index + added, moved);
             System.arraycopy(valueRefs, index, valueRefs, index + added, moved);
             if (leaf) {
-                System.arraycopy(valueArrays, index, valueArrays, index + added, moved);
+                System.arraycopy(valueSources, index, valueSources, index + added, moved);
                 System.arraycopy(flags, index, flags, index + added, moved);
             } else {
                 System.arraycopy(children, index, children, index + added, moved);
@@ -312,7 +345,7 @@ final class Node {
         keyRefs = Arrays.copyOf(keyRefs, capacity);
         valueRefs = Arrays.copyOf(valueRefs, capacity);
         if (leaf) {
-            valueArrays = Arrays.copyOf(valueArrays, capacity);
+            valueSources = Arrays.copyOf(valueSources, capacity);
             flags = Arrays.copyOf(flags, capacity);
         } else {
             children = Arrays.copyOf(children, capacity);

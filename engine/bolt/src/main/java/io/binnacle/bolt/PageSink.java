@@ -67,6 +67,16 @@ final class PageSink {
         }
     }
 
+    void bytes(ByteBuffer source, int offset, int length) {
+        int done = 0;
+        while (done < length) {
+            room(1);
+            int piece = Math.min(buffer.remaining(), length - done);
+            buffer.put(source.slice(offset + done, piece));
+            done += piece;
+        }
+    }
+
     /** Pads with zeros to the end of page {@code lastId}. */
     void pad(long lastId) {
         long end = (lastId + 1) * pageSize;
