@@ -24,10 +24,12 @@ final class RestoreScan implements ReadAhead.Reading<RestoreScan.Batch> {
     /** A batch of records in order. Written by the scanning thread, then read by the consumer. */
     static final class Batch {
         private static final int RECORDS = 1024;
+        private static final int KEY_BYTES_MAX = 256 << 10;
         private final Bytes[] keys = new Bytes[RECORDS];
         private final KeyRevision[] revisions = new KeyRevision[RECORDS];
         private final long[] leases = new long[RECORDS];
         private int count;
+        private long keyBytes;
 
         /** The number of records. */
         int count() {
@@ -97,6 +99,7 @@ final class RestoreScan implements ReadAhead.Reading<RestoreScan.Batch> {
         int at = batch.count++;
         if (!key.equals(last)) last = Bytes.of(key.toByteArray());
         batch.keys[at] = last;
+        batch.keyBytes += key.length();
         batch.leases[at] = lease;
         KeyRevision revision = new KeyRevision();
         batch.revisions[at] = revision;
@@ -105,7 +108,7 @@ final class RestoreScan implements ReadAhead.Reading<RestoreScan.Batch> {
         } else {
             revision.put(main, sub, create, version, record.length(), lease != 0);
         }
-        if (batch.count < Batch.RECORDS) return true;
+        if (batch.count < Batch.RECORDS && batch.keyBytes < Batch.KEY_BYTES_MAX) return true;
         Batch full = batch;
         batch = new Batch();
         return sink.take(full);

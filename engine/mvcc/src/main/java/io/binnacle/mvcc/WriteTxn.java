@@ -173,7 +173,7 @@ public final class WriteTxn implements ReadState {
     private @Nullable Bytes slice(KeyRange range, List<Bytes> into) {
         IndexCursor cursor = index().cursor(range, Long.MAX_VALUE);
         while (cursor.next()) {
-            Bytes key = cursor.key().compact();
+            Bytes key = cursor.key();
             if (into.size() == limits.turnChanges()) return key;
             into.add(key);
         }

@@ -24,10 +24,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member under a container's memory limit, which the JVM is told by {@code MaxRAM}. */
@@ -54,10 +56,15 @@ final class MemoryLimitIT {
     }
 
     @Test
-    void aLimitThatCannotWorkIsRefusedWithTheSmallestThatCan() {
+    void aLimitThatCannotWorkIsRefusedWithTheSmallestThatCan() throws Exception {
         try (ServerProcess member = ServerProcess.launch(within(64), setup)) {
             assertThat(member.awaitExit(Duration.ofMinutes(1))).isEqualTo(1);
             assertThat(member.log().tail(1)).contains("limit of 64 MiB is too small: a member needs 96 MiB");
+        }
+        try (ServerProcess member = ServerProcess.start(within(96), setup)) {
+            client.awaitReads();
+            assertThat(fill(0, 10_000, 0)).isEqualTo(10_000);
+            assertThat(anonymousMiB(member)).isLessThan(96);
         }
     }
 
@@ -150,6 +157,87 @@ final class MemoryLimitIT {
     }
 
     @Test
+    void oneLongKeyOnALargeLeaseStopsNeitherPutsNorDeletions() throws Exception {
+        try (ServerProcess _ = ServerProcess.start(within(128), setup)) {
+            client.awaitReads();
+            client.grant(7, 3600).orThrow();
+            assertThat(fill(1, 20_001, 7)).isEqualTo(20_001);
+            assertThat(fillWithLongKeys(0, 1, 200_000, 7)).isEqualTo(1);
+            client.put("more", "").orThrow();
+            assertThat(delete(20_001).orThrow().getDeleted()).isEqualTo(20_001);
+        }
+    }
+
+    /** The long keys fill the index, but in the last row only half of it. */
+    @ParameterizedTest
+    @CsvSource({"20000, 5000", "530000, 5000", "530000, 50"})
+    void theLargestDeletionThatIsTakenFitsIfLongKeysFollowShortOnes(int length, int longKeysMax) throws Exception {
+        try (ServerProcess _ = ServerProcess.start(within(256), setup)) {
+            client.awaitReads();
+            int shortKeys = fill(0, KEYS_PER_TXN, 0);
+            int keys = fillWithLongKeys(shortKeys, shortKeys + longKeysMax, length, 0);
+            int deleted = keys;
+            while (delete(deleted).toString().contains(NO_MEMORY)) deleted--;
+            client.defragment().orThrow();
+            assertThat(deleted).isStrictlyBetween(shortKeys, keys);
+            assertThat(count()).isEqualTo(keys - deleted);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {128, 256})
+    void anIndexFullOfTheLongestKeysOpensAgainAndIsEmptiedKeyByKey(int limitMiB) throws Exception {
+        int length = 1_250_000;
+        int keys;
+        try (ServerProcess member = ServerProcess.start(within(limitMiB), setup)) {
+            client.awaitReads();
+            keys = fillWithLongKeys(0, 5_000, length, 0);
+            member.kill();
+        }
+        try (ServerProcess _ = ServerProcess.start(within(limitMiB), setup)) {
+            assertThat(count()).isPositive().isEqualTo(keys);
+            for (int number = 0; number < keys; number++)
+                client.delete(Kv.delete(key(number) + "x".repeat(length)).build())
+                        .orThrow();
+            assertThat(count()).isZero();
+            compact(true);
+            client.put("more", "").orThrow();
+        }
+    }
+
+    @Test
+    void aLeaseWhoseLongKeysFillTheIndexCanEnd() throws Exception {
+        try (ServerProcess _ = ServerProcess.start(within(256), setup)) {
+            client.awaitReads();
+            client.grant(7, 3600).orThrow();
+            assertThat(fillWithLongKeys(0, 5_000, 530_000, 7)).isBetween(30, 100);
+            client.revoke(7).orThrow();
+            client.defragment().orThrow();
+            assertThat(count()).isZero();
+        }
+    }
+
+    @Test
+    void aCompactionDropsAndRewritesMoreValuesThanTheHeapHolds() throws Exception {
+        String value = "v".repeat(300_000);
+        try (ServerProcess _ = ServerProcess.start(within(128), setup)) {
+            client.awaitReads();
+            for (int number = 0; number < 300; number++) { // each leaf gets one value that goes, and one that stays
+                client.put("rewritten", value).orThrow();
+                client.put(key(number), value + number).orThrow();
+            }
+            compact(true);
+            for (int number = 0; number < 300; number++) {
+                assertThat(client.range(Kv.get(key(number)).build())
+                                .orThrow()
+                                .getKvs(0)
+                                .getValue())
+                        .isEqualTo(Kv.bytes(value + number));
+            }
+        }
+    }
+
+    @Test
     void inTheModeFullHistoryThatFillsTheIndexIsCompacted() throws Exception {
         try (ServerProcess member = ServerProcess.start(within(128).under("env", "BINNACLE_AUTOPILOT=full"), setup)) {
             client.awaitReads();
@@ -176,15 +264,30 @@ final class MemoryLimitIT {
     /** Puts keys until there are this many or the member has no memory for more, and returns how many there are. */
     private int fill(int from, int keys, long lease) {
         for (int first = from; first < keys; first += KEYS_PER_TXN) {
-            TxnRequest.Builder puts = Kv.txn();
-            for (int at = 0; at < KEYS_PER_TXN; at++)
-                puts.addSuccess(Kv.op(Kv.put(key(first + at), "v").setLease(lease)));
-            CallResult<TxnResponse> result = client.txn(puts.build());
-            if (result instanceof CallResult.Failed<TxnResponse> failed
-                    && failed.message().startsWith(NO_MEMORY)) return first;
-            result.orThrow();
+            List<String> batch = IntStream.range(first, first + KEYS_PER_TXN)
+                    .mapToObj(MemoryLimitIT::key)
+                    .toList();
+            if (!put(batch, lease)) return first;
         }
         return keys;
+    }
+
+    /** The same with keys that are longer by this many bytes. */
+    private int fillWithLongKeys(int from, int keys, int length, long lease) {
+        int next = from;
+        while (next < keys && put(List.of(key(next) + "x".repeat(length)), lease)) next++;
+        return next;
+    }
+
+    /** Puts keys in one transaction, and returns whether the member had the memory. */
+    private boolean put(List<String> keys, long lease) {
+        TxnRequest.Builder puts = Kv.txn();
+        for (String key : keys) puts.addSuccess(Kv.op(Kv.put(key, "v").setLease(lease)));
+        CallResult<TxnResponse> result = client.txn(puts.build());
+        if (result instanceof CallResult.Failed<TxnResponse> failed
+                && failed.message().startsWith(NO_MEMORY)) return false;
+        result.orThrow();
+        return true;
     }
 
     private CallResult<DeleteRangeResponse> delete(int keys) {

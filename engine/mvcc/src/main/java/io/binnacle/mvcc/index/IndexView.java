@@ -78,6 +78,27 @@ public final class IndexView {
         return below + leaf.live(0, leaf.lowerBound(key));
     }
 
+    /** About the heap that a copy of a range's live keys takes. It visits only the leaves that have live keys. */
+    public long liveKeyBytes(KeyRange range) {
+        return range.isEmpty() ? 0 : liveKeyBytes(root, range.from(), range.to());
+    }
+
+    /** A bound is null if it excludes no key of the node. */
+    private static long liveKeyBytes(Node node, @Nullable Bytes from, @Nullable Bytes to) {
+        if (node instanceof Leaf leaf)
+            return leaf.liveKeyBytes(
+                    from == null ? 0 : leaf.lowerBound(from), to == null ? leaf.count : leaf.lowerBound(to));
+        Inner inner = (Inner) node;
+        int first = from == null ? 0 : inner.childFor(from);
+        int last = to == null ? inner.count - 1 : inner.childFor(to);
+        long bytes = 0;
+        for (int at = first; at <= last; at++) {
+            if (inner.lives[at] > 0)
+                bytes += liveKeyBytes(inner.children[at], at == first ? from : null, at == last ? to : null);
+        }
+        return bytes;
+    }
+
     /** The keys of a range that exist at a revision, ascending. */
     public IndexCursor cursor(KeyRange range, long at) {
         return new IndexCursor(root, range, at, false);

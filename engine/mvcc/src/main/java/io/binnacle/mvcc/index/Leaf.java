@@ -19,6 +19,11 @@ final class Leaf extends Node {
     private static final int SLOT_BYTES = 52;
     /** A lease keeps a copy of each of its keys in a sorted set. */
     private static final int LEASED_BYTES = 76;
+    /**
+     * A key's bytes beyond these count twice. A leaf holds few long keys, its separator may be as long as one of
+     * them, and the collector rounds large arrays up to whole regions.
+     */
+    private static final int SHORT_KEY_BYTES = 512;
 
     private static final byte[] NO_KEYS = new byte[0];
     private static final int[] NO_ENDS = new int[0];
@@ -65,6 +70,10 @@ final class Leaf extends Node {
 
     private int start(int slot) {
         return slot == 0 ? 0 : ends[slot - 1];
+    }
+
+    private int length(int slot) {
+        return ends[slot] - start(slot);
     }
 
     Bytes key(int slot) {
@@ -130,8 +139,22 @@ final class Leaf extends Node {
 
     /** The same for one key, without its history. */
     int heapBytes(int slot) {
-        int length = ends[slot] - start(slot);
-        return SLOT_BYTES + length + (KeyRevision.leased(newest, slot) ? LEASED_BYTES + length : 0);
+        int key = keyBytes(slot);
+        return SLOT_BYTES + key + (KeyRevision.leased(newest, slot) ? LEASED_BYTES + key : 0);
+    }
+
+    long liveKeyBytes(int fromSlot, int toSlot) {
+        long bytes = 0;
+        for (int slot = fromSlot; slot < toSlot; slot++) {
+            if (live == count || live(slot)) bytes += keyBytes(slot);
+        }
+        return bytes;
+    }
+
+    /** About the heap that one copy of a key takes. */
+    private int keyBytes(int slot) {
+        int length = length(slot);
+        return length + Math.max(0, length - SHORT_KEY_BYTES);
     }
 
     /** Adds a newer revision to an existing key, and returns the change in {@link #heapBytes()}. */
@@ -253,7 +276,7 @@ final class Leaf extends Node {
     /** Removes the revisions that a compaction drops; the result may be empty. */
     Leaf trimmed(long newBatch, long compactRevision) {
         Leaf kept = Leaf.empty(newBatch);
-        kept.keys = new byte[keys.length];
+        kept.keys = keysAfter(compactRevision);
         kept.ends = new int[count];
         kept.newest = new long[count * KeyRevision.LONGS];
         @Nullable KeyHistory[] histories = null;
@@ -261,8 +284,7 @@ final class Leaf extends Node {
         for (int slot = 0; slot < count; slot++) {
             if (vanishes(slot, compactRevision)) continue;
             int to = kept.count++;
-            System.arraycopy(keys, start(slot), kept.keys, bytes, ends[slot] - start(slot));
-            bytes += ends[slot] - start(slot);
+            bytes += length(slot);
             kept.ends[to] = bytes;
             System.arraycopy(newest, slot * KeyRevision.LONGS, kept.newest, to * KeyRevision.LONGS, KeyRevision.LONGS);
             KeyHistory history = older == null ? null : older[slot];
@@ -272,11 +294,26 @@ final class Leaf extends Node {
                 histories[to] = rest;
             }
         }
-        kept.keys = Arrays.copyOf(kept.keys, bytes);
         kept.ends = Arrays.copyOf(kept.ends, kept.count);
         kept.newest = Arrays.copyOf(kept.newest, kept.count * KeyRevision.LONGS);
         kept.older = resized(histories, kept.count);
         kept.live = live; // only tombstones vanish
+        return kept;
+    }
+
+    /** The keys that outlast a compaction. Views still hold the old array, so it is shared if no key vanishes. */
+    private byte[] keysAfter(long compactRevision) {
+        int length = 0;
+        for (int slot = 0; slot < count; slot++) {
+            if (!vanishes(slot, compactRevision)) length += length(slot);
+        }
+        if (length == keys.length) return keys;
+        byte[] kept = new byte[length];
+        for (int slot = 0, at = 0; slot < count; slot++) {
+            if (vanishes(slot, compactRevision)) continue;
+            System.arraycopy(keys, start(slot), kept, at, length(slot));
+            at += length(slot);
+        }
         return kept;
     }
 

@@ -5,20 +5,17 @@ import io.binnacle.api.kv.Op;
 import io.binnacle.api.kv.Put;
 import io.binnacle.api.kv.Txn;
 import io.binnacle.base.Allowance;
-import io.binnacle.base.Bytes;
 import io.binnacle.base.text.HumanBytes;
 import io.binnacle.member.apply.Lease;
 import io.binnacle.member.autopilot.space.SpaceGuard;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.mvcc.MvccStore;
 import io.binnacle.mvcc.MvccView;
-import io.binnacle.mvcc.index.IndexCursor;
 import io.binnacle.mvcc.index.IndexView;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
 import java.util.ArrayDeque;
-import java.util.Iterator;
 
 /**
  * Refuses the writes that the heap could not hold. That must happen before they are proposed: once in the log, a write
@@ -36,7 +33,6 @@ final class IndexMemory {
     /** Between two compactions, deletions may grow a full index by this part of the limit. */
     private static final int OVERDRAFT_PARTS = 16;
 
-    private static final int SAMPLED_KEYS = 64;
     private static final String OR_RAISE = ", or raise the members' memory limit";
 
     private final LocalMember member;
@@ -82,7 +78,11 @@ final class IndexMemory {
                 open.addAll(txn.success());
                 open.addAll(txn.failure());
             } else if (op instanceof DeleteRange delete) {
-                wanted += deletionBytes(index, KeyRange.of(delete.key(), delete.rangeEnd()));
+                KeyRange range = KeyRange.of(delete.key(), delete.rangeEnd());
+                wanted += index.countLive(range) * DELETION_BYTES;
+                if (delete.rangeEnd().isEmpty()) continue; // the request holds the key, so it costs no more than a put
+                // Visits no more keys than could be deleted, however many ranges the write has.
+                if (wanted <= bytes.max()) wanted += index.liveKeyBytes(range);
             } else if (op instanceof Put put) {
                 String lack = lack(put, free, kept);
                 if (lack.isEmpty()) continue;
@@ -93,7 +93,7 @@ final class IndexMemory {
         if (wanted == 0 || overdraw(wanted) || bytes.tryTake(wanted)) return wanted;
         return refuse(
                 call,
-                "this deletion needs " + HumanBytes.format(wanted) + ", and "
+                "this deletion needs at least " + HumanBytes.format(wanted) + ", and "
                         + HumanBytes.format(Math.max(0, bytes.max() - bytes.used()))
                         + " is free."
                         + " Delete fewer keys at a time, compact in between, and let each compaction finish");
@@ -133,21 +133,9 @@ final class IndexMemory {
                 : "";
     }
 
+    /** A key's length does not count, since the lease frees its copy of the key as the deletion makes one. */
     private static long expiryBytes(Lease lease) {
-        Iterator<Bytes> keys = lease.keys().iterator();
-        return keys.hasNext()
-                ? (long) lease.keys().size() * (DELETION_BYTES + keys.next().length())
-                : 0;
-    }
-
-    private static long deletionBytes(IndexView index, KeyRange range) {
-        long keys = index.countLive(range);
-        IndexCursor cursor = index.cursorWithTombstones(range, Long.MAX_VALUE);
-        long sampledBytes = 0;
-        int sampled = 0;
-        for (; sampled < SAMPLED_KEYS && cursor.next(); sampled++)
-            sampledBytes += cursor.key().length();
-        return keys * (DELETION_BYTES + sampledBytes / Math.max(1, sampled));
+        return (long) lease.keys().size() * DELETION_BYTES;
     }
 
     private static long refuse(UnaryCall call, String why) {
