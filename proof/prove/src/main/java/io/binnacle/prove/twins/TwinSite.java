@@ -104,7 +104,7 @@ final class TwinSite implements AutoCloseable {
 
     /**
      * Repeats a command until it succeeds. Refusals as "unhealthy cluster" are not timed before {@link #healthyNanos},
-     * since a slow join uses up that wait and a fast one does not.
+     * since a slow join uses up the health interval and a fast one does not.
      */
     void etcdctl(TwinHost at, String... words) throws Failed {
         List<String> line =
