@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,7 +120,7 @@ public final class Wal implements AutoCloseable {
 
     /** Opens a log when only the log itself indicates how far it must extend. */
     public static Wal open(Disk disk, Path directory, WalSnapshot at, WalConfig config) throws IOException {
-        return open(disk, directory, at, 0, config);
+        return open(disk, directory, at, 0, UnaryOperator.identity(), config);
     }
 
     /**
@@ -128,11 +129,14 @@ public final class Wal implements AutoCloseable {
      *
      * @param reach the last entry known to have been in the log, which is never treated as part of a torn tail; 0 for
      *     none
+     * @param kept gives what {@link #contents} keeps of an entry, which must have the entry's term and index
      * @throws WalException if the log is otherwise corrupt, is locked by another process, or does not extend back to
      *     the snapshot or up to {@code reach}; its files are then left unchanged
      */
-    public static Wal open(Disk disk, Path directory, WalSnapshot at, long reach, WalConfig config) throws IOException {
-        return new Wal(disk, directory, config, new WalOpening(disk, directory, at, reach).open());
+    public static Wal open(
+            Disk disk, Path directory, WalSnapshot at, long reach, UnaryOperator<Entry> kept, WalConfig config)
+            throws IOException {
+        return new Wal(disk, directory, config, new WalOpening(disk, directory, at, reach, kept).open());
     }
 
     /** The contents read when the log was opened. */

@@ -1,5 +1,6 @@
 package io.binnacle.wal;
 
+import io.binnacle.api.raftpb.Entry;
 import io.binnacle.api.raftpb.WalSnapshot;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
@@ -8,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * Opens a log for writing: locks and reads its segments, verifies that no required entries are missing, repairs a torn
@@ -27,6 +29,7 @@ final class WalOpening {
     private final Path directory;
     private final WalSnapshot at;
     private final long reach;
+    private final UnaryOperator<Entry> kept;
     private final List<Held> held = new ArrayList<>();
     private EntryPositions positions = new EntryPositions();
     private WalReading reading;
@@ -34,12 +37,13 @@ final class WalOpening {
     private long end;
 
     /** Prepares to open a log at a snapshot. The log must contain all entries up to {@code reach}. */
-    WalOpening(Disk disk, Path directory, WalSnapshot at, long reach) {
+    WalOpening(Disk disk, Path directory, WalSnapshot at, long reach, UnaryOperator<Entry> kept) {
         this.disk = disk;
         this.directory = directory;
         this.at = at;
         this.reach = reach;
-        this.reading = new WalReading(at, positions);
+        this.kept = kept;
+        this.reading = new WalReading(at, positions, kept);
     }
 
     Opened open() throws IOException {
@@ -79,7 +83,7 @@ final class WalOpening {
 
     private void read() throws IOException {
         positions = new EntryPositions();
-        reading = new WalReading(at, positions);
+        reading = new WalReading(at, positions, kept);
         crc = 0;
         for (int index = 0; index < held.size(); index++) {
             Held segment = held.get(index);

@@ -42,11 +42,7 @@ public final class WalReading {
     /** The term of the most recently read entry at the snapshot index, or 0 if none was read. */
     private long termAtSnapshot;
 
-    WalReading(WalSnapshot at, EntryPositions positions) {
-        this(at, positions, UnaryOperator.identity());
-    }
-
-    private WalReading(WalSnapshot at, EntryPositions positions, UnaryOperator<Entry> kept) {
+    WalReading(WalSnapshot at, EntryPositions positions, UnaryOperator<Entry> kept) {
         this.at = at;
         this.kept = kept;
         this.positions = positions;
@@ -77,6 +73,11 @@ public final class WalReading {
                     "wal: snapshot not found: no record of index " + at.index() + " in " + directory);
         }
         return reading.contents(complete, false);
+    }
+
+    /** An entry without its data, unless it changes the membership. */
+    public static Entry outline(Entry entry) {
+        return entry.type() == NORMAL ? new Entry(NORMAL, entry.typeSet(), entry.term(), entry.index(), null) : entry;
     }
 
     /** All snapshot records covered by the last hard state's commit index, in log order. */
@@ -272,6 +273,8 @@ public final class WalReading {
             // a new leader's entries replace the uncommitted tail
             entries.subList((int) position, entries.size()).clear();
             entries.add(kept.apply(entry));
+        } else {
+            entries.clear(); // the replaced tail may reach beyond the snapshot
         }
         positions.put(index, segment, offset, crcBefore);
         lastIndex = index;

@@ -152,7 +152,7 @@ class WalDamageTest {
         tornAt(5);
         Map<String, Bytes> before = files(disk);
 
-        assertThatThrownBy(() -> Wal.open(disk, DIRECTORY, START, 5, SMALL))
+        assertThatThrownBy(() -> Wal.open(disk, DIRECTORY, START, 5, entry -> entry, SMALL))
                 .isInstanceOfSatisfying(
                         WalException.class,
                         refused -> assertThat(refused.kind()).isEqualTo(WalException.Kind.ENTRIES_MISSING))
@@ -167,7 +167,7 @@ class WalDamageTest {
         Path segment = tornAt(5);
         byte[] before = content(disk, segment);
 
-        try (Wal wal = Wal.open(disk, DIRECTORY, START, 4, SMALL)) {
+        try (Wal wal = Wal.open(disk, DIRECTORY, START, 4, entry -> entry, SMALL)) {
             assertThat(wal.contents().repaired()).isTrue();
             assertThat(wal.contents().entries()).hasSize(4);
         }
@@ -193,11 +193,28 @@ class WalDamageTest {
         create(history(), new HardState(5, 0x1f3a9, 8));
         Map<String, Bytes> before = files(disk);
 
-        assertThatThrownBy(() -> Wal.open(disk, DIRECTORY, START, 9, SMALL))
+        assertThatThrownBy(() -> Wal.open(disk, DIRECTORY, START, 9, entry -> entry, SMALL))
                 .isInstanceOf(WalException.class)
                 .hasMessageContaining("ends at entry 8, but there were entries up to 9");
 
         assertThat(files(disk).equals(before)).isTrue();
+    }
+
+    @Test
+    void aReplacedTailDoesNotReturnBehindASnapshot() throws IOException {
+        create(
+                List.of(List.of(new Entry(0, true, 1, 1, null), new Entry(0, true, 1, 2, null))),
+                new HardState(1, 0, 0));
+        WalSnapshot at =
+                new WalSnapshot(1, 2, new ConfState(List.of(7L), List.of(), List.of(), List.of(), false, true));
+        try (Wal wal = Wal.open(disk, DIRECTORY, START, SMALL)) {
+            wal.append(new HardState(2, 0, 1), List.of(new Entry(0, true, 2, 1, null)));
+            wal.snapshot(at);
+        }
+
+        try (Wal wal = Wal.open(disk, DIRECTORY, at, SMALL)) {
+            assertThat(wal.contents().entries()).isEmpty();
+        }
     }
 
     @Test
@@ -211,7 +228,7 @@ class WalDamageTest {
             wal.persist();
         }
 
-        try (Wal wal = Wal.open(disk, DIRECTORY, at, 20, SMALL)) {
+        try (Wal wal = Wal.open(disk, DIRECTORY, at, 20, entry -> entry, SMALL)) {
             assertThat(wal.contents().entries()).isEmpty();
         }
     }

@@ -3,6 +3,7 @@ package io.binnacle.member.consensus;
 import io.binnacle.api.raftpb.Entry;
 import io.binnacle.api.raftpb.HardState;
 import io.binnacle.backend.Backend;
+import io.binnacle.base.Check;
 import io.binnacle.io.Agent;
 import io.binnacle.io.AgentGroup;
 import io.binnacle.io.Clock;
@@ -54,6 +55,8 @@ import java.util.function.Supplier;
 /** Builds a member's state and agents from its open database and log. Each instance is used once. */
 public final class MemberAssembly {
 
+    private static final long LOAD_STEP_BYTES = 4 << 20;
+
     private final MemberSetup setup;
     private final MemberWorld world;
     private final Backend backend;
@@ -100,10 +103,10 @@ public final class MemberAssembly {
      * Creates the member without starting its agents.
      *
      * @param replica the state in the database
-     * @param entries the log's entries after its snapshot
+     * @param entries the number of the log's entries after its snapshot
      * @param commit the log's commit index
      */
-    public LocalMember assemble(Replica replica, List<Entry> entries, long commit) throws IOException {
+    public LocalMember assemble(Replica replica, int entries, long commit) throws IOException {
         return new LocalMember(
                 log.memberId(),
                 log.clusterId(),
@@ -116,16 +119,14 @@ public final class MemberAssembly {
      * Creates a member whose database is unreadable, on an empty one. That claims to hold every entry, so none is
      * applied to it, and it is never ready to be committed or sent.
      */
-    public LocalMember assembleStandIn(Replica replica, List<Entry> entries, long commit, String why)
-            throws IOException {
+    public LocalMember assembleStandIn(Replica replica, int entries, long commit, String why) throws IOException {
         unreadable = why;
         backend.commitUpTo(0);
         backend.entryApplied(Long.MAX_VALUE, 0);
         return assemble(replica, entries, commit);
     }
 
-    private MemberParts parts(LocalMember member, Replica replica, List<Entry> entries, long commit)
-            throws IOException {
+    private MemberParts parts(LocalMember member, Replica replica, int entries, long commit) throws IOException {
         Health health = health(member);
         SnapshotInstall install = new SnapshotInstall(backend, setup, world, counts, origin, health.standsIn());
         CoreLinks links = links(member);
@@ -293,8 +294,7 @@ public final class MemberAssembly {
                 && members.clusterVersion().isBelow(stored);
     }
 
-    private MemoryStorage storage(
-            Membership.State members, List<Entry> entries, long logCommit, MemoryStorage.Fetcher fetcher)
+    private MemoryStorage storage(Membership.State members, int entries, long logCommit, MemoryStorage.Fetcher fetcher)
             throws IOException {
         MemoryStorage storage = new MemoryStorage(Integer.MAX_VALUE, setup.log().logBytesMax(), fetcher);
         HardState saved = log.wal().contents().state();
@@ -303,7 +303,7 @@ public final class MemberAssembly {
         ConfState voters = unreadable.isEmpty() ? StartState.confStateOf(members) : ConfState.of(List.of(), List.of());
         SnapshotMeta meta = new SnapshotMeta(voters, log.at().index(), log.at().term());
         storage.applySnapshot(new Snapshot(meta, null));
-        storage.append(LogWriter.entriesOf(entries));
+        load(storage, log.at().index() + entries);
         // Entries in the database are committed even if the log does not say so, because a commit index update alone is
         // not synced. Without this, a leader that needs a follower to confirm the commit could not send that follower a
         // snapshot, as the database would be ahead of any index the snapshot may use.
@@ -315,5 +315,14 @@ public final class MemberAssembly {
         }
         if (saved != null) storage.setHardState(new io.binnacle.raft.HardState(saved.term(), saved.vote(), commit));
         return storage;
+    }
+
+    /** Reads the log in steps, since it may be larger than the heap. The storage evicts what it cannot keep. */
+    private void load(MemoryStorage storage, long lastIndex) throws IOException {
+        while (storage.lastIndex() < lastIndex) {
+            List<Entry> next = log.wal().read(storage.lastIndex() + 1, lastIndex + 1, LOAD_STEP_BYTES);
+            Check.that(!next.isEmpty(), "the log ends at %d, not at %d", storage.lastIndex(), lastIndex);
+            storage.append(LogWriter.entriesOf(next));
+        }
     }
 }

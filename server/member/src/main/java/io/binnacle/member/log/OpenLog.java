@@ -8,6 +8,7 @@ import java.util.List;
 /**
  * The opened or newly created log and the ids stored in it.
  *
+ * @param wal its contents hold the data of membership changes only
  * @param founders the members to write into an empty log; none if the log has entries or will be replicated from
  *     other members
  * @param known the members of the cluster being joined

@@ -25,11 +25,11 @@ import org.slf4j.LoggerFactory;
  * The log as rewritten by {@code --force-new-cluster}: uncommitted entries are dropped, and committed entries that
  * make this member a voter and remove all others are appended.
  *
- * @param entries the complete new log
+ * @param entries the number of entries in the new log, after its snapshot
  * @param added the appended entries, which are not on disk yet
  * @param commit the new commit index
  */
-record ForcedCluster(List<Entry> entries, List<Entry> added, long commit) {
+record ForcedCluster(int entries, List<Entry> added, long commit) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ForcedCluster.class);
     private static final int CONF_CHANGE = EntryType.CONF_CHANGE.number();
@@ -66,13 +66,12 @@ record ForcedCluster(List<Entry> entries, List<Entry> added, long commit) {
             last++;
             added.add(new Entry(CONF_CHANGE, true, state.term(), last, change));
         }
-        kept.addAll(added);
         LOG.atInfo()
                 .addKeyValue("cluster-id", Member.hex(log.clusterId()))
                 .addKeyValue("local-member-id", Member.hex(self))
                 .addKeyValue("commit-index", commit)
                 .log("forcing restart member");
-        return new ForcedCluster(kept, added, Math.max(commit, last));
+        return new ForcedCluster(kept.size() + added.size(), added, Math.max(commit, last));
     }
 
     /** Whether each member is a learner after all these entries are applied, by id. */

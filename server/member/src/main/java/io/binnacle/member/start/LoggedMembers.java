@@ -31,7 +31,8 @@ final class LoggedMembers {
             members.put(
                     each.id(), new Member(each.id(), each.peerUrls(), each.learner(), each.name(), each.clientUrls()));
         }
-        List<Entry> entries = WalReading.readOnly(disk, directory.wal(), at).entries();
+        List<Entry> entries = WalReading.readOnly(disk, directory.wal(), at, WalReading::outline)
+                .entries();
         for (ConfChange change : ForcedCluster.changesIn(entries)) apply(change, members);
         return List.copyOf(members.values());
     }

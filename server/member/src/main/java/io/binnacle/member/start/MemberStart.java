@@ -181,7 +181,7 @@ public final class MemberStart {
             members.forEach(replica.membership()::put);
             WalContents contents = log.wal().contents();
             LocalMember member = new MemberAssembly(setup, world, backend, log, counts, listener, policy)
-                    .assembleStandIn(replica, contents.entries(), commitOf(contents), why);
+                    .assembleStandIn(replica, contents.entries().size(), commitOf(contents), why);
             done = true;
             return member;
         } finally {
@@ -202,7 +202,7 @@ public final class MemberStart {
         Replica replica = restoreReplica(backend, log, counts);
         if (!setup.cluster().forceNewCluster() || log.founded()) {
             WalContents contents = log.wal().contents();
-            return assembly.assemble(replica, contents.entries(), commitOf(contents));
+            return assembly.assemble(replica, contents.entries().size(), commitOf(contents));
         }
         ForcedCluster forced = ForcedCluster.of(
                 log,
@@ -327,7 +327,7 @@ public final class MemberStart {
      */
     private Wal openLog(WalSnapshot at, Path database, long consistentIndex) throws StartError, IOException {
         try {
-            return Wal.open(disk, directory.wal(), at, consistentIndex, logConfig());
+            return Wal.open(disk, directory.wal(), at, consistentIndex, WalReading::outline, logConfig());
         } catch (WalException refused) {
             if (refused.kind() != WalException.Kind.ENTRIES_MISSING) throw refused;
             if (setup.cluster().forceNewCluster()) { // etcd's message, which its tools and users' alerts match on

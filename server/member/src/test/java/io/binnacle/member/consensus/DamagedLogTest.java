@@ -118,7 +118,7 @@ class DamagedLogTest {
     @Test
     void aLogThatEndsEarlyUnderAReceivedDatabaseGetsTheSameAdvice() throws Exception {
         long index = 10 * PUTS;
-        try (Wal wal = Wal.open(disk, LOG, new WalSnapshot(0, 0, null), 0, WalConfig.DEFAULT)) {
+        try (Wal wal = Wal.open(disk, LOG, new WalSnapshot(0, 0, null), WalConfig.DEFAULT)) {
             wal.snapshot(new WalSnapshot(
                     index, 2, new ConfState(List.of(1L), List.of(), List.of(), List.of(), false, false)));
             wal.append(new HardState(2, 1, index + 1), List.of());

@@ -53,7 +53,8 @@ record Survivor(
             applied = database.appliedIndex();
             for (Bytes json : database.members()) members.add(Member.fromJson(json));
         }
-        WalContents log = WalReading.readOnly(DISK, wal, at, entry -> entry.index() > applied ? entry : bare(entry));
+        WalContents log = WalReading.readOnly(
+                DISK, wal, at, entry -> entry.index() > applied ? entry : WalReading.outline(entry));
         LogEnd end = log.entries().isEmpty()
                 ? new LogEnd(at.term(), at.index())
                 : new LogEnd(
@@ -82,10 +83,6 @@ record Survivor(
         try (Database database = Database.open(usual)) {
             return database.appliedIndex() < at.index() && Files.exists(received) ? received : usual;
         }
-    }
-
-    private static Entry bare(Entry entry) {
-        return new Entry(entry.type(), entry.typeSet(), entry.term(), entry.index(), Bytes.EMPTY);
     }
 
     private static Instant written(Path wal) throws IOException {
