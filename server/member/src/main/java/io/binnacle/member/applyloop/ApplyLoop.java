@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
  * The agent that applies committed entries in log order, publishes the resulting state and only then responds to
  * callers, so a write is never acknowledged before readers can see it.
  *
- * <p>Each duty cycle handles one batch of entries or one slice of maintenance. While the backend is at its limit of
- * uncommitted bytes, no entries are applied; reads and heartbeats continue.
+ * <p>Each duty cycle handles up to one batch of entries or one slice of maintenance. While the backend is at its
+ * limit of uncommitted bytes, no entries are applied; reads and heartbeats continue.
  */
 public final class ApplyLoop implements Agent, ApplyEvents {
 
@@ -75,6 +75,9 @@ public final class ApplyLoop implements Agent, ApplyEvents {
     private final AppliedWaits waits = new AppliedWaits();
 
     private final List<EventBatch> changes = new ArrayList<>();
+
+    /** How many entries of the oldest batch are applied. */
+    private int batchApplied;
 
     private boolean dirty = true;
     /** The file state counter behind the published view, or an earlier value. */
@@ -143,7 +146,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
     }
 
     /**
-     * Runs a task on this agent between batches and publishes its changes. Returns false if the queue is full or the
+     * Runs a task on this agent between entries and publishes its changes. Returns false if the queue is full or the
      * agent is stopping. Thread-safe.
      */
     public boolean execute(Runnable task) {
@@ -192,17 +195,18 @@ public final class ApplyLoop implements Agent, ApplyEvents {
             dirty = true;
             work++;
         }
-        Message batch = backend.full() ? null : batches.poll();
+        Message batch = backend.full() ? null : batches.peek();
         if (batch != null && batch.snapshot() != null) {
-            install.begin(batch);
+            install.begin(batches.remove());
             answerAll();
             return work + 1;
         }
         if (batch != null) {
-            machine.applyAll(batch.entries());
+            int from = batchApplied;
+            batchApplied = machine.applyFrom(batch.entries(), from);
             dirty = true;
             install.reached(machine.appliedIndex());
-            work += batch.entries().size() + 1;
+            work += batchApplied - from + 1;
         }
         MvccStore store = machine.store();
         long began = store.maintenanceDue() ? clock.nanoTime() : 0;
@@ -218,8 +222,9 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         if (dirty) publish(maintained > 0);
         answerAll();
         replies.compactions().commit();
-        if (batch != null) {
-            owner.applied(batch, machine.takeChanges(), replies.takeChangeAnswers());
+        if (batch != null && batchApplied == batch.entries().size()) {
+            batchApplied = 0;
+            owner.applied(batches.remove(), machine.takeChanges(), replies.takeChangeAnswers());
             snapshots.maybeTrigger(position());
         }
         return work + maintained;

@@ -132,16 +132,22 @@ public final class StateMachine {
         return taken;
     }
 
-    /** Applies consecutive committed entries. */
-    void applyAll(EntrySlice entries) throws IOException {
+    /**
+     * Applies consecutive committed entries until the backend is full, since a small entry can write much.
+     *
+     * @return the position in the slice at which to go on, or its size
+     */
+    int applyFrom(EntrySlice entries, int from) throws IOException {
         try {
-            for (Entry entry : entries) apply(entry);
+            int at = from;
+            while (at < entries.size() && !backend.full()) apply(entries.get(at++));
+            return at;
         } catch (UncheckedIOException failed) {
             throw failed.getCause();
         }
     }
 
-    /** Runs inside a transaction, which cannot throw I/O exceptions; {@link #applyAll} unwraps them. */
+    /** Runs inside a transaction, which cannot throw I/O exceptions; {@link #applyFrom} unwraps them. */
     private void turnOfOthers() {
         try {
             turn.take();

@@ -13,9 +13,11 @@ import io.binnacle.mvcc.MvccStore;
 import io.binnacle.mvcc.MvccView;
 import io.binnacle.mvcc.index.IndexView;
 import io.binnacle.mvcc.index.KeyRange;
+import io.binnacle.mvcc.index.KeyRevision;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Refuses the writes that the heap could not hold. That must happen before they are proposed: once in the log, a write
@@ -32,6 +34,9 @@ final class IndexMemory {
 
     /** Between two compactions, deletions may grow a full index by this part of the limit. */
     private static final int OVERDRAFT_PARTS = 16;
+
+    /** Up to here, copied values cost no more than a large put, for which the write buffer has room. */
+    private static final int COPIED_BYTES_UNCOUNTED = 4 << 20;
 
     private static final String OR_RAISE = ", or raise the members' memory limit";
 
@@ -51,19 +56,35 @@ final class IndexMemory {
                 new Allowance(bytesMax, () -> member.published().kv().index().heapBytes());
     }
 
-    /** The index, and the deletions that are proposed but not yet applied. */
+    /** The index, and what is reserved for writes that are not yet applied. */
     Allowance bytes() {
         return bytes;
     }
 
-    /** Whether any write can be refused at present. */
-    boolean mayRefuse() {
-        return bytes.used() * (1 + DELETION_FACTOR) >= bytes.max();
+    /** Whether this write can be refused at present. */
+    boolean mayRefuse(Op write) {
+        if (bytes.used() * (1 + DELETION_FACTOR) >= bytes.max()) return true;
+        for (Op op : flatten(write)) {
+            if (op instanceof Put put && put.ignoreValue()) return true;
+        }
+        return false;
+    }
+
+    /** A write and the operations of all its branches, since nobody knows yet which will run. */
+    private static List<Op> flatten(Op write) {
+        if (!(write instanceof Txn)) return List.of(write);
+        List<Op> all = new ArrayList<>();
+        all.add(write);
+        for (int at = 0; at < all.size(); at++) {
+            if (!(all.get(at) instanceof Txn txn)) continue;
+            all.addAll(txn.success());
+            all.addAll(txn.failure());
+        }
+        return all;
     }
 
     /**
-     * Reserves the memory for a write's deletions, or rejects the call. All branches count, since nobody knows yet
-     * which will run.
+     * Reserves the memory for a write's deletions and for the stored values that it copies, or rejects the call.
      *
      * @return what to {@link Allowance#give} back when the write has ended; negative if it was rejected
      */
@@ -72,31 +93,43 @@ final class IndexMemory {
         long free = bytes.max() - index.heapBytes();
         long kept = keptBytes();
         long wanted = 0;
-        ArrayDeque<Op> open = new ArrayDeque<>(0);
-        for (Op op = write; op != null; op = open.poll()) {
-            if (op instanceof Txn txn) {
-                open.addAll(txn.success());
-                open.addAll(txn.failure());
-            } else if (op instanceof DeleteRange delete) {
+        long copied = 0;
+        for (Op op : flatten(write)) {
+            if (op instanceof DeleteRange delete) {
                 KeyRange range = KeyRange.of(delete.key(), delete.rangeEnd());
                 wanted += index.countLive(range) * DELETION_BYTES;
                 if (delete.rangeEnd().isEmpty()) continue; // the request holds the key, so it costs no more than a put
                 // Visits no more keys than could be deleted, however many ranges the write has.
                 if (wanted <= bytes.max()) wanted += index.liveKeyBytes(range);
             } else if (op instanceof Put put) {
+                if (put.ignoreValue()) copied += copyBytes(index, put);
                 String lack = lack(put, free, kept);
                 if (lack.isEmpty()) continue;
                 bytes.reach();
                 return refuse(call, lack);
             }
         }
+        if (copied > COPIED_BYTES_UNCOUNTED) {
+            return bytes.tryTake(wanted + copied)
+                    ? wanted + copied
+                    : refuse(call, needs("write", wanted + copied) + " Put fewer keys with ignore_value at a time");
+        }
         if (wanted == 0 || overdraw(wanted) || bytes.tryTake(wanted)) return wanted;
         return refuse(
                 call,
-                "this deletion needs at least " + HumanBytes.format(wanted) + ", and "
-                        + HumanBytes.format(Math.max(0, bytes.max() - bytes.used()))
-                        + " is free."
+                needs("deletion", wanted)
                         + " Delete fewer keys at a time, compact in between, and let each compaction finish");
+    }
+
+    private String needs(String write, long wantedBytes) {
+        return "this " + write + " needs at least " + HumanBytes.format(wantedBytes) + ", and "
+                + HumanBytes.format(Math.max(0, bytes.max() - bytes.used())) + " is free.";
+    }
+
+    /** Twice the stored record, since the collector rounds large arrays up to whole regions. */
+    private static long copyBytes(IndexView index, Put put) {
+        KeyRevision stored = new KeyRevision();
+        return index.findLive(put.key(), Long.MAX_VALUE, stored) ? 2L * stored.length() : 0;
     }
 
     /** A store that was restored, or written through another member, may be beyond the limit. It needs a way out. */

@@ -68,7 +68,7 @@ final class Writes {
         Identity who = services.identify(call);
         if (who == null) return;
         IndexMemory memory = services.memory();
-        long reserved = memory.mayRefuse() && isPermitted(who, write) ? memory.reserve(call, write) : 0;
+        long reserved = memory.mayRefuse(write) && isPermitted(who, write) ? memory.reserve(call, write) : 0;
         if (reserved < 0) return;
         services.propose(
                 call,
