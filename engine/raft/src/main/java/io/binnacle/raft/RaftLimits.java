@@ -33,4 +33,14 @@ public record RaftLimits(
     public static RaftLimits etcd() {
         return new RaftLimits(1 << 20, 1 << 20, UNLIMITED, 512, UNLIMITED);
     }
+
+    /** The same limits with this many bytes in flight per follower, or one message if that is more. */
+    public RaftLimits withInflightBytes(long bytes) {
+        return new RaftLimits(
+                messageBytesMax,
+                applyingBytesMax,
+                uncommittedBytesMax,
+                inflightMessagesMax,
+                Math.max(bytes, messageBytesMax));
+    }
 }

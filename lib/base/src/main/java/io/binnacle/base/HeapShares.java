@@ -38,6 +38,13 @@ public record HeapShares(long heapBytes) {
         return Math.min(heapBytes / 16, 64 * MIB);
     }
 
+    /**
+     * For entries that one follower has not acknowledged. They are part of {@link #logBytes} unless it falls behind.
+     */
+    public long inflightBytes() {
+        return heapBytes / 16;
+    }
+
     /** For unfinished requests and unread responses, including those of connections that are being closed. */
     public long bufferBytes() {
         return clientBytes() / 5 * 2;

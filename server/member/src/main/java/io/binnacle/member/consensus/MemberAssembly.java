@@ -4,6 +4,7 @@ import io.binnacle.api.raftpb.Entry;
 import io.binnacle.api.raftpb.HardState;
 import io.binnacle.backend.Backend;
 import io.binnacle.base.Check;
+import io.binnacle.base.HeapShares;
 import io.binnacle.io.Agent;
 import io.binnacle.io.AgentGroup;
 import io.binnacle.io.Clock;
@@ -221,7 +222,7 @@ public final class MemberAssembly {
                 applied,
                 setup.timing().electionTicks(),
                 1,
-                RaftLimits.etcd(),
+                RaftLimits.etcd().withInflightBytes(HeapShares.PROCESS.inflightBytes()),
                 RaftOptions.production(setup.timing().preVote()));
         RaftNode raft = new RaftNode(config, memory, world.random(), world.raftLogger());
         if (log.founded()) {
