@@ -121,7 +121,8 @@ final class MemberFactory {
                 config.ops().warningUnaryNanos(),
                 grpc.maxTxnOps(),
                 grpc.progressNanos(),
-                WatchLimits.defaults(grpc.maxRequestBytes() + Services.GRPC_OVERHEAD_BYTES),
+                WatchLimits.defaults(grpc.maxRequestBytes() + Services.GRPC_OVERHEAD_BYTES)
+                        .within(HeapShares.PROCESS),
                 KvService.LOOP_KEYS_MAX,
                 config.gates().isOn("StopGRPCServiceOnDefrag"));
     }

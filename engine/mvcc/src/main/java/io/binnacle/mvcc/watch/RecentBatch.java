@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class RecentBatch {
 
     /**
-     * Marks a payload too large to build in one step of the loop. Watchers that need it read from the store instead.
+     * Marks a payload too large for one step of the loop or for the heap. Its watchers read from the store instead.
      */
     static final Payload TOO_LONG = new Payload(0, Bytes.EMPTY, List.of());
 
@@ -34,7 +34,9 @@ final class RecentBatch {
     private final Map<WatchGroup, Matched> matched = new HashMap<>(2);
 
     private final Matched one = new Matched(1);
-    private long bytes;
+    private final long recordBytes;
+    /** The size of the previous pairs read for all groups. The batch holds them for as long as it is being sent. */
+    private long previousBytes;
     /** The number of events matched against groups so far. */
     private int looked;
 
@@ -69,14 +71,14 @@ final class RecentBatch {
         this.changes = published.batch().events();
         this.events = new WatchEvent[changes.size()];
         this.header = header;
-        this.bytes = published.bytes();
+        this.recordBytes = published.bytes();
         this.source = source;
         this.limits = limits;
     }
 
     /** The size in bytes of the batch's records and of the previous pairs read for it. */
     long bytes() {
-        return bytes;
+        return recordBytes + previousBytes;
     }
 
     /** Whether all matching groups have been found. */
@@ -145,9 +147,12 @@ final class RecentBatch {
         try (PreviousPairs pairs = new PreviousPairs(source)) {
             for (; at < of.count && pairs.bytes() <= limits.recentBytes(); at++) {
                 WatchEvent event = event(of.places[at]);
-                if (event.passes(flavor)) fields.add(event.field(flavor, pairs));
+                if (!event.passes(flavor)) continue;
+                boolean full = previousBytes + pairs.bytes() > limits.previousBytes();
+                if (full && Flavor.previous(flavor) && !event.isMade(flavor)) break;
+                fields.add(event.field(flavor, pairs));
             }
-            bytes += pairs.bytes();
+            previousBytes += pairs.bytes();
         }
         if (at < of.count) return TOO_LONG;
         return fields.isEmpty() ? null : new Payload(revision, header, fields);

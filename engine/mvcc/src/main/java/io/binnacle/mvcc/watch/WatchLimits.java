@@ -1,6 +1,7 @@
 package io.binnacle.mvcc.watch;
 
 import io.binnacle.base.Check;
+import io.binnacle.base.HeapShares;
 
 /**
  * Limits for the watch subsystem.
@@ -20,6 +21,8 @@ import io.binnacle.base.Check;
  * @param pauseNanos the minimum pause between a shard's rounds, in nanoseconds; the last round's duration is used if
  *     longer
  * @param responseBytes a watcher that does not accept fragments is cancelled if a streamed response would be larger
+ * @param previousBytes bytes of previous pairs that a shard reads for one batch; watchers that need more catch up from
+ *     the store
  */
 public record WatchLimits(
         int queueBatches,
@@ -35,7 +38,8 @@ public record WatchLimits(
         int fragmentBytes,
         int turnSteps,
         long pauseNanos,
-        int responseBytes) {
+        int responseBytes,
+        long previousBytes) {
 
     public WatchLimits {
         Check.that(queueBatches > 1 && recentBatches > 0 && roundWatchers > 0, "watch limits are too small");
@@ -45,7 +49,7 @@ public record WatchLimits(
     }
 
     /**
-     * The limits a member uses.
+     * The limits for an unlimited heap; see {@link #within}.
      *
      * @param fragmentBytes {@code --max-request-bytes} plus the transport's extra allowance
      */
@@ -64,10 +68,26 @@ public record WatchLimits(
                 fragmentBytes,
                 512,
                 5_000_000,
-                Integer.MAX_VALUE);
+                Integer.MAX_VALUE,
+                Long.MAX_VALUE);
+    }
+
+    /**
+     * The same limits, lowered to fit a heap. A round's response holds its records and as much again in previous pairs,
+     * and several such responses must fit {@link HeapShares#bufferBytes}, or their connections are closed.
+     */
+    public WatchLimits within(HeapShares heap) {
+        return with(
+                Math.min(roundBytes, heap.bufferBytes() / 32),
+                responseBytes,
+                Math.min(previousBytes, heap.bufferBytes() / 4));
     }
 
     WatchLimits withResponseBytes(int bytes) {
+        return with(roundBytes, bytes, previousBytes);
+    }
+
+    private WatchLimits with(long roundBytes, int responseBytes, long previousBytes) {
         return new WatchLimits(
                 queueBatches,
                 queueBytes,
@@ -82,6 +102,7 @@ public record WatchLimits(
                 fragmentBytes,
                 turnSteps,
                 pauseNanos,
-                bytes);
+                responseBytes,
+                previousBytes);
     }
 }

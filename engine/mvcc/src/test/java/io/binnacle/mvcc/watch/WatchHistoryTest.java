@@ -93,9 +93,24 @@ class WatchHistoryTest {
                             80,
                             1 + random.nextInt(4),
                             5,
-                            Integer.MAX_VALUE)
+                            Integer.MAX_VALUE,
+                            random.nextInt(100))
                     : new WatchLimits(
-                            64, 100_000, 16, 10_000, 128, 1000, 512, 100, 10_000, 10, 120, 512, 5, Integer.MAX_VALUE);
+                            64,
+                            100_000,
+                            16,
+                            10_000,
+                            128,
+                            1000,
+                            512,
+                            100,
+                            10_000,
+                            10,
+                            120,
+                            512,
+                            5,
+                            Integer.MAX_VALUE,
+                            Long.MAX_VALUE);
             for (int loop = 0; loop < 2; loop++) loops.add(new ArrayDeque<>());
             List<WatchLoop> watchLoops = new ArrayList<>();
             for (ArrayDeque<Runnable> loop : loops) watchLoops.add(loop::add);

@@ -210,7 +210,8 @@ class WatchStepsTest {
     @Test
     void historyIsNotReadOverAndOverForAClientThatTakesLessThanARound() throws Exception {
         int revisions = 1_000;
-        Bed bed = new Bed(new WatchLimits(8, 1 << 20, 1, 1, 1, 1, 8, 200, 1 << 20, 10, 1 << 20, 512, 0, 1 << 20));
+        Bed bed = new Bed(
+                new WatchLimits(8, 1 << 20, 1, 1, 1, 1, 8, 200, 1 << 20, 10, 1 << 20, 512, 0, 1 << 20, Long.MAX_VALUE));
         for (int put = 0; put < revisions; put++) bed.put("k", "v");
         Client client = new Client();
         WatchStream stream = bed.open(client);

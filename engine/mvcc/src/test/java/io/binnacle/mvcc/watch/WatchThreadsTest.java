@@ -78,8 +78,8 @@ class WatchThreadsTest {
         MvccStore store = MvccStore.restore(backend, MvccConfig.DEFAULT, (key, lease) -> {});
         PublishedView source = new PublishedView(store.view());
         List<ExecutorService> loops = List.of(Executors.newSingleThreadExecutor(), Executors.newSingleThreadExecutor());
-        WatchLimits limits =
-                new WatchLimits(4, 1000, 4, 1000, 8, 1000, 8, 50, 10_000, 10, 1000, 3, 1000, Integer.MAX_VALUE);
+        WatchLimits limits = new WatchLimits(
+                4, 1000, 4, 1000, 8, 1000, 8, 50, 10_000, 10, 1000, 3, 1000, Integer.MAX_VALUE, Long.MAX_VALUE);
         AtomicReference<@Nullable AgentThread> agent = new AtomicReference<>();
         SystemClock clock = new SystemClock();
         WatchHub hub = new WatchHub(
