@@ -1,0 +1,152 @@
+package io.binnacle.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.api.etcdserverpb.WatchCreateRequest;
+import io.binnacle.api.etcdserverpb.WatchRequest;
+import io.binnacle.api.etcdserverpb.WatchResponse;
+import io.binnacle.api.mvccpb.Event;
+import io.binnacle.base.LongTest;
+import io.binnacle.prove.client.EtcdClient;
+import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.cluster.Cluster;
+import io.binnacle.prove.process.ServerCommand;
+import io.binnacle.prove.process.ServerLog;
+import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.process.ToolRun;
+import io.binnacle.prove.wire.OpenCall;
+import io.binnacle.prove.wire.Outcome;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Members under a small memory limit that have to send more large values than their heap holds. */
+@LongTest
+final class LargeValuesIT {
+
+    private static final String VALUE = "v".repeat(1_000_000);
+
+    private final Path temp;
+    private final List<ServerLog> logs = new ArrayList<>();
+    private final List<EtcdClient> connections = new ArrayList<>();
+
+    LargeValuesIT(@TempDir Path temp) {
+        this.temp = temp;
+    }
+
+    @AfterEach
+    void close() {
+        connections.forEach(EtcdClient::close);
+        for (ServerLog log : logs)
+            assertThat(log.lines().stream().filter(line -> line.contains("OutOfMemoryError")))
+                    .isEmpty();
+    }
+
+    @Test
+    void aLeaderOutlivesAPausedFollowerWhichThenCatchesUp() throws Exception {
+        // On a slow machine, the default timeout would end the stream before its queue is full.
+        try (Cluster cluster = found(3, 128, "--raft-write-timeout=1m")) {
+            int leader = cluster.awaitLeader();
+            int follower = (leader + 1) % 3;
+            cluster.client(follower).awaitPut("replicating", "");
+            String pid = Long.toString(cluster.process(follower).pid());
+            ToolRun.of("kill", "-STOP", pid).output();
+            try {
+                fill(cluster.client(leader), 100);
+            } finally {
+                ToolRun.of("kill", "-CONT", pid).output();
+            }
+            cluster.awaitEqualHashes();
+        }
+    }
+
+    @Test
+    void watchesFromOldRevisionsGetEveryOverwrittenValue() throws Exception {
+        int puts = 40;
+        try (Cluster cluster = found(1, 256)) {
+            for (int number = 0; number < puts; number++)
+                cluster.client(0).put(key(0), VALUE + number).orThrow();
+            List<OpenCall> watches = new ArrayList<>();
+            while (watches.size() < 3) {
+                connections.add(new EtcdClient(cluster.address(0), ""));
+                OpenCall call = connections.getLast().open("/etcdserverpb.Watch/Watch");
+                watch(call, key(0), 3 + watches.size());
+                watches.add(call);
+            }
+            for (int first = 0; first < watches.size(); first++) {
+                int number = first;
+                while (number < puts - 1) {
+                    for (Event event : events(watches.get(first)))
+                        assertThat(previousNumber(event)).isEqualTo(number++);
+                }
+            }
+        }
+    }
+
+    @Test
+    void separateWatchersGetTheValuesOfKeysThatAreDeletedAtOnce() throws Exception {
+        int keys = 100;
+        try (Cluster cluster = found(1, 128)) {
+            EtcdClient client = cluster.client(0);
+            fill(client, keys);
+            OpenCall call = client.open("/etcdserverpb.Watch/Watch");
+            for (int number = 0; number < keys; number++) watch(call, key(number), 0);
+            client.delete(Kv.delete(key(0)).setRangeEnd(Kv.bytes(key(keys))).build())
+                    .orThrow();
+            List<Integer> numbers = new ArrayList<>();
+            while (numbers.size() < keys) {
+                for (Event event : events(call)) numbers.add(previousNumber(event));
+            }
+            assertThat(numbers).hasSize(keys).doesNotHaveDuplicates();
+        }
+    }
+
+    /** Fixes the number of cores, because the event loops divide the memory for responses among them. */
+    private Cluster found(int members, int limitMiB, String... flags) throws StartFailure {
+        ServerCommand command = Needs.ourServer()
+                .under("env", "JAVA_TOOL_OPTIONS=-XX:ActiveProcessorCount=2 -XX:MaxRAM=" + limitMiB + "m");
+        Cluster cluster = Cluster.found(temp, Collections.nCopies(members, command), List.of(flags));
+        for (int member : cluster.running()) logs.add(cluster.process(member).log());
+        return cluster;
+    }
+
+    private static String key(int number) {
+        return "/large/" + (1_000 + number);
+    }
+
+    private static void fill(EtcdClient client, int keys) {
+        for (int number = 0; number < keys; number++)
+            client.put(key(number), VALUE + number).orThrow();
+    }
+
+    private static void watch(OpenCall call, String key, long revision) throws IOException {
+        WatchCreateRequest.Builder create = WatchCreateRequest.newBuilder()
+                .setKey(Kv.bytes(key))
+                .setStartRevision(revision)
+                .setPrevKv(true);
+        call.send(WatchRequest.newBuilder().setCreateRequest(create).build().toByteArray());
+        assertThat(WatchResponse.parseFrom(next(call)).getCreated()).isTrue();
+    }
+
+    private static List<Event> events(OpenCall call) throws IOException {
+        return WatchResponse.parseFrom(next(call)).getEventsList();
+    }
+
+    /** The number that ends the event's previous value. */
+    private static int previousNumber(Event event) {
+        return Integer.parseInt(
+                event.getPrevKv().getValue().substring(VALUE.length()).toStringUtf8());
+    }
+
+    private static byte[] next(OpenCall call) {
+        Outcome outcome = call.receive(Duration.ofMinutes(1));
+        if (outcome instanceof Outcome.Message message) return message.bytes();
+        throw new AssertionError("no response: " + outcome);
+    }
+}
