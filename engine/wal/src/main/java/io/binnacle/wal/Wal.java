@@ -129,7 +129,7 @@ public final class Wal implements AutoCloseable {
      *
      * @param reach the last entry known to have been in the log, which is never treated as part of a torn tail; 0 for
      *     none
-     * @param kept gives what {@link #contents} keeps of an entry, which must have the entry's term and index
+     * @param kept maps each entry to what {@link #contents} retains; it must preserve the term and index
      * @throws WalException if the log is otherwise corrupt, is locked by another process, or does not extend back to
      *     the snapshot or up to {@code reach}; its files are then left unchanged
      */
@@ -346,7 +346,7 @@ public final class Wal implements AutoCloseable {
     /**
      * Reads entries back from the held segments, verifying their checksums.
      *
-     * @param from the first index
+     * @param from the first index, after the snapshot at which the log was opened
      * @param to the end index, exclusive
      * @param maxBytes the limit on data bytes; the first entry is returned even if it exceeds this
      * @return consecutive entries starting at {@code from}; empty if that entry is not in a held segment or not yet

@@ -41,6 +41,11 @@ public final class WalReading {
     private boolean snapshotFound;
     /** The term of the most recently read entry at the snapshot index, or 0 if none was read. */
     private long termAtSnapshot;
+    /**
+     * Whether an entry up to the snapshot has replaced all {@link #entries}. They count again if a later entry follows
+     * on them, since etcd and earlier releases revive them at a start.
+     */
+    private boolean replaced;
 
     WalReading(WalSnapshot at, EntryPositions positions, UnaryOperator<Entry> kept) {
         this.at = at;
@@ -273,10 +278,9 @@ public final class WalReading {
             // a new leader's entries replace the uncommitted tail
             entries.subList((int) position, entries.size()).clear();
             entries.add(kept.apply(entry));
-        } else {
-            entries.clear(); // the replaced tail may reach beyond the snapshot
+            positions.put(index, segment, offset, crcBefore);
         }
-        positions.put(index, segment, offset, crcBefore);
+        replaced = index <= at.index();
         lastIndex = index;
     }
 
@@ -312,7 +316,8 @@ public final class WalReading {
      * @param torn the error that ended reading early, or null
      */
     void checkReach(long reach, Path directory, @Nullable WalException torn) throws WalException {
-        long there = entries.isEmpty() ? at.index() : entries.getLast().index();
+        long there =
+                replaced || entries.isEmpty() ? at.index() : entries.getLast().index();
         long committed = state == null ? 0 : state.commit();
         long wanted = Long.compareUnsigned(committed, reach) > 0 ? committed : reach;
         if (Long.compareUnsigned(there, wanted) >= 0) return;
@@ -325,7 +330,8 @@ public final class WalReading {
     }
 
     WalContents contents(boolean complete, boolean repaired) {
-        return new WalContents(metadata, state, List.copyOf(entries), lastIndex, snapshotFound, complete, repaired);
+        List<Entry> current = replaced ? List.of() : List.copyOf(entries);
+        return new WalContents(metadata, state, current, lastIndex, snapshotFound, complete, repaired);
     }
 
     private static WalException failure(WalException.Kind kind, String what, SegmentName segment, long offset) {

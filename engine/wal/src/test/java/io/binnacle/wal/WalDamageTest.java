@@ -201,7 +201,7 @@ class WalDamageTest {
     }
 
     @Test
-    void aReplacedTailDoesNotReturnBehindASnapshot() throws IOException {
+    void aReplacedTailAfterASnapshotReturnsOnlyIfTheLogWasContinuedFromIt() throws IOException {
         create(
                 List.of(List.of(new Entry(0, true, 1, 1, null), new Entry(0, true, 1, 2, null))),
                 new HardState(1, 0, 0));
@@ -214,6 +214,10 @@ class WalDamageTest {
 
         try (Wal wal = Wal.open(disk, DIRECTORY, at, SMALL)) {
             assertThat(wal.contents().entries()).isEmpty();
+            wal.append(new HardState(3, 0, 3), List.of(new Entry(0, true, 3, 3, null)));
+        }
+        try (Wal wal = Wal.open(disk, DIRECTORY, at, SMALL)) {
+            assertThat(wal.contents().entries()).hasSize(2).isEqualTo(wal.read(2, 4, Long.MAX_VALUE));
         }
     }
 
