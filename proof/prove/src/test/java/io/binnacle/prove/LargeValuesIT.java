@@ -12,6 +12,7 @@ import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerLog;
+import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.wire.OpenCall;
@@ -55,13 +56,7 @@ final class LargeValuesIT {
             int leader = cluster.awaitLeader();
             int follower = (leader + 1) % 3;
             cluster.client(follower).awaitPut("replicating", "");
-            String pid = Long.toString(cluster.process(follower).pid());
-            ToolRun.of("kill", "-STOP", pid).output();
-            try {
-                fill(cluster.client(leader), 100);
-            } finally {
-                ToolRun.of("kill", "-CONT", pid).output();
-            }
+            whilePaused(cluster.process(follower), () -> fill(cluster.client(leader), 100));
             cluster.awaitEqualHashes();
         }
     }
@@ -104,6 +99,44 @@ final class LargeValuesIT {
                 for (Event event : events(call)) numbers.add(previousNumber(event));
             }
             assertThat(numbers).hasSize(keys).doesNotHaveDuplicates();
+        }
+    }
+
+    /** The responses do not fit, so any of the calls may fail. */
+    @Test
+    void aMemberOutlivesConcurrentDeletionsThatReturnTheirValues() throws Exception {
+        int keys = 200;
+        try (Cluster cluster = found(1, 128);
+                EtcdClient deleter = new EtcdClient(cluster.address(0), "")) {
+            fill(cluster.client(0), keys);
+            List<OpenCall> calls = new ArrayList<>();
+            while (calls.size() < keys) calls.add(deleter.open("/etcdserverpb.KV/DeleteRange"));
+            deleter.awaitReads();
+            whilePaused(
+                    cluster.process(0),
+                    () -> { // so that they arrive together
+                        for (int number = 0; number < keys; number++) {
+                            OpenCall call = calls.get(number);
+                            call.send(Kv.delete(key(number))
+                                    .setPrevKv(true)
+                                    .build()
+                                    .toByteArray());
+                            call.halfClose();
+                        }
+                    });
+            for (OpenCall call : calls) call.receive(Duration.ofMinutes(1));
+            assertThat(cluster.client(0).put("after", "").orThrow().getHeader().getRevision())
+                    .isGreaterThan(keys + 2);
+        }
+    }
+
+    private static void whilePaused(ServerProcess member, Runnable action) {
+        String pid = Long.toString(member.pid());
+        ToolRun.of("kill", "-STOP", pid).output();
+        try {
+            action.run();
+        } finally {
+            ToolRun.of("kill", "-CONT", pid).output();
         }
     }
 

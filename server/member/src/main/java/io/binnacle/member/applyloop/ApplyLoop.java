@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * The agent that applies committed entries in log order, publishes the resulting state and only then responds to
  * callers, so a write is never acknowledged before readers can see it.
  *
- * <p>Each duty cycle handles up to one batch of entries or one slice of maintenance. While the backend is at its
+ * <p>Each duty cycle handles up to one batch of entries and one slice of maintenance. While the backend is at its
  * limit of uncommitted bytes, no entries are applied; reads and heartbeats continue.
  */
 public final class ApplyLoop implements Agent, ApplyEvents {

@@ -5,6 +5,7 @@ import io.binnacle.backend.Backend;
 import io.binnacle.io.Clock;
 import io.binnacle.member.apply.Applier;
 import io.binnacle.member.apply.ConfChanges;
+import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.mvcc.CompactionJob;
 import java.util.ArrayList;
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Holds the outcomes of applied entries until their callers may see them. Part of the apply agent. */
 public final class Replies {
+
+    private static final long HELD_BYTES_MAX = 1 << 20;
 
     private final PendingCalls pending;
     private final RequestEnds ends;
@@ -24,6 +27,8 @@ public final class Replies {
     private final List<PendingReply> changeAnswers = new ArrayList<>();
 
     private final PhysicalCompactions compactions;
+    /** The size of the bodies in {@link #answers}. */
+    private long heldBytes;
 
     public Replies(Backend backend, PendingCalls pending, RequestEnds ends, Clock clock) {
         this.pending = pending;
@@ -46,6 +51,8 @@ public final class Replies {
         CompactionJob physical = applied.physical();
         if (physical == null) {
             answers.add(answer);
+            if (applied.outcome() instanceof Outcome.Done done)
+                heldBytes += done.body().length();
         } else if (!compactions.add(answer, physical)) {
             answers.add(answer.with(Refusal.TOO_MANY_REQUESTS));
         }
@@ -56,12 +63,18 @@ public final class Replies {
         if (waiting != null) changeAnswers.add(new PendingReply(waiting, RaftRequest.Kind.NONE, applied.outcome()));
     }
 
+    /** Whether the responses must be sent before another entry is applied. */
+    boolean full() {
+        return heldBytes >= HELD_BYTES_MAX;
+    }
+
     /** Responds to ordinary requests. Call once their changes are published. */
     void send() {
         if (answers.isEmpty()) return;
         long now = clock.nanoTime();
         for (PendingReply answer : answers) tell(answer, now);
         answers.clear();
+        heldBytes = 0;
     }
 
     /** Returns a task that responds to the callers whose membership changes were applied. */

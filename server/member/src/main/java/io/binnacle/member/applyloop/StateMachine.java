@@ -133,14 +133,15 @@ public final class StateMachine {
     }
 
     /**
-     * Applies consecutive committed entries until the backend is full, since a small entry can write much.
+     * Applies consecutive committed entries until the backend or the replies are full. A small entry can write or
+     * return large values.
      *
-     * @return the position in the slice at which to go on, or its size
+     * @return the position in the slice at which to resume, or its size
      */
     int applyFrom(EntrySlice entries, int from) throws IOException {
         try {
             int at = from;
-            while (at < entries.size() && !backend.full()) apply(entries.get(at++));
+            while (at < entries.size() && !backend.full() && !replies.full()) apply(entries.get(at++));
             return at;
         } catch (UncheckedIOException failed) {
             throw failed.getCause();

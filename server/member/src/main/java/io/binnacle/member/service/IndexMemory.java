@@ -35,7 +35,7 @@ final class IndexMemory {
     /** Between two compactions, deletions may grow a full index by this part of the limit. */
     private static final int OVERDRAFT_PARTS = 16;
 
-    /** Up to here, copied values cost no more than a large put, for which the write buffer has room. */
+    /** Up to this size, copied values cost no more than a large put, for which the write buffer has room. */
     private static final int COPIED_BYTES_UNCOUNTED = 4 << 20;
 
     private static final String OR_RAISE = ", or raise the members' memory limit";
@@ -99,7 +99,7 @@ final class IndexMemory {
                 KeyRange range = KeyRange.of(delete.key(), delete.rangeEnd());
                 wanted += index.countLive(range) * DELETION_BYTES;
                 if (delete.rangeEnd().isEmpty()) continue; // the request holds the key, so it costs no more than a put
-                // Visits no more keys than could be deleted, however many ranges the write has.
+                // The condition bounds the keys visited, however many ranges the write has.
                 if (wanted <= bytes.max()) wanted += index.liveKeyBytes(range);
             } else if (op instanceof Put put) {
                 if (put.ignoreValue()) copied += copyBytes(index, put);

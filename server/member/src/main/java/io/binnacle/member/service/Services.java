@@ -43,6 +43,9 @@ public final class Services {
     /** The gRPC layer's allowance on top of {@code --max-request-bytes}. */
     public static final int GRPC_OVERHEAD_BYTES = 512 * 1024;
 
+    /** Responses up to this size are bounded by the limit on calls. */
+    private static final int SMALL_RESPONSE_BYTES = 4 << 10;
+
     private final LocalMember member;
     private final int maxRequestBytes;
     private final int maxTxnOps;
@@ -53,6 +56,8 @@ public final class Services {
     private final IndexMemory memory;
     private final TrafficCounters traffic;
     private final ClientRequests clients = new ClientRequests();
+    /** The larger responses to writes, until their event loops take them. */
+    private final Allowance queuedBytes = new Allowance(HeapShares.PROCESS.bufferBytes());
     /** The cached result of {@link #isLearner}, valid until the membership changes. */
     private volatile LearnerCheck lastCheck;
 
@@ -395,7 +400,15 @@ public final class Services {
 
     /** Responds with a command's outcome on the call's event loop. May be called from any thread. */
     void replyOutcome(Call call, Outcome outcome) {
+        int bytes = outcome instanceof Outcome.Done done ? done.body().length() : 0;
+        boolean large = bytes > SMALL_RESPONSE_BYTES;
+        if (large && !queuedBytes.hasRoom()) {
+            replyOutcome(call, new Outcome.Refused(Refusal.ANSWER_TOO_LONG));
+            return;
+        }
+        if (large) queuedBytes.take(bytes);
         call.loop().execute(() -> {
+            if (large) queuedBytes.give(bytes);
             call.trace().reaches("Receive raft result");
             switch (outcome) {
                 case Outcome.Done(long revision, Bytes body) -> reply(call, revision, body);

@@ -61,7 +61,7 @@ public final class Snapshots {
         return forced || missed || underWay;
     }
 
-    /** Called after a batch; nothing has been written since its last entry. */
+    /** Called between entries; nothing has been written since the last one. */
     public void maybeTrigger(AppliedPosition at) {
         long appliedIndex = at.index();
         boolean due = forced || missed || appliedIndex - lastIndex > everyEntries;
