@@ -17,6 +17,7 @@ import io.binnacle.mvcc.index.KeyRevision;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -80,7 +81,7 @@ final class IndexMemory {
             all.addAll(txn.success());
             all.addAll(txn.failure());
         }
-        return all;
+        return Collections.unmodifiableList(all);
     }
 
     /**
