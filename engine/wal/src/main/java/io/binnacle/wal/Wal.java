@@ -357,7 +357,7 @@ public final class Wal implements AutoCloseable {
         long bytes = 0;
         @Nullable FrameReader reader = null;
         @Nullable SegmentName current = null;
-        for (long index = from; index < to; index++) {
+        for (long index = from; index < to && index <= lastIndex; index++) {
             EntryPositions.Position position = positions.get(index);
             if (position == null) break;
             boolean tail = position.segment().equals(held.getLast().name());

@@ -214,6 +214,7 @@ class WalDamageTest {
 
         try (Wal wal = Wal.open(disk, DIRECTORY, at, SMALL)) {
             assertThat(wal.contents().entries()).isEmpty();
+            assertThat(wal.read(2, 3, Long.MAX_VALUE)).isEmpty();
             wal.append(new HardState(3, 0, 3), List.of(new Entry(0, true, 3, 3, null)));
         }
         try (Wal wal = Wal.open(disk, DIRECTORY, at, SMALL)) {
