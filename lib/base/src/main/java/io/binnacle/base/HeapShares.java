@@ -38,9 +38,7 @@ public record HeapShares(long heapBytes) {
         return Math.min(heapBytes / 16, 64 * MIB);
     }
 
-    /**
-     * For entries that one follower has not acknowledged. They are part of {@link #logBytes} unless it falls behind.
-     */
+    /** For entries that one follower has not acknowledged. Unless they are old, {@link #logBytes} counts them too. */
     public long inflightBytes() {
         return heapBytes / 16;
     }

@@ -56,8 +56,8 @@ public final class Services {
     private final IndexMemory memory;
     private final TrafficCounters traffic;
     private final ClientRequests clients = new ClientRequests();
-    /** The larger responses to writes, until their event loops take them. */
-    private final Allowance queuedBytes = new Allowance(HeapShares.PROCESS.bufferBytes());
+    /** The larger responses to writes, until their event loops take them. No single response exceeds this. */
+    private final Allowance queuedBytes = new Allowance(HeapShares.PROCESS.heapBytes() / 8);
     /** The cached result of {@link #isLearner}, valid until the membership changes. */
     private volatile LearnerCheck lastCheck;
 
