@@ -65,10 +65,23 @@ final class IndexMemory {
     /** Whether this write can be refused at present. */
     boolean mayRefuse(Op write) {
         if (bytes.used() * (1 + DELETION_FACTOR) >= bytes.max()) return true;
-        for (Op op : flatten(write)) {
-            if (op instanceof Put put && put.ignoreValue()) return true;
+        return write instanceof Txn txn
+                ? anyKeepsValue(txn.success()) || anyKeepsValue(txn.failure())
+                : keepsValue(write);
+    }
+
+    /** Runs for every transaction, so it allocates only for nested ones. */
+    private static boolean anyKeepsValue(List<Op> branch) {
+        for (int at = 0; at < branch.size(); at++) {
+            Op op = branch.get(at);
+            if (op instanceof Txn ? flatten(op).stream().anyMatch(IndexMemory::keepsValue) : keepsValue(op))
+                return true;
         }
         return false;
+    }
+
+    private static boolean keepsValue(Op op) {
+        return op instanceof Put put && put.ignoreValue();
     }
 
     /** A write and the operations of all its branches, since nobody knows yet which will run. */
