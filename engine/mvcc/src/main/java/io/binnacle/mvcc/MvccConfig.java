@@ -1,6 +1,7 @@
 package io.binnacle.mvcc;
 
 import io.binnacle.base.Check;
+import io.binnacle.base.HeapShares;
 import java.util.function.Consumer;
 
 /**
@@ -24,8 +25,6 @@ public record MvccConfig(
 
     /** The maximum message size, less some headroom for the response's envelope. */
     private static final long MESSAGE_BYTES_MAX = Integer.MAX_VALUE - (1 << 16);
-    /** A response is copied once or twice on its way out, and other work needs memory too. */
-    private static final int HEAP_PART = 8;
 
     /** etcd's defaults: 1000 revisions, 10 ms. */
     public static final MvccConfig DEFAULT = new MvccConfig(1000, 10_000_000);
@@ -35,7 +34,7 @@ public record MvccConfig(
         this(compactionBatchRevisions, compactionPauseNanos, new StoreCounts(), end -> {});
     }
 
-    /** Allows an eighth of the heap for responses. */
+    /** Gives responses their share of the heap. */
     public MvccConfig(
             int compactionBatchRevisions,
             long compactionPauseNanos,
@@ -46,7 +45,7 @@ public record MvccConfig(
                 compactionPauseNanos,
                 counts,
                 compacted,
-                Math.min(MESSAGE_BYTES_MAX, Runtime.getRuntime().maxMemory() / HEAP_PART));
+                Math.min(MESSAGE_BYTES_MAX, HeapShares.PROCESS.responseBytes()));
     }
 
     /** Uses the production limits. */

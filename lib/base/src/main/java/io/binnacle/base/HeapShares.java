@@ -43,6 +43,11 @@ public record HeapShares(long heapBytes) {
         return heapBytes / 16;
     }
 
+    /** For a response that is built whole. It is copied once or twice on its way out. */
+    public long responseBytes() {
+        return heapBytes / 8;
+    }
+
     /** For unfinished requests and unread responses, including those of connections that are being closed. */
     public long bufferBytes() {
         return clientBytes() / 5 * 2;
