@@ -2,6 +2,10 @@ package io.binnacle.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.api.etcdserverpb.RangeResponse;
+import io.binnacle.api.etcdserverpb.RequestOp;
+import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
 import io.binnacle.api.etcdserverpb.WatchRequest;
 import io.binnacle.api.etcdserverpb.WatchResponse;
@@ -12,9 +16,7 @@ import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerLog;
-import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.StartFailure;
-import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.wire.OpenCall;
 import io.binnacle.prove.wire.Outcome;
 import java.io.IOException;
@@ -23,15 +25,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members under a small memory limit that have to send more large values than their heap holds. */
+/** Members under a small memory limit that have to handle more large values than their heap holds. */
 @LongTest
 final class LargeValuesIT {
 
     private static final String VALUE = "v".repeat(1_000_000);
+    private static final String NO_MEMORY = "etcdserver: not enough memory";
 
     private final Path temp;
     private final List<ServerLog> logs = new ArrayList<>();
@@ -56,7 +62,9 @@ final class LargeValuesIT {
             int leader = cluster.awaitLeader();
             int follower = (leader + 1) % 3;
             cluster.client(follower).awaitPut("replicating", "");
-            whilePaused(cluster.process(follower), () -> fill(cluster.client(leader), 100));
+            cluster.process(follower).pause();
+            fill(cluster.client(leader), 100);
+            cluster.process(follower).resume();
             cluster.awaitEqualHashes();
         }
     }
@@ -112,31 +120,75 @@ final class LargeValuesIT {
             List<OpenCall> calls = new ArrayList<>();
             while (calls.size() < keys) calls.add(deleter.open("/etcdserverpb.KV/DeleteRange"));
             deleter.awaitReads();
-            whilePaused(
-                    cluster.process(0),
-                    () -> { // so that they arrive together
-                        for (int number = 0; number < keys; number++) {
-                            OpenCall call = calls.get(number);
-                            call.send(Kv.delete(key(number))
-                                    .setPrevKv(true)
-                                    .build()
-                                    .toByteArray());
-                            call.halfClose();
-                        }
-                    });
+            cluster.process(0).pause(); // so that they arrive together
+            for (int number = 0; number < keys; number++) {
+                OpenCall call = calls.get(number);
+                call.send(Kv.delete(key(number)).setPrevKv(true).build().toByteArray());
+                call.halfClose();
+            }
+            cluster.process(0).resume();
             for (OpenCall call : calls) call.receive(Duration.ofMinutes(1));
             assertThat(cluster.client(0).put("after", "").orThrow().getHeader().getRevision())
                     .isGreaterThan(keys + 2);
         }
     }
 
-    private static void whilePaused(ServerProcess member, Runnable action) {
-        String pid = Long.toString(member.pid());
-        ToolRun.of("kill", "-STOP", pid).output();
-        try {
-            action.run();
-        } finally {
-            ToolRun.of("kill", "-CONT", pid).output();
+    @Test
+    void aCompactionDropsAndRewritesMoreValuesThanTheHeapHolds() throws Exception {
+        String value = "v".repeat(300_000);
+        try (Cluster cluster = found(1, 128)) {
+            EtcdClient client = cluster.client(0);
+            for (int number = 0; number < 300; number++) { // each leaf gets one value that goes, and one that stays
+                client.put("rewritten", value).orThrow();
+                client.put(key(number), value + number).orThrow();
+            }
+            client.compact(client.status().orThrow().getHeader().getRevision(), true)
+                    .orThrow();
+            assertValues(client, 300, value);
+        }
+    }
+
+    @Test
+    void aMemberStartsOnALogThatIsLargerThanItsHeap() throws Exception {
+        try (Cluster cluster = found(1, 128)) {
+            fill(cluster.client(0), 150);
+            ServerCommand command = cluster.process(0).command();
+            cluster.kill(0);
+            cluster.start(0, command);
+            logs.add(cluster.process(0).log());
+            cluster.client(0).awaitReads();
+            assertValues(cluster.client(0), 150, VALUE);
+        }
+    }
+
+    @Test
+    void theLargestTransactionThatIsTakenFitsIfItKeepsValues() throws Exception {
+        try (Cluster cluster = found(1, 128)) {
+            EtcdClient client = cluster.client(0);
+            int keys = 100;
+            fill(client, keys);
+            TxnRequest nested = Kv.txn()
+                    .addFailure(RequestOp.newBuilder().setRequestTxn(keepValues(keys)))
+                    .build();
+            for (TxnRequest request : List.of(keepValues(keys), nested))
+                assertThat(client.txn(request).toString()).contains(NO_MEMORY, "fewer keys with ignore_value");
+            while (client.txn(keepValues(keys)).toString().contains(NO_MEMORY)) keys--;
+            assertThat(keys).isGreaterThan(10);
+            for (int round = 0; round < 5; round++) client.txn(keepValues(keys)).orThrow();
+        }
+    }
+
+    @Test
+    void manySmallRequestsThatKeepValuesAreAllServed() throws Exception {
+        try (Cluster cluster = found(1, 128);
+                ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
+            EtcdClient client = cluster.client(0);
+            fill(client, 1);
+            List<Future<TxnResponse>> calls = new ArrayList<>();
+            while (calls.size() < 150)
+                calls.add(callers.submit(() -> client.txn(keepValues(1)).orThrow()));
+            for (Future<TxnResponse> call : calls)
+                assertThat(call.get().getSucceeded()).isTrue();
         }
     }
 
@@ -156,6 +208,21 @@ final class LargeValuesIT {
     private static void fill(EtcdClient client, int keys) {
         for (int number = 0; number < keys; number++)
             client.put(key(number), VALUE + number).orThrow();
+    }
+
+    private static void assertValues(EtcdClient client, int keys, String prefix) {
+        for (int number = 0; number < keys; number++) {
+            RangeResponse found = client.range(Kv.get(key(number)).build()).orThrow();
+            assertThat(found.getKvs(0).getValue()).isEqualTo(Kv.bytes(prefix + number));
+        }
+    }
+
+    /** Puts the first keys again with {@code ignore_value}. */
+    private static TxnRequest keepValues(int keys) {
+        TxnRequest.Builder puts = Kv.txn();
+        for (int number = 0; number < keys; number++)
+            puts.addSuccess(Kv.op(Kv.put(key(number), "").setIgnoreValue(true)));
+        return puts.build();
     }
 
     private static void watch(OpenCall call, String key, long revision) throws IOException {

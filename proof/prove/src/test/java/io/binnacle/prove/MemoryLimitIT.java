@@ -24,9 +24,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -221,62 +218,6 @@ final class MemoryLimitIT {
     }
 
     @Test
-    void aCompactionDropsAndRewritesMoreValuesThanTheHeapHolds() throws Exception {
-        String value = "v".repeat(300_000);
-        try (ServerProcess _ = ServerProcess.start(within(128), setup)) {
-            client.awaitReads();
-            for (int number = 0; number < 300; number++) { // each leaf gets one value that goes, and one that stays
-                client.put("rewritten", value).orThrow();
-                client.put(key(number), value + number).orThrow();
-            }
-            compact(true);
-            for (int number = 0; number < 300; number++) {
-                assertThat(client.range(Kv.get(key(number)).build())
-                                .orThrow()
-                                .getKvs(0)
-                                .getValue())
-                        .isEqualTo(Kv.bytes(value + number));
-            }
-        }
-    }
-
-    @Test
-    void aMemberStartsOnALogThatIsLargerThanItsHeap() throws Exception {
-        try (ServerProcess member = ServerProcess.start(within(128), setup)) {
-            putLargeValues(150);
-            member.kill();
-        }
-        try (ServerProcess _ = ServerProcess.start(within(128), setup)) {
-            assertThat(count()).isEqualTo(150);
-        }
-    }
-
-    @Test
-    void theLargestTransactionThatIsTakenFitsIfItKeepsLargeValues() throws Exception {
-        try (ServerProcess _ = ServerProcess.start(within(128), setup)) {
-            putLargeValues(100);
-            int keys = 100;
-            assertThat(keepValues(keys).toString()).contains(NO_MEMORY, "fewer keys with ignore_value");
-            while (keepValues(keys).toString().contains(NO_MEMORY)) keys--;
-            assertThat(keys).isGreaterThan(10);
-            for (int round = 0; round < 5; round++) keepValues(keys).orThrow();
-        }
-    }
-
-    @Test
-    void manySmallRequestsThatKeepLargeValuesAreAllServed() throws Exception {
-        try (ServerProcess _ = ServerProcess.start(within(128), setup);
-                ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
-            putLargeValues(1);
-            List<Future<TxnResponse>> calls = new ArrayList<>();
-            while (calls.size() < 150)
-                calls.add(callers.submit(() -> keepValues(1).orThrow()));
-            for (Future<TxnResponse> call : calls)
-                assertThat(call.get().getSucceeded()).isTrue();
-        }
-    }
-
-    @Test
     void inTheModeFullHistoryThatFillsTheIndexIsCompacted() throws Exception {
         try (ServerProcess member = ServerProcess.start(within(128).under("env", "BINNACLE_AUTOPILOT=full"), setup)) {
             client.awaitReads();
@@ -327,20 +268,6 @@ final class MemoryLimitIT {
                 && failed.message().startsWith(NO_MEMORY)) return false;
         result.orThrow();
         return true;
-    }
-
-    private void putLargeValues(int keys) {
-        client.awaitReads();
-        for (int number = 0; number < keys; number++)
-            client.put(key(number), "v".repeat(1_000_000)).orThrow();
-    }
-
-    /** Puts the first keys again with {@code ignore_value}, in one transaction. */
-    private CallResult<TxnResponse> keepValues(int keys) {
-        TxnRequest.Builder puts = Kv.txn();
-        for (int number = 0; number < keys; number++)
-            puts.addSuccess(Kv.op(Kv.put(key(number), "").setIgnoreValue(true)));
-        return client.txn(puts.build());
     }
 
     private CallResult<DeleteRangeResponse> delete(int keys) {

@@ -99,8 +99,7 @@ final class StatusIT {
                             .toString())
                     .contains("authentication failed");
 
-            String hung = Long.toString(cluster.process(2).pid());
-            ToolRun.of("kill", "-STOP", hung).output();
+            cluster.process(2).pause();
             JsonNode degraded = await(2, "healthy healthy unreachable", first, "--user=root:a", "--command-timeout=3s");
             assertThat(degraded.get("tolerance").asInt()).isZero();
             cluster.kill(2);

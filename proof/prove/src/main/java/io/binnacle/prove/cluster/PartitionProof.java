@@ -10,7 +10,6 @@ import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.StartFailure;
-import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -132,10 +131,9 @@ public final class PartitionProof {
 
     private void stopped() {
         int leader = cluster.awaitLeader();
-        String pid = Long.toString(cluster.process(leader).pid());
-        ToolRun.of("kill", "-STOP", pid).output();
+        cluster.process(leader).pause();
         drill.timeOutage("leader stopped");
-        ToolRun.of("kill", "-CONT", pid).output();
+        cluster.process(leader).resume();
         cluster.awaitLeader();
         drill.awaitPuts();
     }

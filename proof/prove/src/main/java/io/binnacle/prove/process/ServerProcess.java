@@ -126,6 +126,21 @@ public final class ServerProcess implements RunningServer {
         }
     }
 
+    /** Sends SIGSTOP and waits until all threads have stopped. */
+    public void pause() {
+        String pid = Long.toString(pid());
+        ToolRun.of("kill", "-STOP", pid).output();
+        Waiting.until(
+                "process " + pid + " to pause",
+                STOP_MAX,
+                () -> ToolRun.of("ps", "-Lo", "state=", pid).output().lines().allMatch("T"::equals));
+    }
+
+    /** Sends SIGCONT. */
+    public void resume() {
+        ToolRun.of("kill", "-CONT", Long.toString(pid())).output();
+    }
+
     public ServerSetup setup() {
         return setup;
     }

@@ -11,7 +11,6 @@ import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.SlowSync;
 import io.binnacle.prove.process.ToolRun;
-import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,24 +113,17 @@ final class TwinHost implements AutoCloseable {
      * @param ofDisk whether the guard file keeps its creation time, as in a disk snapshot; a hard link imitates that
      */
     void takeImage(boolean ofDisk) throws IOException {
-        String pid = Long.toString(Check.present(process).pid());
+        ServerProcess member = Check.present(process);
         Path image = directory.resolve("image");
-        ToolRun.of("kill", "-STOP", pid).output();
+        member.pause();
         try {
-            Waiting.until(
-                    "the member to stop",
-                    Duration.ofSeconds(30),
-                    () -> ToolRun.of("ps", "-Lo", "state=", pid)
-                            .output()
-                            .lines()
-                            .allMatch("T"::equals));
             ToolRun.of("cp", "-a", "--sparse=always", data().toString(), image.toString())
                     .output();
             if (ofDisk && Files.deleteIfExists(image.resolve(GUARD))) {
                 Files.createLink(image.resolve(GUARD), data().resolve(GUARD));
             }
         } finally {
-            ToolRun.of("kill", "-CONT", pid).output();
+            member.resume();
         }
     }
 
