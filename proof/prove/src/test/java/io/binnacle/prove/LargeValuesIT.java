@@ -14,9 +14,11 @@ import io.binnacle.base.LongTest;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Cluster;
+import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerLog;
 import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.wire.OpenCall;
 import io.binnacle.prove.wire.Outcome;
 import java.io.IOException;
@@ -32,7 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members under a small memory limit that have to handle more large values than their heap holds. */
+/** Members and tools under a small memory limit that have to handle more large values than their heap holds. */
 @LongTest
 final class LargeValuesIT {
 
@@ -162,6 +164,18 @@ final class LargeValuesIT {
     }
 
     @Test
+    void toolsReadALogThatIsLargerThanTheirHeap() throws Exception {
+        try (Cluster cluster = found(1, 128)) {
+            fill(cluster.client(0), 100);
+            cluster.stop(0);
+            String data = "--data-dir=" + cluster.setup(0).dataDir();
+            assertThat(tool("binnacle", "check", "takeover", data).output()).contains("can be taken over");
+            assertThat(tool("etcdutl", "migrate", "--target-version=3.6", data).stderr())
+                    .contains("updated storage version");
+        }
+    }
+
+    @Test
     void theLargestTransactionThatIsTakenFitsIfItKeepsValues() throws Exception {
         try (Cluster cluster = found(1, 128)) {
             EtcdClient client = cluster.client(0);
@@ -199,6 +213,11 @@ final class LargeValuesIT {
         Cluster cluster = Cluster.found(temp, Collections.nCopies(members, command), List.of(flags));
         for (int member : cluster.running()) logs.add(cluster.process(member).log());
         return cluster;
+    }
+
+    private static ToolRun tool(String name, String... arguments) {
+        String program = Repository.root().resolve("bin").resolve(name).toString();
+        return ToolRun.of(List.of("env", "JAVA_TOOL_OPTIONS=-XX:MaxRAM=128m", program), arguments);
     }
 
     private static String key(int number) {

@@ -97,7 +97,7 @@ public final class CheckTakeover {
     private static void checkLog(Path wal, long applied, String db, List<String> found) {
         SystemDisk disk = new SystemDisk();
         try {
-            long last = WalReading.readOnly(disk, wal, WalReading.newestSnapshot(disk, wal))
+            long last = WalReading.readOnly(disk, wal, WalReading.newestSnapshot(disk, wal), WalReading::outline)
                     .lastIndex();
             if (last >= applied) return;
             found.add("the log ends at index " + last + " and the database at " + applied

@@ -25,12 +25,21 @@ final class LogVersion {
     static StorageVersion of(Path wal) throws IOException {
         SystemDisk disk = new SystemDisk();
         StorageVersion needed = BASE;
-        for (Entry entry : WalReading.readOnly(disk, wal, WalReading.newestSnapshot(disk, wal))
+        for (Entry entry : WalReading.readOnly(disk, wal, WalReading.newestSnapshot(disk, wal), LogVersion::kept)
                 .entries()) {
             StorageVersion version = of(entry);
             needed = version.compareTo(needed) > 0 ? version : needed;
         }
         return needed;
+    }
+
+    /** Drops the data of ordinary requests, since the log may be larger than the heap. */
+    static Entry kept(Entry entry) {
+        try {
+            return of(entry).equals(BASE) ? WalReading.outline(entry) : entry;
+        } catch (InvalidProtocolBufferException _) {
+            return entry; // reported later, unless another entry replaces it
+        }
     }
 
     static StorageVersion of(Entry entry) throws InvalidProtocolBufferException {

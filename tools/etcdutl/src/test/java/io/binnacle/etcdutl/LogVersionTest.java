@@ -18,6 +18,6 @@ class LogVersionTest {
     })
     void entriesOfOlderReleasesAreRead(String what, String data, int minor) throws Exception {
         Entry entry = Entry.decode(Bytes.of(HexFormat.of().parseHex("22%02x%s".formatted(data.length() / 2, data))));
-        assertThat(LogVersion.of(entry)).as(what).isEqualTo(new StorageVersion(3, minor));
+        assertThat(LogVersion.of(LogVersion.kept(entry))).as(what).isEqualTo(new StorageVersion(3, minor));
     }
 }

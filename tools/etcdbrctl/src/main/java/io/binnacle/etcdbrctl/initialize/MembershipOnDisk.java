@@ -71,16 +71,10 @@ record MembershipOnDisk(long clusterId, int members) {
             members.addAll(atStart.voters());
             members.addAll(atStart.learners());
         }
-        WalContents log = WalReading.readOnly(
-                DISK,
-                wal,
-                start,
-                entry -> entry.type() == CONF_CHANGE
-                        ? entry
-                        : new Entry(entry.type(), entry.typeSet(), entry.term(), entry.index(), null));
+        WalContents log = WalReading.readOnly(DISK, wal, start, WalReading::outline);
         long committed = log.state() == null ? 0 : log.state().commit();
         for (Entry entry : log.entries()) {
-            if (entry.data() == null || entry.index() <= applied) continue;
+            if (entry.type() != CONF_CHANGE || entry.data() == null || entry.index() <= applied) continue;
             ConfChange change = ConfChange.decode(entry.data());
             if (change.type() != REMOVE_NODE) {
                 members.add(change.nodeId());
