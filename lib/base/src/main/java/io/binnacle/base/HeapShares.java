@@ -38,12 +38,12 @@ public record HeapShares(long heapBytes) {
         return Math.min(heapBytes / 16, 64 * MIB);
     }
 
-    /** For entries that one follower has not acknowledged. Unless they are old, {@link #logBytes} counts them too. */
+    /** For entries that one follower has not acknowledged. Those read back from disk add to {@link #logBytes}. */
     public long inflightBytes() {
         return heapBytes / 16;
     }
 
-    /** For a response that is built whole. It is copied once or twice on its way out. */
+    /** For a response that is built whole, and copied on its way out. This overlaps the other shares. */
     public long responseBytes() {
         return heapBytes / 8;
     }

@@ -170,8 +170,9 @@ final class LargeValuesIT {
             cluster.stop(0);
             String data = "--data-dir=" + cluster.setup(0).dataDir();
             assertThat(tool("binnacle", "check", "takeover", data).output()).contains("can be taken over");
-            assertThat(tool("etcdutl", "migrate", "--target-version=3.6", data).stderr())
-                    .contains("updated storage version");
+            ToolRun migration = tool("etcdutl", "migrate", "--target-version=3.6", data);
+            assertThat(migration.stderr()).contains("updated storage version");
+            assertThat(migration.exit()).isZero();
         }
     }
 

@@ -126,14 +126,17 @@ public final class ServerProcess implements RunningServer {
         }
     }
 
-    /** Sends SIGSTOP and waits until all threads have stopped. */
+    /** Sends SIGSTOP. */
     public void pause() {
-        String pid = Long.toString(pid());
-        ToolRun.of("kill", "-STOP", pid).output();
-        Waiting.until(
-                "process " + pid + " to pause",
-                STOP_MAX,
-                () -> ToolRun.of("ps", "-Lo", "state=", pid).output().lines().allMatch("T"::equals));
+        ToolRun.of("kill", "-STOP", Long.toString(pid())).output();
+    }
+
+    /** Whether all threads have stopped. A thread first finishes its sync. */
+    public boolean isPaused() {
+        return ToolRun.of("ps", "-Lo", "state=", Long.toString(pid()))
+                .output()
+                .lines()
+                .allMatch("T"::equals);
     }
 
     /** Sends SIGCONT. */

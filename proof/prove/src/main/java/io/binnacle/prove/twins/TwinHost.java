@@ -11,6 +11,7 @@ import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.SlowSync;
 import io.binnacle.prove.process.ToolRun;
+import io.binnacle.prove.process.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,6 +118,7 @@ final class TwinHost implements AutoCloseable {
         Path image = directory.resolve("image");
         member.pause();
         try {
+            Waiting.until("the member to stop", Duration.ofSeconds(30), member::isPaused);
             ToolRun.of("cp", "-a", "--sparse=always", data().toString(), image.toString())
                     .output();
             if (ofDisk && Files.deleteIfExists(image.resolve(GUARD))) {

@@ -56,7 +56,7 @@ public final class Services {
     private final IndexMemory memory;
     private final TrafficCounters traffic;
     private final ClientRequests clients = new ClientRequests();
-    /** The larger responses to writes, until their event loops take them. No single response exceeds this. */
+    /** The larger responses to writes, until their event loops take them. Any one response fits. */
     private final Allowance queuedBytes = new Allowance(HeapShares.PROCESS.responseBytes());
     /** The cached result of {@link #isLearner}, valid until the membership changes. */
     private volatile LearnerCheck lastCheck;
