@@ -3,7 +3,6 @@ package io.binnacle.prove;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.RangeResponse;
-import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.api.etcdserverpb.TxnResponse;
 import io.binnacle.api.etcdserverpb.WatchCreateRequest;
@@ -182,9 +181,8 @@ final class LargeValuesIT {
             EtcdClient client = cluster.client(0);
             int keys = 100;
             fill(client, keys);
-            TxnRequest nested = Kv.txn()
-                    .addFailure(RequestOp.newBuilder().setRequestTxn(keepValues(keys)))
-                    .build();
+            TxnRequest nested =
+                    Kv.txn().addFailure(Kv.op(keepValues(keys).toBuilder())).build();
             for (TxnRequest request : List.of(keepValues(keys), nested))
                 assertThat(client.txn(request).toString()).contains(NO_MEMORY, "fewer keys with ignore_value");
             while (client.txn(keepValues(keys)).toString().contains(NO_MEMORY)) keys--;
@@ -217,8 +215,7 @@ final class LargeValuesIT {
     }
 
     private static ToolRun tool(String name, String... arguments) {
-        String program = Repository.root().resolve("bin").resolve(name).toString();
-        return ToolRun.of(List.of("env", "JAVA_TOOL_OPTIONS=-XX:MaxRAM=128m", program), arguments);
+        return ToolRun.of(List.of("env", "JAVA_TOOL_OPTIONS=-XX:MaxRAM=128m", Repository.launcher(name)), arguments);
     }
 
     private static String key(int number) {
@@ -231,6 +228,12 @@ final class LargeValuesIT {
     }
 
     private static void assertValues(EtcdClient client, int keys, String prefix) {
+        RangeResponse all = client.range(Kv.get("/")
+                        .setRangeEnd(Kv.bytes("0"))
+                        .setCountOnly(true)
+                        .build())
+                .orThrow();
+        assertThat(all.getCount()).isEqualTo(keys);
         for (int number = 0; number < keys; number++) {
             RangeResponse found = client.range(Kv.get(key(number)).build()).orThrow();
             assertThat(found.getKvs(0).getValue()).isEqualTo(Kv.bytes(prefix + number));

@@ -7,7 +7,6 @@ import io.binnacle.base.FullTest;
 import io.binnacle.etcdbrctl.backup.BackupEvent;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.cluster.Cluster;
-import io.binnacle.prove.process.ToolRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -35,8 +34,7 @@ final class WriterFailoverIT {
                                 .endpoint());
                 assertThat(followed).as("a follower").isPositive();
 
-                ToolRun.of("sh", "-c", "kill -STOP " + cluster.process(followed).pid())
-                        .output();
+                cluster.process(followed).pause();
                 RandomHistory.Moment last = history.steps(1);
                 writer.await(BackupEvent.Fresh.class, fresh -> fresh.revision() == last.revision());
                 folder.requireRestores(last, "--latest");
