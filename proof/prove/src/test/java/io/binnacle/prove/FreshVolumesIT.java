@@ -79,7 +79,7 @@ final class FreshVolumesIT {
 
     private void run(String line) {
         List<String> words = new ArrayList<>(List.of(line.split(" ")));
-        words.set(0, Repository.root().resolve("bin").resolve(words.getFirst()).toString());
+        words.set(0, Repository.launcher(words.getFirst()));
         words.addAll(0, List.of(wrapper));
         ToolRun.of(words).output();
     }

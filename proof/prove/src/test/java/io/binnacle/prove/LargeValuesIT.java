@@ -140,12 +140,14 @@ final class LargeValuesIT {
         try (Cluster cluster = found(1, 128)) {
             EtcdClient client = cluster.client(0);
             for (int number = 0; number < 300; number++) { // each leaf gets one value that goes, and one that stays
-                client.put("rewritten", value).orThrow();
+                client.put("rewritten", number + value).orThrow();
                 client.put(key(number), value + number).orThrow();
             }
             client.compact(client.status().orThrow().getHeader().getRevision(), true)
                     .orThrow();
             assertValues(client, 300, value);
+            RangeResponse last = client.range(Kv.get("rewritten").build()).orThrow();
+            assertThat(last.getKvs(0).getValue()).isEqualTo(Kv.bytes(299 + value));
         }
     }
 
@@ -185,7 +187,7 @@ final class LargeValuesIT {
                     Kv.txn().addFailure(Kv.op(keepValues(keys).toBuilder())).build();
             for (TxnRequest request : List.of(keepValues(keys), nested))
                 assertThat(client.txn(request).toString()).contains(NO_MEMORY, "fewer keys with ignore_value");
-            while (client.txn(keepValues(keys)).toString().contains(NO_MEMORY)) keys--;
+            while (keys > 0 && client.txn(keepValues(keys)).toString().contains(NO_MEMORY)) keys--;
             assertThat(keys).isGreaterThan(10);
             for (int round = 0; round < 5; round++) client.txn(keepValues(keys)).orThrow();
         }
@@ -228,11 +230,7 @@ final class LargeValuesIT {
     }
 
     private static void assertValues(EtcdClient client, int keys, String prefix) {
-        RangeResponse all = client.range(Kv.get("/")
-                        .setRangeEnd(Kv.bytes("0"))
-                        .setCountOnly(true)
-                        .build())
-                .orThrow();
+        RangeResponse all = client.range(Kv.count("/").build()).orThrow();
         assertThat(all.getCount()).isEqualTo(keys);
         for (int number = 0; number < keys; number++) {
             RangeResponse found = client.range(Kv.get(key(number)).build()).orThrow();

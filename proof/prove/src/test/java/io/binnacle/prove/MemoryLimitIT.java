@@ -78,7 +78,7 @@ final class MemoryLimitIT {
             assertThat(fill(0, keys, 0)).isEqualTo(keys);
             assertThat(RawRequests.get(setup.clientPort(), "/metrics")).contains("mvcc_watcher_total 2000");
             assertThat(delete(keys).toString()).contains(NO_MEMORY, "Delete fewer keys at a time");
-            while (delete(deleted).toString().contains(NO_MEMORY)) deleted -= 10_000;
+            while (deleted > 0 && delete(deleted).toString().contains(NO_MEMORY)) deleted -= 10_000;
             assertThat(deleted).isGreaterThan(keys / 4);
             assertThat(anonymousMiB(member)).isLessThan(512 - 32);
             member.kill(); // the deletion is most likely not in the database yet
@@ -177,7 +177,7 @@ final class MemoryLimitIT {
             int shortKeys = fill(0, KEYS_PER_TXN, 0);
             int keys = fillWithLongKeys(shortKeys, shortKeys + longKeysMax, length, 0);
             int deleted = keys;
-            while (delete(deleted).toString().contains(NO_MEMORY)) deleted--;
+            while (deleted > 0 && delete(deleted).toString().contains(NO_MEMORY)) deleted--;
             client.defragment().orThrow();
             assertThat(deleted).isStrictlyBetween(shortKeys, keys);
             assertThat(count()).isEqualTo(keys - deleted);
@@ -293,12 +293,7 @@ final class MemoryLimitIT {
 
     private long count() {
         client.awaitReads();
-        return client.range(Kv.get("/")
-                        .setRangeEnd(Kv.bytes("0"))
-                        .setCountOnly(true)
-                        .build())
-                .orThrow()
-                .getCount();
+        return client.range(Kv.count("/").build()).orThrow().getCount();
     }
 
     /** Opens a watch on a connection of its own, and reads only its first answer. */

@@ -177,13 +177,8 @@ final class CaseActions {
     }
 
     private long keys(String prefix) {
-        byte[] end = prefix.getBytes(java.nio.charset.StandardCharsets.UTF_8);
-        end[end.length - 1]++;
         try (EtcdClient client = bed.client(0)) {
-            RangeRequest request = Kv.get(prefix)
-                    .setRangeEnd(ByteString.copyFrom(end))
-                    .setCountOnly(true)
-                    .build();
+            RangeRequest request = Kv.count(prefix).build();
             return client.range(request) instanceof CallResult.Done<RangeResponse>(RangeResponse response)
                     ? response.getCount()
                     : -1;

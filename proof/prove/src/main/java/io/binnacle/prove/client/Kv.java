@@ -34,6 +34,13 @@ public final class Kv {
         return get("\0").setRangeEnd(bytes("\0"));
     }
 
+    /** A count of the keys with this prefix, which must not be empty. */
+    public static RangeRequest.Builder count(String prefix) {
+        byte[] end = bytes(prefix).toByteArray();
+        end[end.length - 1]++;
+        return get(prefix).setRangeEnd(ByteString.copyFrom(end)).setCountOnly(true);
+    }
+
     public static DeleteRangeRequest.Builder delete(String key) {
         return DeleteRangeRequest.newBuilder().setKey(bytes(key));
     }
