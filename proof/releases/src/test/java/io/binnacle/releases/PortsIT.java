@@ -106,8 +106,7 @@ class PortsIT {
     }
 
     private static ProcessBuilder program(Path temp, String name, String... arguments) {
-        List<String> line =
-                new ArrayList<>(List.of(Repository.root().resolve("bin/" + name).toString()));
+        List<String> line = new ArrayList<>(List.of(Repository.launcher(name)));
         line.addAll(List.of(arguments));
         return new ProcessBuilder(line)
                 .directory(temp.toFile())

@@ -6,6 +6,8 @@ import io.binnacle.api.etcdserverpb.PutRequest;
 import io.binnacle.api.etcdserverpb.RangeRequest;
 import io.binnacle.api.etcdserverpb.RequestOp;
 import io.binnacle.api.etcdserverpb.TxnRequest;
+import io.binnacle.api.kv.Range;
+import io.binnacle.base.Bytes;
 import java.util.List;
 
 /** Shorthand for key-value requests. */
@@ -36,8 +38,7 @@ public final class Kv {
 
     /** A count of the keys with this prefix, which must not be empty. */
     public static RangeRequest.Builder count(String prefix) {
-        byte[] end = bytes(prefix).toByteArray();
-        end[end.length - 1]++;
+        byte[] end = Range.prefixEnd(Bytes.utf8(prefix)).toByteArray();
         return get(prefix).setRangeEnd(ByteString.copyFrom(end)).setCountOnly(true);
     }
 
