@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 /**
  * The way to protobuf's descriptors, which a member loads only when it first needs them. Protobuf's classes initialise
  * each other in a cycle, so two threads that entered it at different classes could deadlock. Thread-safe.
+ *
+ * <p>Loading takes about 200 ms of processor time. On the core thread of a busy machine, that can cause an election.
  */
 public final class ApiDescriptors {
 

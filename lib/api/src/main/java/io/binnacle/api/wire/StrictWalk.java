@@ -136,7 +136,7 @@ public final class StrictWalk {
             }
             if (field.message() != null) {
                 open(field.message());
-            } else if (field.text()) {
+            } else if (field.type() == MessageShapes.Type.STRING) {
                 requireUtf8(reader.bytes());
             } else if (field.wireType() != Wire.BYTES || field.inOneof()) {
                 reader.skip(tag);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Duration;
@@ -13,6 +14,8 @@ import io.binnacle.api.health.HealthCheckRequest;
 import io.binnacle.api.v3electionpb.V3electionpbProto;
 import io.binnacle.api.v3lockpb.V3lockpbProto;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class MessageShapesTest {
@@ -50,13 +53,18 @@ class MessageShapesTest {
 
     private static MessageShapes.Field expected(FieldDescriptor field) {
         return new MessageShapes.Field(
+                field.getName(),
+                MessageShapes.Type.valueOf(field.getType().name()),
                 field.getLiteType().getWireType(),
                 field.isPackable(),
-                field.getType() == FieldDescriptor.Type.STRING,
                 field.getRealContainingOneof() != null,
                 field.getType() == FieldDescriptor.Type.MESSAGE
                         ? MessageShapes.named(field.getMessageType().getFullName())
-                        : null);
+                        : null,
+                field.getType() == FieldDescriptor.Type.ENUM
+                        ? field.getEnumType().getValues().stream()
+                                .collect(Collectors.toMap(EnumValueDescriptor::getNumber, EnumValueDescriptor::getName))
+                        : Map.of());
     }
 
     @Test

@@ -1,14 +1,8 @@
 package io.binnacle.member.logging;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.Descriptors.EnumValueDescriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Message;
 import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
 import io.binnacle.api.etcdserverpb.AuthUserChangePasswordRequest;
 import io.binnacle.api.etcdserverpb.InternalAuthenticateRequest;
-import io.binnacle.api.etcdserverpb.InternalRaftRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.etcdserverpb.LeaseRevokeRequest;
 import io.binnacle.api.kv.Op;
@@ -16,19 +10,20 @@ import io.binnacle.api.kv.Put;
 import io.binnacle.api.kv.RaftRequest;
 import io.binnacle.api.kv.RequestHeader;
 import io.binnacle.api.kv.Txn;
-import io.binnacle.api.wire.ApiDescriptors;
+import io.binnacle.api.wire.ProtoFields;
+import io.binnacle.api.wire.ProtoFormatException;
+import io.binnacle.api.wire.ProtoText;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.LineText;
 import io.binnacle.base.text.RawText;
-import io.binnacle.member.apply.OddText;
-import java.util.Collection;
 import java.util.HexFormat;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Formats requests as etcd logs them: in the text format of Go's protobuf library, but with lengths instead of values
  * and without passwords or tokens. The text's length and the cost of building it are bounded, whatever the client sent.
- * Intended for infrequent log lines.
+ * The core thread calls this, so it must not load protobuf's descriptors.
  */
 public final class MessageText {
 
@@ -39,10 +34,10 @@ public final class MessageText {
     /** Formats a request from the log, including its header. */
     public static String of(RaftRequest request) {
         LineText text = new LineText();
-        switch (request.kind()) {
-            case PUT -> operation(text, request, "put:<", Put.decode(request.request()));
-            case TXN -> operation(text, request, "txn:<", Txn.decode(request.request()));
-            default -> other(text, request);
+        try {
+            entry(text, request);
+        } catch (ProtoFormatException malformed) {
+            text.blank().add("(malformed)"); // the code that applied it has reported why
         }
         return text.toString();
     }
@@ -59,10 +54,23 @@ public final class MessageText {
         return new LineText().add(words).toString();
     }
 
-    private static void operation(LineText text, RaftRequest request, String opening, Op operation) {
-        header(text.add("header:<"), request.header());
-        new OperationText(text.add("> ").add(opening)).add(operation);
-        text.add(">");
+    private static void entry(LineText text, RaftRequest request) {
+        String summary = summary(request.kind(), request.request());
+        if (summary == null) {
+            header(text.add("header:{"), request.header());
+            ProtoText.addField(
+                    text.add("}"),
+                    "etcdserverpb.InternalRaftRequest",
+                    request.kind().field(),
+                    request.request());
+        } else {
+            header(text.add("header:<"), request.header());
+            text.add(">")
+                    .name(request.kind().name().toLowerCase(Locale.ROOT))
+                    .add("<")
+                    .add(summary)
+                    .add(">");
+        }
     }
 
     private static void header(LineText text, @Nullable RequestHeader header) {
@@ -72,77 +80,27 @@ public final class MessageText {
         if (header.authRevision() != 0) text.name("auth_revision").add(Long.toString(header.authRevision()));
     }
 
-    private static void other(LineText text, RaftRequest request) {
-        ApiDescriptors.load();
-        FieldDescriptor field = InternalRaftRequest.getDescriptor()
-                .findFieldByNumber(request.kind().field());
-        Message message = field == null ? null : message(field, request.request());
-        String part = message == null ? null : part(message);
-        header(text.add(part == null ? "header:{" : "header:<"), request.header());
-        text.add(part == null ? "}" : ">");
-        if (field == null || message == null) return;
-        text.name(field.getName());
-        if (part != null) {
-            text.add("<").add(part).add(">");
-        } else {
-            text.add("{");
-            fields(text, message);
-            text.add("}");
-        }
-    }
-
-    /** Parses the request. Returns null if it is malformed, which the code that applied it has already reported. */
-    private static @Nullable Message message(FieldDescriptor field, Bytes request) {
-        if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) return null;
-        try {
-            return OddText.parse(
-                    request,
-                    InternalRaftRequest.newBuilder()
-                            .newBuilderForField(field)
-                            .build()
-                            .getParserForType());
-        } catch (InvalidProtocolBufferException unreadable) {
-            return null;
-        }
-    }
-
-    /** The loggable part of requests that are not logged in full. Password hashes and token prefixes are omitted. */
-    private static @Nullable String part(Message request) {
-        return switch (request) {
-            case LeaseGrantRequest grant -> "ttl:" + grant.getTTL() + "-second id:" + HEX.toHexDigits(grant.getID());
-            case LeaseRevokeRequest revoke -> "id:" + HEX.toHexDigits(revoke.getID());
-            case InternalAuthenticateRequest login -> "name:" + login.getName();
-            case AuthUserAddRequest user -> "name:" + user.getName();
-            case AuthUserChangePasswordRequest user -> "name:" + user.getName();
+    /** What is shown of requests that are not logged in full; null for the others. */
+    private static @Nullable String summary(RaftRequest.Kind kind, Bytes request) {
+        return switch (kind) {
+            case PUT -> of(Put.decode(request));
+            case TXN -> of(Txn.decode(request));
+            case LEASE_GRANT ->
+                "ttl:" + ProtoFields.number(request, LeaseGrantRequest.TTL_FIELD_NUMBER) + "-second "
+                        + leaseId(request, LeaseGrantRequest.ID_FIELD_NUMBER);
+            case LEASE_REVOKE -> leaseId(request, LeaseRevokeRequest.ID_FIELD_NUMBER);
+            case AUTHENTICATE -> userName(request, InternalAuthenticateRequest.NAME_FIELD_NUMBER);
+            case AUTH_USER_ADD -> userName(request, AuthUserAddRequest.NAME_FIELD_NUMBER);
+            case AUTH_USER_CHANGE_PASSWORD -> userName(request, AuthUserChangePasswordRequest.NAME_FIELD_NUMBER);
             default -> null;
         };
     }
 
-    private static void fields(LineText text, Message message) {
-        message.getAllFields().forEach((field, value) -> {
-            if (field.isRepeated()) {
-                for (Object one : (Collection<?>) value) field(text, field, one);
-            } else {
-                field(text, field, value);
-            }
-        });
+    private static String leaseId(Bytes request, int field) {
+        return "id:" + HEX.toHexDigits(ProtoFields.number(request, field));
     }
 
-    private static void field(LineText text, FieldDescriptor field, Object value) {
-        if (text.isFull()) return;
-        text.name(field.getName());
-        switch (value) {
-            case Message inner -> {
-                fields(text.add("{"), inner);
-                text.add("}");
-            }
-            case ByteString bytes -> text.quote(Bytes.of(bytes.toByteArray()));
-            case String string -> text.quote(Bytes.of(RawText.bytes(string)));
-            case EnumValueDescriptor word ->
-                text.add(word.getIndex() < 0 ? Integer.toString(word.getNumber()) : word.getName());
-            case Long number
-            when field.getType() == FieldDescriptor.Type.UINT64 -> text.add(Long.toUnsignedString(number));
-            default -> text.add(value.toString());
-        }
+    private static String userName(Bytes request, int field) {
+        return "name:" + RawText.of(ProtoFields.bytes(request, field));
     }
 }

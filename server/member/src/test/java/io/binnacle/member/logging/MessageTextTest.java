@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import io.binnacle.api.authpb.Permission;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.AuthRoleAddRequest;
+import io.binnacle.api.etcdserverpb.AuthRoleGrantPermissionRequest;
 import io.binnacle.api.etcdserverpb.AuthUserAddRequest;
 import io.binnacle.api.etcdserverpb.AuthUserChangePasswordRequest;
+import io.binnacle.api.etcdserverpb.CompactionRequest;
 import io.binnacle.api.etcdserverpb.InternalAuthenticateRequest;
 import io.binnacle.api.etcdserverpb.LeaseGrantRequest;
 import io.binnacle.api.kv.Compare;
@@ -73,6 +76,32 @@ class MessageTextTest {
                 .isEqualTo("header:<ID:7> lease_grant:<ttl:50-second id:0000000000000005>");
         assertThat(entry(Kind.ALARM, AlarmRequest.newBuilder().setMemberID(-1).setAlarm(AlarmType.NOSPACE)))
                 .isEqualTo("header:{ID:7} alarm:{memberID:18446744073709551615 alarm:NOSPACE}");
+    }
+
+    @Test
+    void otherRequestsAreShownFieldByField() {
+        assertThat(entry(
+                        Kind.COMPACTION,
+                        CompactionRequest.newBuilder().setRevision(-3).setPhysical(true)))
+                .isEqualTo("header:{ID:7} compaction:{revision:-3 physical:true}");
+        assertThat(entry(
+                        Kind.AUTH_ROLE_GRANT_PERMISSION,
+                        AuthRoleGrantPermissionRequest.newBuilder()
+                                .setName("r")
+                                .setPerm(Permission.newBuilder()
+                                        .setPermTypeValue(9)
+                                        .setKey(ByteString.copyFromUtf8("a\n")))))
+                .isEqualTo("header:{ID:7} auth_role_grant_permission:{name:\"r\" perm:{permType:9 key:\"a\\n\"}}");
+        assertThat(entry(Kind.AUTH_ENABLE, DeepMessages.withGroups(Bytes.EMPTY, 9_000)))
+                .isEqualTo("header:{ID:7} auth_enable:{}");
+        assertThat(entry(Kind.LEGACY, bytes(3))).isEqualTo("header:{ID:7}");
+    }
+
+    @Test
+    void aMalformedRequestIsShownUpToItsFault() {
+        assertThat(entry(Kind.COMPACTION, Bytes.of(new byte[] {8, 5, 16})))
+                .isEqualTo("header:{ID:7} compaction:{revision:5 physical: (malformed)");
+        assertThat(entry(Kind.LEASE_REVOKE, Bytes.of(new byte[] {8}))).isEqualTo("(malformed)");
     }
 
     @Test
