@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Proves a backup: replays it in a scratch directory, checks the file, and compares its hash with the cluster's. */
@@ -59,10 +60,14 @@ public final class Verification {
      * @throws IOException if there is no telling, as when the store is away or the disk is full
      */
     public Result replay(Plan plan) throws IOException {
+        return replay(plan, PlanReplayer.Mode.LOOK, _ -> {});
+    }
+
+    /** The same in a mode that may pin the objects while it reads them. */
+    Result replay(Plan plan, PlanReplayer.Mode mode, Consumer<String> warnings) throws IOException {
         try (Scratch scratch = Scratch.in(scratchParent);
                 Closeable _ = scratch::emptyGradually;
-                Replayed past = new PlanReplayer(
-                                archive, scratch.path(), PlanReplayer.Mode.LOOK, new RestoreProgress(), _ -> {})
+                Replayed past = new PlanReplayer(archive, scratch.path(), mode, new RestoreProgress(), warnings)
                         .exactly(plan)) {
             return judge(plan, past.database(), scratch.path());
         } catch (DamagedObject e) {

@@ -15,7 +15,6 @@ import io.binnacle.command.FlagType;
 import io.binnacle.command.Invocation;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.cli.Options;
-import io.binnacle.toolkit.restore.BestEffortPin;
 import io.binnacle.toolkit.restore.PlanReplayer;
 import io.binnacle.toolkit.restore.RestorePoint;
 import io.binnacle.toolkit.restore.RestoreProgress;
@@ -140,11 +139,8 @@ public final class VerifyCommand {
     }
 
     private void replay(Plan plan, Path scratch) throws IOException {
-        Verification.Result verdict;
-        try (BestEffortPin pin = new BestEffortPin(log::warn)) {
-            pin.begin(archive, plan);
-            verdict = new Verification(archive, scratch).replay(plan);
-        }
+        Verification.Result verdict =
+                new Verification(archive, scratch).replay(plan, PlanReplayer.Mode.PINNED, log::warn);
         faults.addAll(verdict.faults());
         summary.put("hashCompared", verdict.hashCompared());
         if (verdict.hashCompared()) summary.put("hashRevision", verdict.hashRevision());

@@ -6,19 +6,27 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.binnacle.archive.Archive;
 import io.binnacle.archive.BaseFile;
 import io.binnacle.archive.catalog.Plan;
+import io.binnacle.archive.format.Codec;
+import io.binnacle.archive.format.Keyring;
 import io.binnacle.archive.journal.LiveHash;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
 import io.binnacle.objects.sim.FaultyStore;
+import io.binnacle.toolkit.restore.PlanReplayer;
 import io.binnacle.toolkit.restore.RestorePoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -91,6 +99,34 @@ final class ScratchCommandsTest {
         away.inject(FaultyStore.Fault.AWAY);
         Verification verification = new Verification(new Archive(away, Archive.Settings.plain()), site.root);
         assertThatThrownBy(() -> verification.replay(plan)).isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void aVerificationThatTakesHoursRenewsItsPin() throws IOException {
+        site.archive().adopt();
+        Plan plan = RestorePoint.LATEST.planTarget(site.archive());
+        AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
+
+        assertThat(recordsOfVerifying(plan, now::get))
+                .as("the pin and its release")
+                .isEqualTo(2);
+        assertThat(recordsOfVerifying(plan, () -> now.updateAndGet(time -> time.plus(Duration.ofMinutes(30)))))
+                .isGreaterThan(2 + plan.deltas().size());
+    }
+
+    private long recordsOfVerifying(Plan plan, InstantSource clock) throws IOException {
+        long before = storedFiles();
+        Archive archive = new Archive(site.store(), new Archive.Settings(Codec.GZIP, () -> Keyring.NONE, "", clock));
+        Verification.Result result =
+                new Verification(archive, site.root).replay(plan, PlanReplayer.Mode.PINNED, Assertions::fail);
+        assertThat(result.faults()).isEmpty();
+        return storedFiles() - before;
+    }
+
+    private long storedFiles() throws IOException {
+        try (Stream<Path> paths = Files.walk(site.file("etcd-main"))) {
+            return paths.filter(Files::isRegularFile).count();
+        }
     }
 
     @Test

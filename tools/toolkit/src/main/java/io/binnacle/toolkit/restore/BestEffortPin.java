@@ -11,17 +11,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps garbage collection away from a plan's objects, if the store lets us write that down. */
-public final class BestEffortPin implements AutoCloseable {
+final class BestEffortPin implements AutoCloseable {
     private static final Duration TTL = Duration.ofHours(1);
 
     private final Consumer<String> warnings;
     private @Nullable Pin pin;
 
-    public BestEffortPin(Consumer<String> warnings) {
+    BestEffortPin(Consumer<String> warnings) {
         this.warnings = warnings;
     }
 
-    public void begin(Archive archive, Plan plan) throws Unrestorable {
+    void begin(Archive archive, Plan plan) throws Unrestorable {
         try {
             pin = archive.pin(plan, TTL);
         } catch (Unrestorable pruned) {
