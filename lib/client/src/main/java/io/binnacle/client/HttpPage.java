@@ -6,11 +6,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Reads a page, such as {@code /metrics}, from a port that also serves gRPC, over the same TLS and proxy. */
 public final class HttpPage {
     private static final int BYTES_MAX = 16 << 20;
     private static final String HEAD_END = "\r\n\r\n";
+    private static final Pattern LENGTH = Pattern.compile("(?im)^Content-Length: *(\\d{1,18})");
 
     private HttpPage() {}
 
@@ -50,12 +53,23 @@ public final class HttpPage {
             link.socket().getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
             byte[] bytes = link.input(0).readNBytes(BYTES_MAX + 1);
             if (bytes.length > BYTES_MAX) throw new IOException("the page is too long");
-            String answer = new String(bytes, StandardCharsets.UTF_8);
-            int head = answer.indexOf(HEAD_END);
-            if (head < 0 || !answer.startsWith(" 200", "HTTP/1.0".length())) throw new IOException("no such page");
-            page.complete(answer.substring(head + HEAD_END.length()));
+            page.complete(body(bytes));
         } catch (IOException | IllegalArgumentException failed) {
             page.completeExceptionally(failed);
         }
+    }
+
+    /** A page that is cut off can be told only if the server has announced its length. */
+    static String body(byte[] response) throws IOException {
+        String raw = new String(response, StandardCharsets.ISO_8859_1);
+        int head = raw.indexOf(HEAD_END);
+        if (head < 0 || !raw.startsWith(" 200", "HTTP/1.0".length())) throw new IOException("no such page");
+        int start = head + HEAD_END.length();
+        int length = response.length - start;
+        Matcher announced = LENGTH.matcher(raw).region(0, head);
+        if (announced.find() && length < Long.parseLong(announced.group(1))) {
+            throw new IOException("the page is cut off");
+        }
+        return new String(response, start, length, StandardCharsets.UTF_8);
     }
 }
