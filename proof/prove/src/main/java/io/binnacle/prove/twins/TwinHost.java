@@ -27,6 +27,7 @@ final class TwinHost implements AutoCloseable {
     static final int QUOTA_BYTES = 16_000_000;
 
     private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final int LOG_LINES = 25;
     private static final String GUARD = "member/guard.json";
 
     final String name;
@@ -148,7 +149,7 @@ final class TwinHost implements AutoCloseable {
     }
 
     String log() {
-        return process == null ? "" : process.log().tail(3);
+        return process == null ? "" : process.log().tail(LOG_LINES);
     }
 
     @Override

@@ -10,8 +10,9 @@ import java.util.Optional;
  * @param lost how many acknowledged writes are gone that the script has not destroyed
  * @param took how long it was until the last host served
  * @param slack by how much it may be later than its twin, since elections are random and processes must start
+ * @param logs the last lines of each host
  */
-record TwinObservation(String point, String failure, int lost, Duration took, Duration slack) {
+record TwinObservation(String point, String failure, int lost, Duration took, Duration slack, String logs) {
 
     boolean isGood() {
         return failure.isEmpty() && lost == 0;
@@ -22,10 +23,10 @@ record TwinObservation(String point, String failure, int lost, Duration took, Du
      * if etcd did not get that far.
      */
     Optional<String> violation(Optional<TwinObservation> etcd) {
-        if (lost > 0) return Optional.of(toString());
+        if (lost > 0) return Optional.of(this + logs);
         return etcd.filter(TwinObservation::isGood)
                 .filter(twin -> !isGood() || took.compareTo(twin.took.plus(slack)) > 0)
-                .map(twin -> this + ", but on etcd " + twin);
+                .map(twin -> this + ", but on etcd " + twin + logs);
     }
 
     @Override

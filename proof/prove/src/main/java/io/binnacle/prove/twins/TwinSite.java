@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /** Three hosts that run one kind of server, their operator, and a client that knows what it wrote. Not thread-safe. */
 final class TwinSite implements AutoCloseable {
@@ -176,21 +177,18 @@ final class TwinSite implements AutoCloseable {
         boolean started = hosts.stream().anyMatch(host -> host.hasStartedSince(observedNanos));
         observedNanos = System.nanoTime();
         if (started) healthyNanos = observedNanos + HEALTH_INTERVAL.toNanos();
-        String failure = waiting.isEmpty()
-                ? ""
-                : waiting.getFirst().name + " does not serve\n"
-                        + waiting.getFirst().log();
-        record(new TwinObservation(
+        String failure = waiting.isEmpty() ? "" : waiting.getFirst().name + " does not serve";
+        record(
                 point,
                 failure,
                 lost.size(),
                 Duration.ofNanos(observedNanos - began),
-                started ? SLACK_AFTER_START : SLACK));
+                started ? SLACK_AFTER_START : SLACK);
     }
 
     /** Records whether a claim has come true, and how long that took. */
     private void observeSince(long began, String claim, boolean held) throws Failed {
-        record(new TwinObservation(claim, held ? "" : "no", 0, Duration.ofNanos(System.nanoTime() - began), SLACK));
+        record(claim, held ? "" : "no", 0, Duration.ofNanos(System.nanoTime() - began), SLACK);
     }
 
     /** Records whether a claim comes true, where chance decides too much of how soon. */
@@ -200,10 +198,14 @@ final class TwinSite implements AutoCloseable {
 
     /** Records whether a claim holds. */
     void observe(String claim, boolean holds) throws Failed {
-        record(new TwinObservation(claim, holds ? "" : "no", 0, Duration.ZERO, SLACK));
+        record(claim, holds ? "" : "no", 0, Duration.ZERO, SLACK);
     }
 
-    private void record(TwinObservation observation) throws Failed {
+    private void record(String point, String failure, int lost, Duration took, Duration slack) throws Failed {
+        String logs = hosts.stream()
+                .map(host -> "\n" + host.name + ":\n" + host.log())
+                .collect(Collectors.joining());
+        TwinObservation observation = new TwinObservation(point, failure, lost, took, slack, logs);
         observations.add(observation);
         if (!observation.isGood()) throw new Failed();
     }

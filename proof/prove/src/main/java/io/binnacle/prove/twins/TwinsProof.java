@@ -37,7 +37,9 @@ public record TwinsProof(ServerCommand server, RealEtcd etcd, Path directory, lo
         }
         System.out.println(
                 "seed " + seed + " " + script() + ": " + server.name() + " " + end(ours) + "; etcd " + end(theirs));
-        if (!theirs.getFirst().isGood()) return Optional.of("etcd did not even start: " + theirs.getFirst());
+        if (!theirs.getFirst().isGood())
+            return Optional.of("etcd did not even start: " + theirs.getFirst()
+                    + theirs.getFirst().logs());
         return IntStream.range(0, ours.size())
                 .mapToObj(at -> ours.get(at).violation(theirs.stream().skip(at).findFirst()))
                 .flatMap(Optional::stream)
@@ -46,9 +48,7 @@ public record TwinsProof(ServerCommand server, RealEtcd etcd, Path directory, lo
 
     private static String end(List<TwinObservation> observations) {
         TwinObservation last = observations.getLast();
-        return last.isGood()
-                ? "served to the end"
-                : "stopped at " + last.toString().lines().findFirst().orElseThrow();
+        return last.isGood() ? "served to the end" : "stopped at " + last;
     }
 
     /** Consecutive seeds begin with each mishap in turn. One or two more follow at random. */
