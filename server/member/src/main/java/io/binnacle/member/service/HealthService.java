@@ -6,6 +6,7 @@ import io.binnacle.api.health.HealthCheckResponse;
 import io.binnacle.api.health.HealthCheckResponse.ServingStatus;
 import io.binnacle.api.health.HealthListRequest;
 import io.binnacle.api.health.HealthListResponse;
+import io.binnacle.api.wire.ApiDescriptors;
 import io.binnacle.api.wire.StrictWalk;
 import io.binnacle.base.Bytes;
 import io.binnacle.rpc.Call;
@@ -72,6 +73,7 @@ public final class HealthService {
     }
 
     private void list(Call call, Bytes message) {
+        ApiDescriptors.load(); // a map field needs its descriptor
         HealthListResponse response = HealthListResponse.newBuilder()
                 .putStatuses(
                         "", HealthCheckResponse.newBuilder().setStatus(now()).build())
