@@ -63,7 +63,7 @@ public final class Verification {
         return replay(plan, PlanReplayer.Mode.LOOK, _ -> {});
     }
 
-    /** The same in a mode that may pin the objects while it reads them. */
+    /** Like {@link #replay(Plan)}, but writes a pin if the mode asks for one. */
     Result replay(Plan plan, PlanReplayer.Mode mode, Consumer<String> warnings) throws IOException {
         try (Scratch scratch = Scratch.in(scratchParent);
                 Closeable _ = scratch::emptyGradually;

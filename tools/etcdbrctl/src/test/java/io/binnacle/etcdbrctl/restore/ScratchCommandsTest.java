@@ -102,6 +102,16 @@ final class ScratchCommandsTest {
     }
 
     @Test
+    void verifyPinsWhatItReads() throws IOException {
+        site.archive().adopt();
+        long before = storedFiles();
+        assertThat(site.run("verify").exit()).isZero();
+        assertThat(storedFiles() - before)
+                .as("the pin, its release and the verdict")
+                .isEqualTo(3);
+    }
+
+    @Test
     void aVerificationThatTakesHoursRenewsItsPin() throws IOException {
         site.archive().adopt();
         Plan plan = RestorePoint.LATEST.planTarget(site.archive());
