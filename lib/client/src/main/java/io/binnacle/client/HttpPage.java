@@ -59,7 +59,7 @@ public final class HttpPage {
         }
     }
 
-    /** A page that is cut off can be told only if the server has announced its length. */
+    /** Detects truncation only if the server sent a Content-Length. */
     static String body(byte[] response) throws IOException {
         String raw = new String(response, StandardCharsets.ISO_8859_1);
         int head = raw.indexOf(HEAD_END);

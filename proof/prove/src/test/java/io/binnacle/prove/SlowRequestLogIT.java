@@ -24,7 +24,7 @@ final class SlowRequestLogIT {
             "role add r",
             "role grant-permission r write a");
 
-    /** On a busy machine, loading them would keep a leader from sending heartbeats for seconds. */
+    /** On a busy machine, loading protobuf's descriptors would silence a leader for seconds. */
     @Test
     void loggingARequestLoadsNoDescriptors(@TempDir Path temp) throws Exception {
         Path loaded = temp.resolve("classes");

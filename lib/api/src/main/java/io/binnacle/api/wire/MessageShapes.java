@@ -76,7 +76,7 @@ final class MessageShapes {
     /** By full name, with a leading dot. A field may name its type before that is read. */
     private final Map<String, Shape> byName = new HashMap<>();
 
-    /** The names of each enum's values, kept in the same way. */
+    /** The names of each enum's values, by the enum's full name. */
     private final Map<String, Map<Integer, String>> enumsByName = new HashMap<>();
 
     /** By the last part of the Java package, since the embedded bundle relocates the rest. */

@@ -15,8 +15,9 @@ public final class ProtoText {
     private ProtoText() {}
 
     /**
-     * Appends one message field of a type such as {@code etcdserverpb.InternalRaftRequest}, if the type has it.
+     * Appends field {@code number} of {@code type}, if that field holds a message.
      *
+     * @param type a full name, such as {@code etcdserverpb.InternalRaftRequest}
      * @throws ProtoFormatException if the content is malformed
      */
     public static void addField(LineText text, String type, int number, Bytes content) {

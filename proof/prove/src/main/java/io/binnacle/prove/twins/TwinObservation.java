@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param lost how many acknowledged writes are gone that the script has not destroyed
  * @param took how long it was until the last host served
  * @param slack by how much it may be later than its twin, since elections are random and processes must start
- * @param logs the last lines of each host
+ * @param logs the last lines of each host's log
  */
 record TwinObservation(String point, String failure, int lost, Duration took, Duration slack, String logs) {
 

@@ -37,9 +37,8 @@ public record TwinsProof(ServerCommand server, RealEtcd etcd, Path directory, lo
         }
         System.out.println(
                 "seed " + seed + " " + script() + ": " + server.name() + " " + end(ours) + "; etcd " + end(theirs));
-        if (!theirs.getFirst().isGood())
-            return Optional.of("etcd did not even start: " + theirs.getFirst()
-                    + theirs.getFirst().logs());
+        TwinObservation start = theirs.getFirst();
+        if (!start.isGood()) return Optional.of("etcd did not even start: " + start + start.logs());
         return IntStream.range(0, ours.size())
                 .mapToObj(at -> ours.get(at).violation(theirs.stream().skip(at).findFirst()))
                 .flatMap(Optional::stream)

@@ -33,13 +33,17 @@ public final class MessageText {
 
     /** Formats a request from the log, including its header. */
     public static String of(RaftRequest request) {
-        LineText text = new LineText();
         try {
-            entry(text, request);
-        } catch (ProtoFormatException malformed) {
-            text.blank().add("(malformed)"); // the code that applied it has reported why
+            String summary = summary(request.kind(), request.request());
+            if (summary == null) return whole(request);
+            String name = request.kind().name().toLowerCase(Locale.ROOT);
+            return header("<", request.header(), ">")
+                    .name(name)
+                    .add("<" + summary + ">")
+                    .toString();
+        } catch (ProtoFormatException malformed) { // the code that applied it has reported that
+            return header("{", request.header(), "}").toString();
         }
-        return text.toString();
     }
 
     /** Formats a key-value request, without a header. */
@@ -54,30 +58,20 @@ public final class MessageText {
         return new LineText().add(words).toString();
     }
 
-    private static void entry(LineText text, RaftRequest request) {
-        String summary = summary(request.kind(), request.request());
-        if (summary == null) {
-            header(text.add("header:{"), request.header());
-            ProtoText.addField(
-                    text.add("}"),
-                    "etcdserverpb.InternalRaftRequest",
-                    request.kind().field(),
-                    request.request());
-        } else {
-            header(text.add("header:<"), request.header());
-            text.add(">")
-                    .name(request.kind().name().toLowerCase(Locale.ROOT))
-                    .add("<")
-                    .add(summary)
-                    .add(">");
-        }
+    private static String whole(RaftRequest request) {
+        LineText text = header("{", request.header(), "}");
+        ProtoText.addField(
+                text, "etcdserverpb.InternalRaftRequest", request.kind().field(), request.request());
+        return text.toString();
     }
 
-    private static void header(LineText text, @Nullable RequestHeader header) {
-        if (header == null) return;
+    private static LineText header(String opening, @Nullable RequestHeader header, String closing) {
+        LineText text = new LineText().name("header").add(opening);
+        if (header == null) return text.add(closing);
         text.name("ID").add(Long.toUnsignedString(header.id()));
         if (!header.username().isEmpty()) text.name("username").quote(Bytes.of(RawText.bytes(header.username())));
         if (header.authRevision() != 0) text.name("auth_revision").add(Long.toString(header.authRevision()));
+        return text.add(closing);
     }
 
     /** What is shown of requests that are not logged in full; null for the others. */

@@ -98,10 +98,9 @@ class MessageTextTest {
     }
 
     @Test
-    void aMalformedRequestIsShownUpToItsFault() {
-        assertThat(entry(Kind.COMPACTION, Bytes.of(new byte[] {8, 5, 16})))
-                .isEqualTo("header:{ID:7} compaction:{revision:5 physical: (malformed)");
-        assertThat(entry(Kind.LEASE_REVOKE, Bytes.of(new byte[] {8}))).isEqualTo("(malformed)");
+    void aMalformedRequestShowsOnlyItsHeader() {
+        assertThat(entry(Kind.COMPACTION, Bytes.of(new byte[] {8, 5, 16}))).isEqualTo("header:{ID:7}");
+        assertThat(entry(Kind.LEASE_REVOKE, Bytes.of(new byte[] {8}))).isEqualTo("header:{ID:7}");
     }
 
     @Test
