@@ -15,7 +15,7 @@ public final class ProtoText {
     private ProtoText() {}
 
     /**
-     * Appends field {@code number} of {@code type}, if that field holds a message.
+     * Appends field {@code number} of {@code type}, if the type declares it as a message.
      *
      * @param type a full name, such as {@code etcdserverpb.InternalRaftRequest}
      * @throws ProtoFormatException if the content is malformed

@@ -41,7 +41,7 @@ public final class MessageText {
                     .name(name)
                     .add("<" + summary + ">")
                     .toString();
-        } catch (ProtoFormatException malformed) { // the code that applied it has reported that
+        } catch (ProtoFormatException malformed) { // a request can be refused before it is parsed
             return header("{", request.header(), "}").toString();
         }
     }

@@ -73,7 +73,7 @@ public final class HealthService {
     }
 
     private void list(Call call, Bytes message) {
-        ApiDescriptors.load(); // a map field needs its descriptor
+        ApiDescriptors.load(); // a map field loads descriptors, which could deadlock in another order
         HealthListResponse response = HealthListResponse.newBuilder()
                 .putStatuses(
                         "", HealthCheckResponse.newBuilder().setStatus(now()).build())

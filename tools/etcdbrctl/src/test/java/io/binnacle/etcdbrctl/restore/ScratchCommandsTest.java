@@ -102,7 +102,7 @@ final class ScratchCommandsTest {
     }
 
     @Test
-    void verifyPinsWhatItReads() throws IOException {
+    void verifyWritesAndReleasesAPin() throws IOException {
         site.archive().adopt();
         long before = storedFiles();
         assertThat(site.run("verify").exit()).isZero();
