@@ -25,6 +25,13 @@ public final class Replayer implements AutoCloseable {
      */
     private static final Map<String, List<String>> MORE_FLAGS = Map.of("quota", List.of("--backend-batch-interval=2s"));
 
+    /**
+     * How etcd may differ from its own recording. With two alarms raised, {@code /health} names either, since etcd
+     * keeps them in a Go map. Binnacle must give the recorded answer.
+     */
+    private static final Map<String, List<String>> OTHER_ANSWERS_OF_ETCD =
+            Map.of("maintenance step 60", List.of("reason expected \"ALARM NOSPACE\", got \"ALARM CORRUPT\""));
+
     private final Scenario scenario;
     private final Variables variables;
     private final HttpSteps http;
@@ -69,10 +76,15 @@ public final class Replayer implements AutoCloseable {
             List<String> differing = step(scenario.steps().get(number - 1));
             if (wanted.test(number)) {
                 compared++;
-                if (!differing.isEmpty()) differences.put(number, differing);
+                if (!differing.isEmpty() && !isOtherAnswerOfEtcd(number, differing)) differences.put(number, differing);
             }
         }
         return new Report(scenario.name(), compared, differences);
+    }
+
+    private boolean isOtherAnswerOfEtcd(int number, List<String> differing) {
+        return server.command().isEtcd()
+                && differing.equals(OTHER_ANSWERS_OF_ETCD.get(scenario.name() + " step " + number));
     }
 
     private List<String> step(JsonNode step) throws StartFailure {
