@@ -66,6 +66,11 @@ public final class Needs {
         return present(OurServer.find(), "the launcher that BINNACLE_SERVER names");
     }
 
+    /** Runs without the AOT cache, which would load classes that the server does not use. */
+    public static ServerCommand ourServerLoggingClassesTo(Path log) {
+        return ourServer().under("env", "BINNACLE_AOT=off", "BINNACLE_JAVA_OPTS=-Xlog:class+load:file=" + log);
+    }
+
     /** The server that a test's parameter names: a minor release of etcd, or {@code ours}. */
     public static ServerCommand server(String kind) {
         return switch (kind) {

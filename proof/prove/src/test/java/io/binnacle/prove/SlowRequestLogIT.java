@@ -28,8 +28,7 @@ final class SlowRequestLogIT {
     @Test
     void loggingARequestLoadsNoDescriptors(@TempDir Path temp) throws Exception {
         Path loaded = temp.resolve("classes");
-        ServerCommand ours = Needs.ourServer()
-                .under("env", "BINNACLE_AOT=off", "BINNACLE_JAVA_OPTS=-Xlog:class+load:file=" + loaded);
+        ServerCommand ours = Needs.ourServerLoggingClassesTo(loaded);
         ServerSetup setup = ServerSetup.recorded(
                 temp.resolve("data"), List.of("--warning-apply-duration=1ns", "--warning-unary-request-duration=1ns"));
         List<String> etcdctl = List.of(Needs.etcd37().ctl(), "--endpoints=" + setup.clientAddress());

@@ -200,8 +200,7 @@ final class TracingIT {
     @Test
     void withoutTracingNothingOfItsLibraryIsLoaded(@TempDir Path temp) throws Exception {
         Path loaded = temp.resolve("classes");
-        ServerCommand ours = Needs.ourServer()
-                .under("env", "BINNACLE_AOT=off", "BINNACLE_JAVA_OPTS=-Xlog:class+load:file=" + loaded);
+        ServerCommand ours = Needs.ourServerLoggingClassesTo(loaded);
         ServerSetup setup = ServerSetup.recorded(temp.resolve("data"), List.of());
         try (ServerProcess server = ServerProcess.start(ours, setup);
                 RawCalls calls = new RawCalls(setup.clientAddress())) {
