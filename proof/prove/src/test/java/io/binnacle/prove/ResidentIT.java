@@ -21,14 +21,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The resident etcdctl of etcd's test suites keeps each call's output and exit code. */
 final class ResidentIT {
     private static final String LAUNCHER = "proof/interop/resident";
     private static final int CALLS = 40;
 
-    /** A fake resident that pauses mid-line for longer than its reader's timeout for one read. */
-    private static final String SLOW_RESIDENT = """
+    /** A fake resident up to the point where it has a call. Its standard output then goes to the caller. */
+    private static final String FAKE_RESIDENT = """
         folder=$0/resident-$UID
         mkdir "$folder"
         mkfifo "$folder/ask"
@@ -38,10 +40,7 @@ final class ResidentIT {
         echo $$ >"$folder/pid"
         echo ready
         read -r caller words answers <&8
-        exec 7>"/proc/$caller/fd/$answers"
-        printf 'taken\\nout one\\\\0040t' >&7
-        sleep 1.5
-        printf 'wo\\\\0012\\nexit 7\\n' >&7
+        exec >"/proc/$caller/fd/$answers"
         """;
 
     @LongTest
@@ -88,26 +87,62 @@ final class ResidentIT {
 
     @Test
     void anAnswerIsReadWholeThoughItsPartsComeSlowly(@TempDir Path temp) throws Exception {
-        Path launcher = temp.resolve(LAUNCHER);
-        Files.createDirectories(temp.resolve("proof/interop"));
+        // Each pause is longer than the launcher's timeout for a read.
+        ToolRun run = answeredBy(temp, """
+            sleep 1.5
+            printf 'taken\\nout one\\\\0040t'
+            sleep 1.5
+            printf 'wo\\\\0012\\nexit 7\\n'
+            """);
+
+        assertThat(run.stdout()).isEqualTo("one two\n");
+        assertThat(run.stderr()).isEmpty();
+        assertThat(run.exit()).isEqualTo(7);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"garbled OK", "outfile absent"})
+    void outputThatCannotBePassedOnFailsTheCall(String line, @TempDir Path temp) throws Exception {
+        ToolRun run = answeredBy(temp, "printf 'taken\\n" + line + "\\nexit 0\\n'");
+
+        assertThat(run.stderr()).contains("cannot pass on", line);
+        assertThat(run.exit()).isEqualTo(1);
+    }
+
+    @Test
+    void aCallThatWasTakenIsNotRepeatedWhenTheResidentExits(@TempDir Path temp) throws Exception {
+        ToolRun run = answeredBy(temp, "echo taken");
+
+        assertThat(run.stdout()).isEmpty();
+        assertThat(run.stderr()).contains("may have taken effect");
+        assertThat(run.exit()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"exit", "echo taken; echo no"})
+    void aCallThatTheResidentDidNotRunGoesToEtcdctl(String script, @TempDir Path temp) throws Exception {
+        ToolRun run = answeredBy(temp, script);
+
+        assertThat(run.stdout()).isEqualTo("etcdctl get a\n");
+        assertThat(run.exit()).isZero();
+    }
+
+    /** Runs a copy of the launcher against a resident that answers by a script, beside an etcdctl that only echoes. */
+    private static ToolRun answeredBy(Path root, String script) throws IOException {
+        Path launcher = root.resolve(LAUNCHER);
+        Files.createDirectories(root.resolve("proof/interop"));
         Files.copy(Repository.root().resolve(LAUNCHER), launcher);
-        Files.createDirectories(temp.resolve("tools/etcdctl/target/dist"));
-        Process slow = new ProcessBuilder(
-                        "bash",
-                        "-euc",
-                        SLOW_RESIDENT,
-                        temp.resolve("tools/etcdctl/target").toString())
-                .start();
+        Path etcdctl = Files.createDirectory(root.resolve("bin")).resolve("etcdctl");
+        Files.writeString(etcdctl, "#!/bin/sh\necho etcdctl \"$@\"\n");
+        Files.setPosixFilePermissions(etcdctl, PosixFilePermissions.fromString("rwx------"));
+        Path target = root.resolve("tools/etcdctl/target");
+        Files.createDirectories(target.resolve("dist"));
+        Process fake = new ProcessBuilder("bash", "-euc", FAKE_RESIDENT + script, target.toString()).start();
         try {
-            assertThat(slow.inputReader().readLine()).isEqualTo("ready");
-
-            ToolRun run = ToolRun.of(List.of(launcher.toString(), "get", "a"), "", Map.of());
-
-            assertThat(run.stdout()).isEqualTo("one two\n");
-            assertThat(run.stderr()).isEmpty();
-            assertThat(run.exit()).isEqualTo(7);
+            assertThat(fake.inputReader().readLine()).isEqualTo("ready");
+            return ToolRun.of(List.of(launcher.toString(), "get", "a"), "", Map.of());
         } finally {
-            slow.destroyForcibly();
+            fake.destroyForcibly();
         }
     }
 
