@@ -29,7 +29,7 @@ final class ResidentIT {
     private static final String LAUNCHER = "proof/interop/resident";
     private static final int CALLS = 40;
 
-    /** A fake resident up to the point where it has a call. Its standard output then goes to the caller. */
+    /** The start of a fake resident: waits for a call, then sends its standard output to the caller. */
     private static final String FAKE_RESIDENT = """
         folder=$0/resident-$UID
         mkdir "$folder"
@@ -42,6 +42,8 @@ final class ResidentIT {
         read -r caller words answers <&8
         exec >"/proc/$caller/fd/$answers"
         """;
+
+    private static final String SUCCESSOR_HOLDS_THE_LOCK = "tail --pid=$caller -f /dev/null &";
 
     @LongTest
     @Test
@@ -71,9 +73,10 @@ final class ResidentIT {
                                 .output())
                         .isEqualTo("value " + i + "\0\\n\n");
             }
-            assertThat(call(endpoint, "", "get", "key", "--prefix").output().lines())
-                    .as("more than one answer holds")
-                    .hasSize(2 * CALLS);
+            assertThat(call(endpoint, "", "get", "key", "--prefix", "--hex").output())
+                    .as("output that is too long for a line goes through a file")
+                    .hasSizeGreaterThan(1024)
+                    .hasLineCount(2 * CALLS);
             assertThat(call(endpoint, "\nput a b\n\n\n", "txn", "--interactive").output())
                     .as("a dialogue runs once, in its own process")
                     .containsOnlyOnce("compares:")
@@ -87,7 +90,6 @@ final class ResidentIT {
 
     @Test
     void anAnswerIsReadWholeThoughItsPartsComeSlowly(@TempDir Path temp) throws Exception {
-        // Each pause is longer than the launcher's timeout for a read.
         ToolRun run = answeredBy(temp, """
             sleep 1.5
             printf 'taken\\nout one\\\\0040t'
@@ -98,6 +100,26 @@ final class ResidentIT {
         assertThat(run.stdout()).isEqualTo("one two\n");
         assertThat(run.stderr()).isEmpty();
         assertThat(run.exit()).isEqualTo(7);
+    }
+
+    @Test
+    void aReadThatConsumesInputAsItTimesOutLosesNothing(@TempDir Path temp) throws Exception {
+        // The first timed read that succeeds reports a timeout instead, once the resident has exited.
+        Path lateRead = Files.writeString(temp.resolve("late-read"), """
+            read() {
+              builtin read "$@" || return
+              [[ $* == *-t* && ! -v late ]] || return 0
+              late=yes
+              flock "$folder/lock" echo late >&2
+              return 142
+            }
+            """);
+
+        ToolRun run = answeredBy(temp, "printf 'taken\\nout OK\\nexit 0\\n'", Map.of("BASH_ENV", lateRead.toString()));
+
+        assertThat(run.stderr()).isEqualTo("late\n");
+        assertThat(run.stdout()).isEqualTo("OK");
+        assertThat(run.exit()).isZero();
     }
 
     @ParameterizedTest
@@ -119,7 +141,7 @@ final class ResidentIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"exit", "echo taken; echo no"})
+    @ValueSource(strings = {"exit", "echo taken; echo no", SUCCESSOR_HOLDS_THE_LOCK})
     void aCallThatTheResidentDidNotRunGoesToEtcdctl(String script, @TempDir Path temp) throws Exception {
         ToolRun run = answeredBy(temp, script);
 
@@ -127,8 +149,12 @@ final class ResidentIT {
         assertThat(run.exit()).isZero();
     }
 
-    /** Runs a copy of the launcher against a resident that answers by a script, beside an etcdctl that only echoes. */
+    /** Runs a copy of the launcher against a scripted resident and a stub etcdctl. */
     private static ToolRun answeredBy(Path root, String script) throws IOException {
+        return answeredBy(root, script, Map.of());
+    }
+
+    private static ToolRun answeredBy(Path root, String script, Map<String, String> environment) throws IOException {
         Path launcher = root.resolve(LAUNCHER);
         Files.createDirectories(root.resolve("proof/interop"));
         Files.copy(Repository.root().resolve(LAUNCHER), launcher);
@@ -140,7 +166,7 @@ final class ResidentIT {
         Process fake = new ProcessBuilder("bash", "-euc", FAKE_RESIDENT + script, target.toString()).start();
         try {
             assertThat(fake.inputReader().readLine()).isEqualTo("ready");
-            return ToolRun.of(List.of(launcher.toString(), "get", "a"), "", Map.of());
+            return ToolRun.of(List.of(launcher.toString(), "get", "a"), "", environment);
         } finally {
             fake.destroyForcibly();
         }

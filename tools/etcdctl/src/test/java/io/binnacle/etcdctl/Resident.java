@@ -65,6 +65,7 @@ public final class Resident {
         Files.writeString(known, ProcessHandle.current().pid() + "\n");
         resident.awaitIdle();
         Files.delete(known);
+        resident.calls.acquire(CALLS_MAX); // finish any call taken meanwhile, and take no more
         Interrupts.ended(0);
     }
 
