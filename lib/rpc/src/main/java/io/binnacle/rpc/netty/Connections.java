@@ -99,7 +99,8 @@ final class Connections {
         for (Channel listener : listeners) listener.config().setAutoRead(room || spare.hasRoom());
         if (room || sweeps || (!limits.closesIdle() && limits.probes().isEmpty())) return;
         sweeps = true;
-        loops.at(0).schedule(this::sweep, SWEEP_NANOS);
+        NettyLoop first = loops.at(0);
+        first.execute(() -> first.schedule(this::sweep, SWEEP_NANOS));
     }
 
     private synchronized void sweep() {
@@ -109,7 +110,7 @@ final class Connections {
             long ageNanos = now - open.getOrDefault(channel, now);
             if (ageNanos < GRACE_NANOS) continue;
             boolean overdue = !limits.closesIdle() && ageNanos > PROBE_NANOS_MAX;
-            channel.eventLoop().execute(() -> {
+            NettyLoop.submit(channel.eventLoop(), () -> {
                 ServedConnection served = served(channel);
                 if (served == null || served.isIdle() || overdue) cut(channel);
             });
@@ -227,7 +228,7 @@ final class Connections {
         shedding = now;
         if (!now) return;
         for (Channel channel : open.keySet()) {
-            channel.eventLoop().execute(() -> {
+            NettyLoop.submit(channel.eventLoop(), () -> {
                 if (served(channel) instanceof GrpcConnection) cut(channel);
             });
         }
@@ -259,7 +260,7 @@ final class Connections {
     /** Runs on each connection's loop. Connections that speak no protocol yet are closed instead. */
     private void forEachServed(Consumer<ServedConnection> action) {
         for (Channel channel : open.keySet()) {
-            channel.eventLoop().execute(() -> {
+            NettyLoop.submit(channel.eventLoop(), () -> {
                 ServedConnection served = served(channel);
                 if (served == null) {
                     channel.close();

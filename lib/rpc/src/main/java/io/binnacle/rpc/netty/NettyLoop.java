@@ -2,9 +2,11 @@ package io.binnacle.rpc.netty;
 
 import io.binnacle.rpc.Loop;
 import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -78,8 +80,21 @@ final class NettyLoop implements Loop {
 
     @Override
     public void execute(Runnable task) {
+        if (eventLoop.isShutdown()) return;
         tasks.offer(task);
         wake();
+    }
+
+    /**
+     * Gives a task to one of Netty's loops from any thread. The caller may have outlived the loop, whose connections
+     * are then closed, so that the task has nothing left to do and is dropped.
+     */
+    static void submit(EventExecutor loop, Runnable task) {
+        try {
+            loop.execute(task);
+        } catch (RejectedExecutionException rejected) {
+            if (!loop.isShutdown()) throw rejected;
+        }
     }
 
     @Override
@@ -103,7 +118,7 @@ final class NettyLoop implements Loop {
     }
 
     private void wake() {
-        if (!scheduled.get() && scheduled.compareAndSet(false, true)) eventLoop.execute(drain);
+        if (!scheduled.get() && scheduled.compareAndSet(false, true)) submit(eventLoop, drain);
     }
 
     /** Flushes the connection at the end of the current drain, scheduling one if needed. Call on the loop. */

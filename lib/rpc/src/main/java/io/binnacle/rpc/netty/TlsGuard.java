@@ -100,7 +100,7 @@ final class TlsGuard extends ChannelInboundHandlerAdapter {
         } else {
             waiting = true;
             ctx.channel().config().setAutoRead(false);
-            flaw.thenAccept(why -> ctx.executor().execute(() -> lookedUp(ctx, presented, why)));
+            flaw.thenAccept(why -> NettyLoop.submit(ctx.executor(), () -> lookedUp(ctx, presented, why)));
         }
     }
 
