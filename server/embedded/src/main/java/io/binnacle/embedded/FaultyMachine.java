@@ -1,5 +1,6 @@
 package io.binnacle.embedded;
 
+import io.binnacle.base.Parallelism;
 import io.binnacle.etcd.Machine;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
@@ -53,7 +54,7 @@ final class FaultyMachine implements Machine {
 
     @Override
     public RpcLoops loops(Consumer<Throwable> failures) {
-        RpcLoops started = RpcLoops.startPureJava(Math.min(LOOPS_MAX, RpcLoops.defaultCount()), "binnacle", failures);
+        RpcLoops started = RpcLoops.startPureJava(Math.min(LOOPS_MAX, Parallelism.PROCESS.half()), "binnacle", failures);
         loops = started.loops();
         return started;
     }

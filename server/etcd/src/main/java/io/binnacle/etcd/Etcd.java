@@ -1,5 +1,6 @@
 package io.binnacle.etcd;
 
+import io.binnacle.base.Parallelism;
 import io.binnacle.base.Release;
 import io.binnacle.base.Threads;
 import io.binnacle.client.dns.NameCache;
@@ -58,6 +59,7 @@ public final class Etcd {
 
     /** Runs until terminated by a signal. */
     public static void main(String[] arguments) throws LogError {
+        Parallelism.PROCESS.limitLibraries();
         Thread.setDefaultUncaughtExceptionHandler(Threads.handler(LOG::error)); // for the threads of libraries
         nameProcess();
         HeapSizer.start();

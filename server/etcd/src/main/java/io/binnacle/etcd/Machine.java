@@ -1,5 +1,6 @@
 package io.binnacle.etcd;
 
+import io.binnacle.base.Parallelism;
 import io.binnacle.io.Agent;
 import io.binnacle.io.Clock;
 import io.binnacle.io.Disk;
@@ -42,7 +43,7 @@ public interface Machine {
 
     /** Starts the event loops, which the member closes. */
     default RpcLoops loops(Consumer<Throwable> failures) {
-        return RpcLoops.start(RpcLoops.defaultCount(), "client", failures);
+        return RpcLoops.start(Parallelism.PROCESS.half(), "client", failures);
     }
 
     /** What a thread runs, given its agent. */

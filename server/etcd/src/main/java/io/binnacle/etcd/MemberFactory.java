@@ -2,6 +2,7 @@ package io.binnacle.etcd;
 
 import io.binnacle.backend.BackendConfig;
 import io.binnacle.base.HeapShares;
+import io.binnacle.base.Parallelism;
 import io.binnacle.etcd.config.AuthTokenFlag;
 import io.binnacle.etcd.config.CheckFlags;
 import io.binnacle.etcd.config.GrpcFlags;
@@ -122,20 +123,19 @@ final class MemberFactory {
                 grpc.maxTxnOps(),
                 grpc.progressNanos(),
                 WatchLimits.defaults(grpc.maxRequestBytes() + Services.GRPC_OVERHEAD_BYTES)
-                        .within(HeapShares.PROCESS),
+                        .within(HeapShares.PROCESS, loops.loops().size()),
                 KvService.LOOP_KEYS_MAX,
                 config.gates().isOn("StopGRPCServiceOnDefrag"));
     }
 
     private MemberSettings.Auth auth(TokenScheme tokens) throws StartError {
-        int hashersMax = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
         TlsFlags tls = config.clientTls();
         boolean certificatesNeeded = tls.clientCertAuth() || !tls.authorities().isEmpty();
         return new MemberSettings.Auth(
                 tokens,
                 config.auth().bcryptCost(),
                 tls.clientCertAuth(),
-                hashersMax,
+                Parallelism.PROCESS.half(),
                 certificatesNeeded,
                 config.auth().rootPassword());
     }

@@ -201,7 +201,7 @@ public final class Server implements AutoCloseable {
     }
 
     private Metrics metrics(PeerSeries peerSeries) {
-        var limits = new LimitSeries(shares, new SystemClock())
+        var limits = new LimitSeries(shares, loops.buffers(), new SystemClock())
                 .ofMember(shares.peers().connections(), wired.watches().watcherBytes(), wired.indexBytes());
         return new Metrics(config, wired, disk, peerSeries, List.of(unexpected, certificates, limits));
     }

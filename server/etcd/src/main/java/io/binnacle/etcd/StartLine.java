@@ -1,5 +1,6 @@
 package io.binnacle.etcd;
 
+import io.binnacle.base.Parallelism;
 import io.binnacle.base.Release;
 import io.binnacle.base.text.GoDuration;
 import io.binnacle.command.ShownLine;
@@ -103,7 +104,7 @@ final class StartLine {
                 .addKeyValue("go-version", "Java " + System.getProperty("java.version"))
                 .addKeyValue("go-os", os())
                 .addKeyValue("go-arch", architecture())
-                .addKeyValue("max-cpu-set", Runtime.getRuntime().availableProcessors())
+                .addKeyValue("max-cpu-set", Parallelism.PROCESS.processors())
                 .addKeyValue("max-cpu-available", Runtime.getRuntime().availableProcessors());
     }
 

@@ -74,13 +74,14 @@ public record WatchLimits(
 
     /**
      * The same limits, lowered to fit a heap. A round's response holds its records and as much again in previous pairs,
-     * and several such responses must fit {@link HeapShares#bufferBytes}, or their connections are closed.
+     * and several such responses must fit {@link HeapShares#bufferBytes}, or their connections are closed. All
+     * shards may read previous pairs at once.
      */
-    public WatchLimits within(HeapShares heap) {
+    public WatchLimits within(HeapShares heap, int shards) {
         return with(
                 Math.min(roundBytes, heap.bufferBytes() / 32),
                 responseBytes,
-                Math.min(previousBytes, heap.bufferBytes() / 4));
+                Math.min(previousBytes, heap.bufferBytes() / 4 / shards));
     }
 
     WatchLimits withResponseBytes(int bytes) {

@@ -12,21 +12,21 @@ import io.netty.handler.codec.http2.Http2FrameTypes;
 import io.netty.handler.codec.http2.Http2HeadersDecoder;
 
 /**
- * Netty's frame reader, with a limit on the unfinished header blocks of all of a loop's connections. Netty collects
+ * Netty's frame reader, with a limit on the unfinished header blocks of all connections. Netty collects
  * each in direct memory and does not tell its size, so the frames are counted here. Owned by the connection's loop.
  */
 final class ClientFrames extends DefaultHttp2FrameReader {
 
-    private final Outflow outflow;
+    private final BufferBudget budget;
     private int aheadBytes; // from the reader's place in the input to the first frame not yet counted
     private long blockBytes; // the size of the latest header block, without its END_HEADERS frame
     private boolean blockEnds; // whether the END_HEADERS frame has begun to arrive
     private long countedBytes;
     private boolean refused;
 
-    ClientFrames(Http2HeadersDecoder headers, Outflow outflow) {
+    ClientFrames(Http2HeadersDecoder headers, BufferBudget budget) {
         super(headers);
-        this.outflow = outflow;
+        this.budget = budget;
     }
 
     @Override
@@ -44,6 +44,7 @@ final class ClientFrames extends DefaultHttp2FrameReader {
         }
         if (!count(blockEnds && aheadBytes == 0 ? 0 : blockBytes)) {
             refused = true;
+            budget.evicted(ctx.channel(), blockBytes);
             close(); // now, since the connection may stay until the client reads the error
             throw Http2Exception.connectionError(Http2Error.ENHANCE_YOUR_CALM, "too many unfinished header blocks");
         }
@@ -67,7 +68,7 @@ final class ClientFrames extends DefaultHttp2FrameReader {
     private boolean count(long bytes) {
         long more = bytes - countedBytes;
         countedBytes = bytes;
-        return more == 0 || outflow.inHeaderBlocks(more);
+        return more == 0 || budget.inHeaderBlocks(more);
     }
 
     @Override

@@ -155,7 +155,7 @@ final class Connections {
         RpcServer.Encryption tls = encryption;
         if (tls != null) tls.encrypt(pipeline);
         ReadGate gate = new ReadGate();
-        WriteGate writes = new WriteGate(loop.outflow());
+        WriteGate writes = new WriteGate(loops.buffers(), config.receiveBytesMax());
         pipeline.addLast(writes);
         pipeline.addLast(gate);
         pipeline.addLast(new ProtocolSniffer(timer, new PartialInput(writes), () -> shedding, (ctx, protocol) -> {
@@ -177,7 +177,7 @@ final class Connections {
         }
         // plaintext HTTP/2 is only for gRPC; over TLS every kind of client uses HTTP/2
         HttpHandler others = peer.secure() ? handler : null;
-        Http2Codec codec = Http2Codec.of(config, peer.secure(), limits.callBytes(), loop.outflow());
+        Http2Codec codec = Http2Codec.of(config, peer.secure(), limits.callBytes(), loops.buffers());
         ctx.pipeline().addLast(codec.batch());
         ctx.pipeline().addLast(new GrpcConnection(codec, config, loop, writes, tables.get(loop.index()), peer, others));
         ctx.pipeline().addLast(new CloseOnHalfClose());

@@ -42,7 +42,6 @@ final class NettyLoop implements Loop {
     private final Runnable turn = this::turnWheel;
     private final ArrayList<Flushable> dirty = new ArrayList<>();
     private final DeadlineWheel wheel = new DeadlineWheel(System.nanoTime(), this::failed);
-    private final Outflow outflow;
     /** The wheel's next turn, if one is scheduled. */
     private @Nullable Future<?> nextTurn;
 
@@ -58,16 +57,10 @@ final class NettyLoop implements Loop {
         this.count = count;
         this.eventLoop = eventLoop;
         this.failures = failures;
-        this.outflow = Outflow.ofLoop(count);
     }
 
     EventLoop eventLoop() {
         return eventLoop;
-    }
-
-    /** The accounting of data buffered for this loop's clients. */
-    Outflow outflow() {
-        return outflow;
     }
 
     /**

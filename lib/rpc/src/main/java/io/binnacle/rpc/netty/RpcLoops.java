@@ -48,16 +48,12 @@ public final class RpcLoops implements AutoCloseable {
     private final boolean epoll;
     private final MultiThreadIoEventLoopGroup group;
     private final List<NettyLoop> loops;
+    private final BufferBudget buffers = BufferBudget.ofProcess();
 
     private RpcLoops(boolean epoll, MultiThreadIoEventLoopGroup group, List<NettyLoop> loops) {
         this.epoll = epoll;
         this.group = group;
         this.loops = loops;
-    }
-
-    /** Half the processors, at least one. */
-    public static int defaultCount() {
-        return Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     }
 
     /**
@@ -95,6 +91,11 @@ public final class RpcLoops implements AutoCloseable {
     /** The loops, by index. */
     public List<Loop> loops() {
         return List.copyOf(loops);
+    }
+
+    /** What all connections on these loops may buffer. */
+    public BufferBudget buffers() {
+        return buffers;
     }
 
     NettyLoop at(int index) {

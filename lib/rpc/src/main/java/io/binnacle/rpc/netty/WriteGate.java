@@ -22,20 +22,20 @@ final class WriteGate extends ChannelDuplexHandler {
 
     private static final int WRITABILITY = 1; // this handler's writability flag on the channel
 
-    private final Outflow outflow;
+    private final BufferBudget budget;
+    private final BufferBudget.Account account;
     private final ArrayDeque<Held> queue = new ArrayDeque<>(0);
     private long queuedBytes;
-    private long othersBytes; // held elsewhere for this connection
     private long given; // bytes handed to the socket and possibly still pending
     private boolean slow; // the socket has a backlog and notifies us when drained
     private boolean full;
-    private boolean givenUp;
     private @Nullable ChannelHandlerContext context;
 
     private record Held(ByteBuf bytes, ChannelPromise promise) {}
 
-    WriteGate(Outflow outflow) {
-        this.outflow = outflow;
+    WriteGate(BufferBudget budget, int requestBytesMax) {
+        this.budget = budget;
+        this.account = budget.new Account(requestBytesMax, this::giveUp);
     }
 
     @Override
@@ -43,61 +43,46 @@ final class WriteGate extends ChannelDuplexHandler {
         context = ctx;
     }
 
-    /** The number of bytes buffered on the heap for this client. */
-    long heldBytes() {
-        return queuedBytes + othersBytes;
-    }
-
     /** Accounts for additional bytes buffered for this client upstream of this handler. */
     void holdsBefore(long more) {
-        long before = heldBytes();
-        othersBytes += more;
-        if (!givenUp) outflow.held(this, before, before + more);
+        account.add(more);
     }
 
     private void queued(long more) {
-        long before = heldBytes();
         queuedBytes += more;
-        if (!givenUp) outflow.held(this, before, before + more);
+        account.add(more);
     }
 
-    /**
-     * Schedules the connection to close. From now on its output is discarded and it is excluded from accounting.
-     *
-     * @param released runs once its handlers have let go of their buffers
-     */
-    void giveUp(Runnable released) {
-        givenUp = true;
+    /** Schedules the connection to close, never from within a write. Runs on any loop. */
+    private void giveUp() {
         ChannelHandlerContext own = Check.present(context);
-        own.executor()
-                .execute(
-                        () -> { // not from within a write
-                            // skips the TLS shutdown, which would stall too
-                            if (own.channel().isOpen()) {
-                                own.pipeline().firstContext().close();
-                            }
-                            own.executor().execute(released); // queued behind channelInactive
-                        });
+        long bytes = account.bytes();
+        NettyLoop.submit(own.executor(), () -> {
+            if (!own.channel().isOpen()) return;
+            budget.evicted(own.channel(), bytes);
+            own.pipeline().firstContext().close(); // skips the TLS shutdown, which would stall too
+        });
     }
 
     /** Whether the connection is being closed to free memory, so that nothing more may be buffered for it. */
     boolean givenUp() {
-        return givenUp;
+        return account.closing();
     }
 
     @Override
     public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
         ByteBuf bytes = (ByteBuf) message;
         int length = bytes.readableBytes();
-        if (!givenUp && queue.isEmpty() && given + length <= outflow.pieceBytes()) {
+        if (!givenUp() && queue.isEmpty() && given + length <= budget.pieceBytes()) {
             given += length;
-            if (slow) outflow.inSockets(length);
+            if (slow) budget.inSockets(length);
             ctx.write(bytes, promise);
             return;
         }
         queued(length);
-        if (givenUp) bytes.release(); // the promise fails when the connection closes
-        queue.add(new Held(givenUp ? Unpooled.EMPTY_BUFFER : bytes, promise));
+        boolean dropped = givenUp();
+        if (dropped) bytes.release(); // the promise fails when the connection closes
+        queue.add(new Held(dropped ? Unpooled.EMPTY_BUFFER : bytes, promise));
         if (!full && queuedBytes >= RpcConfig.SOCKET_BYTES_HIGH) writable(ctx, false);
     }
 
@@ -109,7 +94,7 @@ final class WriteGate extends ChannelDuplexHandler {
             if (pending > 0) {
                 slow = true;
                 given = pending;
-                outflow.inSockets(given);
+                budget.inSockets(given);
                 // An empty write completes once all earlier writes have. It bypasses TLS, which would turn it into a
                 // record.
                 ctx.pipeline()
@@ -119,7 +104,7 @@ final class WriteGate extends ChannelDuplexHandler {
                 return;
             }
             given = 0;
-            if (givenUp || queue.isEmpty()) return;
+            if (givenUp() || queue.isEmpty()) return;
             give(ctx);
             ctx.flush();
         }
@@ -132,17 +117,17 @@ final class WriteGate extends ChannelDuplexHandler {
 
     /** Called when the socket has drained. */
     private void taken(ChannelHandlerContext ctx, boolean open) {
-        outflow.inSockets(-given);
+        budget.inSockets(-given);
         given = 0;
         slow = false;
-        if (!open || givenUp || queue.isEmpty()) return;
+        if (!open || givenUp() || queue.isEmpty()) return;
         give(ctx);
         flush(ctx);
     }
 
     /** Hands the socket the next chunk of queued data. */
     private void give(ChannelHandlerContext ctx) {
-        int room = outflow.pieceBytes();
+        int room = budget.pieceBytes();
         long before = queuedBytes;
         long left = queuedBytes;
         for (Held first = queue.peek(); first != null && room > 0; first = queue.peek()) {
@@ -177,8 +162,7 @@ final class WriteGate extends ChannelDuplexHandler {
     @Override
     public void handlerRemoved(ChannelHandlerContext ctx) {
         drop();
-        holdsBefore(-othersBytes); // all of it goes with the connection
-        givenUp = true;
+        account.release(); // the handlers behind this one were removed first
     }
 
     private void drop() {

@@ -87,7 +87,7 @@ class ServerLimitsTest {
     }
 
     private long heldBytes() {
-        return CompletableFuture.supplyAsync(loops.at(0).outflow()::heldBytes, loops.at(0)::execute)
+        return CompletableFuture.supplyAsync(loops.buffers().heap()::used, loops.at(0)::execute)
                 .join();
     }
 

@@ -23,8 +23,8 @@ class UnfinishedInputTest {
     private static final int CONTINUATION = 9;
     private static final byte[] FIELD = RawClient.block("name", "v".repeat(1000));
 
-    private final Outflow outflow = new Outflow(2 * 3L * FIELD.length, Long.MAX_VALUE / 2);
-    private final WriteGate gate = new WriteGate(outflow);
+    private final BufferBudget budget = new BufferBudget(2 * 3L * FIELD.length, Long.MAX_VALUE / 2, () -> 0);
+    private final WriteGate gate = new WriteGate(budget, 0);
     private final EmbeddedChannel channel = new EmbeddedChannel(gate);
 
     @ParameterizedTest
@@ -42,12 +42,12 @@ class UnfinishedInputTest {
 
         channel.writeInbound(read);
         assertThat(read.refCnt()).isZero();
-        assertThat(outflow.heldBytes()).isEqualTo(bytes);
+        assertThat(budget.heap().used()).isEqualTo(bytes);
 
         channel.writeInbound(Unpooled.copiedBuffer(" HTTP/1.1\r\n", StandardCharsets.US_ASCII));
         assertThat(chosen).containsExactly(ProtocolSniffer.Protocol.HTTP1);
         assertThat(channel.<ByteBuf>readInbound().readableBytes()).isEqualTo(bytes + 11);
-        assertThat(outflow.heldBytes()).isZero();
+        assertThat(budget.heap().used()).isZero();
     }
 
     @Test
@@ -60,16 +60,16 @@ class UnfinishedInputTest {
         assertThat(whole.readableBytes()).isEqualTo(6);
         whole.release();
         assertThat(read.refCnt()).isZero();
-        assertThat(outflow.heldBytes()).isEqualTo(6);
+        assertThat(budget.heap().used()).isEqualTo(6);
 
         channel.writeInbound(Unpooled.wrappedBuffer(new byte[] {9}));
         assertThat(channel.<ByteBuf>readInbound()).isEqualTo(Unpooled.wrappedBuffer(new byte[] {23, 3, 3, 0, 2, 8, 9}));
-        assertThat(outflow.heldBytes()).isZero();
+        assertThat(budget.heap().used()).isZero();
     }
 
     /** One connection's input, read a few bytes at a time. */
     private final class Client {
-        final ClientFrames frames = new ClientFrames(new DefaultHttp2HeadersDecoder(false, 1 << 20), outflow);
+        final ClientFrames frames = new ClientFrames(new DefaultHttp2HeadersDecoder(false, 1 << 20), budget);
         private final ChannelHandlerContext ctx = channel.pipeline().firstContext();
         private final ByteBuf input = Unpooled.buffer();
 
@@ -94,6 +94,8 @@ class UnfinishedInputTest {
 
     @Test
     void unfinishedHeaderBlocksShareALimitUntilTheyEndOrTheirConnectionCloses() throws Http2Exception {
+        List<BufferBudget.Eviction> evictions = new ArrayList<>();
+        budget.onEviction(evictions::add);
         Client ending = new Client();
         for (int round = 0; round < 3; round++) ending.begin(3).send(CONTINUATION, RawClient.END_HEADERS, 0);
 
@@ -106,5 +108,6 @@ class UnfinishedInputTest {
         stalled.frames.close();
         small.frames.close();
         new Client().begin(3).frames.close();
+        assertThat(evictions).hasSize(1);
     }
 }

@@ -91,8 +91,7 @@ class UploadTest {
     }
 
     private static long heldBytes(TestServer server) throws Exception {
-        NettyLoop loop = server.loops.at(0);
-        return loop.eventLoop().submit(() -> loop.outflow().heldBytes()).get();
+        return server.loops.at(0).eventLoop().submit(server.loops.buffers().heap()::used).get();
     }
 
     /** Waits until the server has processed everything sent so far. */

@@ -12,6 +12,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,13 +25,21 @@ class WriteGateTest {
     private static final int ENTRY_BYTES = 100; // Netty's accounting overhead per buffer
     private static final long PLENTY = 1L << 40;
 
+    private final List<BufferBudget.Eviction> evictions = new ArrayList<>();
+    private long nowNanos;
+    private final BufferBudget budget = new BufferBudget(PLENTY, 10_000_000, () -> nowNanos);
+
+    WriteGateTest() {
+        budget.onEviction(evictions::add);
+    }
+
     /** A channel whose socket accepts only as many bytes as the test allows. */
     private static final class SlowChannel extends EmbeddedChannel {
         private final ByteArrayOutputStream taken = new ByteArrayOutputStream();
         private int room;
 
-        SlowChannel(Outflow outflow) {
-            super(new WriteGate(outflow));
+        SlowChannel(BufferBudget budget) {
+            super(new WriteGate(budget, 0));
         }
 
         @Override
@@ -51,6 +60,11 @@ class WriteGateTest {
             runPendingTasks();
         }
 
+        boolean staysOpen() {
+            runPendingTasks();
+            return isOpen();
+        }
+
         long withSocket() {
             return unsafe().outboundBuffer().totalPendingWriteBytes();
         }
@@ -64,7 +78,7 @@ class WriteGateTest {
 
     @Test
     void aSocketHasAPieceOfALongAnswerAndSendsAllInOrder() {
-        SlowChannel channel = new SlowChannel(new Outflow(PLENTY, PLENTY));
+        SlowChannel channel = new SlowChannel(budget);
         byte[] answer = random(2_000_000);
         channel.write(Unpooled.wrappedBuffer(answer, 0, 30));
         channel.write(Unpooled.wrappedBuffer(answer, 30, 1_000_000));
@@ -86,10 +100,10 @@ class WriteGateTest {
 
     @Test
     void whereManyAreSlowEachSocketHasLess() {
-        Outflow outflow = new Outflow(2 * PIECE, PLENTY);
+        BufferBudget fewPieces = new BufferBudget(2 * PIECE, PLENTY, () -> 0);
         long all = 0;
         for (int at = 0; at < 100; at++) {
-            SlowChannel channel = new SlowChannel(outflow);
+            SlowChannel channel = new SlowChannel(fewPieces);
             channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[1_000_000]));
             all += channel.withSocket();
         }
@@ -97,39 +111,69 @@ class WriteGateTest {
     }
 
     @Test
-    void whereAllHoldTooMuchWhoHoldsTheMostIsClosed() {
-        Outflow outflow = new Outflow(PLENTY, 10_000_000);
-        SlowChannel largest = new SlowChannel(outflow);
-        largest.writeAndFlush(Unpooled.wrappedBuffer(new byte[5_000_000]));
-        SlowChannel[] others = new SlowChannel[8];
-        for (int at = 0; at < others.length; at++) {
-            others[at] = new SlowChannel(outflow);
-            others[at].writeAndFlush(Unpooled.wrappedBuffer(new byte[1_000_000]));
-        }
-        largest.runPendingTasks();
+    void theLargestConnectionIsClosedWhenTheBudgetIsExceeded() {
+        SlowChannel largest = holding(5, 1_000_000);
+        List<SlowChannel> others = new ArrayList<>();
+        while (others.size() < 8) others.add(holding(1, 1_000_000));
 
-        assertThat(largest.isOpen()).isFalse();
-        assertThat(others).allMatch(SlowChannel::isOpen);
+        assertThat(largest.staysOpen()).isFalse();
+        assertThat(others).allMatch(SlowChannel::staysOpen);
+        assertThat(evictions).singleElement().matches(eviction -> eviction.bytes() > 4_900_000);
+    }
+
+    @Test
+    void aMessageThatIsLargerThanTheBudgetClosesNoConnection() {
+        SlowChannel almostAll = holding(9, 1_000_000);
+        SlowChannel one = holding(1, 30_000_000);
+        SlowChannel small = holding(1, 100_000);
+
+        assertThat(List.of(almostAll, one, small)).allMatch(SlowChannel::staysOpen);
+        assertThat(evictions).isEmpty();
+    }
+
+    @Test
+    void aRequestThatArrivesInPiecesCountsAsOneMessage() {
+        SlowChannel almostAll = holding(10, 1_000_000);
+        WriteGate gate = new WriteGate(budget, 20_000_000);
+        EmbeddedChannel uploading = new EmbeddedChannel(gate);
+        for (int piece = 0; piece < 200; piece++) gate.holdsBefore(100_000);
+        uploading.runPendingTasks();
+        assertThat(uploading.isOpen()).isTrue();
+        assertThat(almostAll.staysOpen()).isTrue();
+    }
+
+    @Test
+    void stalledConnectionsAreClosedBeforeALargerOneThatIsNew() {
+        List<SlowChannel> stalled = new ArrayList<>();
+        while (stalled.size() < 20) stalled.add(holding(1, 500_000));
+        nowNanos += TimeUnit.SECONDS.toNanos(2);
+        SlowChannel fresh = holding(3, 1_000_000);
+
+        assertThat(fresh.staysOpen()).isTrue();
+        assertThat(stalled.stream().filter(channel -> !channel.staysOpen())).hasSizeBetween(2, 5);
     }
 
     @Test
     void aBurstWithinOneTurnOfTheLoopStaysNearTheLimit() {
-        Outflow outflow = new Outflow(PLENTY, 10_000_000);
         List<Runnable> closings = new ArrayList<>();
         int buffered = 0;
         for (int at = 0; at < 100; at++) {
-            SlowChannel channel = new SlowChannel(outflow);
+            SlowChannel channel = new SlowChannel(budget);
             ByteBuf answer = Unpooled.wrappedBuffer(new byte[1_000_000 - at]); // the oldest is the largest
             channel.pipeline().write(answer);
             buffered += answer.refCnt();
             closings.add(channel::runPendingTasks);
         }
-        assertThat(buffered).isEqualTo(12);
+        assertThat(buffered).isEqualTo(12 + 2); // the limit with its margin, the largest message and the newest
 
         closings.forEach(Runnable::run);
-        SlowChannel later = new SlowChannel(outflow);
-        later.writeAndFlush(Unpooled.wrappedBuffer(new byte[900_000]));
-        later.runPendingTasks();
-        assertThat(later.isOpen()).isTrue();
+        assertThat(holding(1, 900_000).staysOpen()).isTrue();
+    }
+
+    /** A connection whose client reads none of these responses. */
+    private SlowChannel holding(int responses, int bytes) {
+        SlowChannel channel = new SlowChannel(budget);
+        for (int at = 0; at < responses; at++) channel.writeAndFlush(Unpooled.wrappedBuffer(new byte[bytes]));
+        return channel;
     }
 }

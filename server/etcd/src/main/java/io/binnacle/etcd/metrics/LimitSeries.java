@@ -4,6 +4,7 @@ import io.binnacle.base.Allowance;
 import io.binnacle.base.metrics.Series;
 import io.binnacle.etcd.net.HostShares;
 import io.binnacle.io.Clock;
+import io.binnacle.rpc.netty.BufferBudget;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +15,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Exports the limits on what clients may hold, and logs when one is reached, at most once a minute each. Thread-safe.
+ * Exports the limits on what clients may hold, and logs when one is reached, at most once a minute each. Every
+ * connection that is closed for its buffers is logged. Thread-safe.
  */
 public final class LimitSeries implements Series.Family {
 
@@ -42,17 +44,20 @@ public final class LimitSeries implements Series.Family {
             long now = clock.nanoTime();
             long due = nextLineNanos.get();
             if (now - due < 0 || !nextLineNanos.compareAndSet(due, now + QUIET_NANOS)) return;
-            LOG.atWarn()
+            warning(times, toRaise).log(message);
+        }
+
+        LoggingEventBuilder warning(long times, String toRaise) {
+            return LOG.atWarn()
                     .addKeyValue("limit", name)
                     .addKeyValue("max", allowance.max())
                     .addKeyValue("times-reached", times)
-                    .addKeyValue("remedy", "find the client that holds too many, or raise " + toRaise)
-                    .log(message);
+                    .addKeyValue("remedy", "find the client that holds too many, or raise " + toRaise);
         }
     }
 
     /** Follows the limits that a member and a proxy have in common. */
-    public LimitSeries(HostShares shares, Clock clock) {
+    public LimitSeries(HostShares shares, BufferBudget buffers, Clock clock) {
         this.clock = clock;
         add(
                 "client_connections",
@@ -65,6 +70,12 @@ public final class LimitSeries implements Series.Family {
                 "too many metrics connections; closing idle ones",
                 MORE_OF_BOTH);
         add("call_bytes", shares.clients().callBytes(), "too many open calls; refusing further ones", MORE_HEAP);
+        Limit buffered = new Limit("buffer_bytes", buffers.heap());
+        limits.add(buffered);
+        buffers.onEviction(eviction -> buffered.warning(buffered.reached.incrementAndGet(), MORE_HEAP)
+                .addKeyValue("remote-addr", eviction.remoteAddress())
+                .addKeyValue("buffered-bytes", eviction.bytes())
+                .log("too many unfinished requests and unread responses; closing a connection"));
     }
 
     /** Also follows the limits that only a member has. */

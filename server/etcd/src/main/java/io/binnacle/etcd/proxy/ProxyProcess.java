@@ -1,5 +1,6 @@
 package io.binnacle.etcd.proxy;
 
+import io.binnacle.base.Parallelism;
 import io.binnacle.base.Release;
 import io.binnacle.base.Threads;
 import io.binnacle.client.ChannelSettings;
@@ -80,7 +81,7 @@ final class ProxyProcess implements AutoCloseable {
 
     private ProxyProcess(FlagValues flags) {
         this.flags = flags;
-        this.loops = RpcLoops.start(RpcLoops.defaultCount(), "client", unexpected);
+        this.loops = RpcLoops.start(Parallelism.PROCESS.half(), "client", unexpected);
         this.shares = HostShares.ofProcess(loops.loops().size());
     }
 
@@ -134,7 +135,7 @@ final class ProxyProcess implements AutoCloseable {
         Upstream self = self(secure);
         endings.add(self::close);
         ProxySeries series =
-                new ProxySeries(proxy, unexpected, certificates, new LimitSeries(shares, new SystemClock()));
+                new ProxySeries(proxy, unexpected, certificates, new LimitSeries(shares, loops.buffers(), new SystemClock()));
         MemberMetrics metrics = new MemberMetrics(
                 new NettyHttpClient(
                         loops, new TlsDialling(files.dialSettings(certificates)), null, shares.forwardsPerLoop()),

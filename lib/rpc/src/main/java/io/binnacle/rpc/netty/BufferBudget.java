@@ -1,0 +1,227 @@
+package io.binnacle.rpc.netty;
+
+import io.binnacle.base.Allowance;
+import io.binnacle.base.HeapShares;
+import io.netty.channel.Channel;
+import io.netty.util.internal.PlatformDependent;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Limits the data that all event loops together buffer for their clients. Thread-safe.
+ *
+ * <ul>
+ *   <li>Data handed to sockets uses direct memory. Once that share is used up, slow clients get only small chunks.
+ *   <li>Unfinished header blocks get another share of direct memory.
+ *   <li>Queued output and incomplete or unread input share a part of the heap. The largest single message does not
+ *       count, so that any legal one fits. Beyond that, the connections that have held the most for the longest are
+ *       closed.
+ * </ul>
+ */
+public final class BufferBudget {
+
+    /** Bytes handed to a socket at a time: enough to keep it busy until the next chunk. */
+    private static final int PIECE_BYTES = 64 * 1024;
+    /** The chunk size when memory is tight. */
+    private static final int PIECE_BYTES_TIGHT = 4 * 1024;
+
+    private static final int SHARE = 4; // divisor for direct memory
+
+    private static final int MARGIN = 4; // divisor for the excess allowed while connections are closing
+    private static final int CHECKED_BYTES = 2 * 1024; // connections holding less never look at the shared sum
+    private static final int LARGE_BYTES = 16 * 1024; // connections holding less are never closed
+    /** Added to each age, so that size decides among connections that have just begun to hold. */
+    private static final long AGE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** A connection that was closed for lack of room: its client's address, and what was buffered for it. */
+    public record Eviction(String remoteAddress, long bytes) {}
+
+    private final long socketBytesMax;
+    private final LongSupplier nanoTime;
+    private final AtomicLong socketBytes = new AtomicLong();
+    private final AtomicLong headerBlockBytes = new AtomicLong();
+    /** Includes the connections that are being closed. */
+    private final LongAdder heldBytes = new LongAdder();
+
+    private final Allowance heap;
+    private final List<Consumer<Eviction>> listeners = new CopyOnWriteArrayList<>();
+
+    // Guarded by this.
+    private final Set<Account> large = new LinkedHashSet<>();
+    private long closingBytes;
+    /** The account that had the largest message when that was last looked for. */
+    private @Nullable Account spared;
+
+    BufferBudget(long socketBytesMax, long heldBytesMax, LongSupplier nanoTime) {
+        this.socketBytesMax = socketBytesMax;
+        this.nanoTime = nanoTime;
+        this.heap = new Allowance(heldBytesMax, heldBytes::sum);
+    }
+
+    /** An unused budget of the size that suits this JVM. */
+    public static BufferBudget ofProcess() {
+        return new BufferBudget(
+                Math.min(PlatformDependent.maxDirectMemory() / SHARE, HeapShares.PROCESS.socketBytes()),
+                HeapShares.PROCESS.bufferBytes() / (MARGIN + 1) * MARGIN,
+                System::nanoTime);
+    }
+
+    /** The limit on the heap, and how much of it is used. */
+    public Allowance heap() {
+        return heap;
+    }
+
+    /** Adds a listener for each connection that is closed for lack of room. It runs on that connection's loop. */
+    public void onEviction(Consumer<Eviction> listener) {
+        listeners.add(listener);
+    }
+
+    void evicted(Channel channel, long bytes) {
+        Eviction eviction = new Eviction(Peer.text(channel.remoteAddress()), bytes);
+        for (Consumer<Eviction> listener : listeners) listener.accept(eviction);
+    }
+
+    /** The number of bytes that may currently be handed to a socket. */
+    int pieceBytes() {
+        return socketBytes.get() < socketBytesMax ? PIECE_BYTES : PIECE_BYTES_TIGHT;
+    }
+
+    /** Accounts for additional bytes pending in sockets because their clients have not read them yet. */
+    void inSockets(long more) {
+        socketBytes.addAndGet(more);
+    }
+
+    /** Accounts for additional bytes in unfinished HTTP/2 header blocks. Returns false if they are too many. */
+    boolean inHeaderBlocks(long more) {
+        // A buffer may be twice as long as its block.
+        return headerBlockBytes.addAndGet(more) <= socketBytesMax / 2 || more < 0;
+    }
+
+    /** The heap that one connection holds. Only its own loop changes that, but any loop may choose to close it. */
+    final class Account {
+        private final int requestBytesMax;
+        private final Runnable evict;
+        private volatile long bytes;
+        /** The largest single increase since it became large. A response that is built whole arrives in one. */
+        private volatile long stepBytes;
+        /** Once set, {@link #bytes} stays as it is until {@link #release}. */
+        private volatile boolean closing;
+
+        // Guarded by the budget.
+        private long largeSinceNanos;
+        private long bytesWhenChosen;
+
+        /** {@code evict} runs at most once, on any loop. It must have the connection closed and released later. */
+        Account(int requestBytesMax, Runnable evict) {
+            this.requestBytesMax = requestBytesMax;
+            this.evict = evict;
+        }
+
+        long bytes() {
+            return bytes;
+        }
+
+        /** Whether the connection is being closed, so that nothing more may be buffered for it. */
+        boolean closing() {
+            return closing;
+        }
+
+        void add(long more) {
+            if (closing) return;
+            long before = bytes;
+            long after = before + more;
+            bytes = after;
+            heldBytes.add(more);
+            if (after >= LARGE_BYTES && (before < LARGE_BYTES || more > stepBytes)) stepBytes = more;
+            if ((after >= LARGE_BYTES) != (before >= LARGE_BYTES)) setLarge(this, after >= LARGE_BYTES);
+            if (more > 0 && after >= CHECKED_BYTES && heldBytes.sum() > heap.max()) makeRoom(this);
+        }
+
+        /** Call when the connection's handlers have let go of their buffers. */
+        void release() {
+            synchronized (BufferBudget.this) {
+                closing = true;
+                closingBytes -= bytesWhenChosen;
+                bytesWhenChosen = 0;
+                heldBytes.add(-bytes);
+                bytes = 0;
+                setLarge(this, false);
+            }
+        }
+
+        /** As much of what it holds as one request and its response can explain. */
+        private long messageBytes() {
+            return Math.min(bytes, stepBytes + requestBytesMax);
+        }
+    }
+
+    private synchronized void setLarge(Account account, boolean now) {
+        if (now) {
+            account.largeSinceNanos = nanoTime.getAsLong();
+            large.add(account);
+        } else {
+            large.remove(account);
+            if (account.equals(spared)) spared = null;
+        }
+    }
+
+    private synchronized void makeRoom(Account growing) {
+        // Closing frees memory only after the turn of a loop, which may yet serve any number of requests. Once the
+        // margin for that is used up, the only remedy is not to buffer what is being added.
+        if (closingBytes > 0 && large.contains(growing)) {
+            long othersBytes = heldBytes.sum() - growing.messageBytes() - largestMessage(true);
+            if (othersBytes > heap.max() + heap.max() / MARGIN) choose(growing);
+        }
+        if (spared != null && !spared.closing && fitsBeside(spared.messageBytes())) return;
+        while (!fitsBeside(largestMessage(false))) {
+            Account victim = victim();
+            if (victim == null) return;
+            choose(victim);
+        }
+    }
+
+    private boolean fitsBeside(long messageBytes) {
+        return heldBytes.sum() - closingBytes - messageBytes <= heap.max();
+    }
+
+    private long largestMessage(boolean alsoOfClosing) {
+        long most = 0;
+        for (Account each : large) {
+            long bytes = each.messageBytes();
+            if (bytes <= most || (each.closing && !alsoOfClosing)) continue;
+            most = bytes;
+            spared = each;
+        }
+        return most;
+    }
+
+    /** A client that has stalled goes before one that is just receiving a larger response. */
+    private @Nullable Account victim() {
+        long now = nanoTime.getAsLong();
+        Account victim = null;
+        double most = 0;
+        for (Account each : large) {
+            double weight = (double) each.bytes * (now - each.largeSinceNanos + AGE_NANOS_MIN);
+            if (each.closing || weight <= most) continue;
+            most = weight;
+            victim = each;
+        }
+        return victim;
+    }
+
+    private void choose(Account account) {
+        if (account.closing) return;
+        account.closing = true;
+        account.bytesWhenChosen = account.bytes;
+        closingBytes += account.bytesWhenChosen;
+        account.evict.run();
+    }
+}

@@ -1,0 +1,74 @@
+package io.binnacle.rpc.netty;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.binnacle.base.Seed;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/** The budget under several threads, each of which stands for an event loop. */
+class BufferBudgetTest {
+
+    private static final int LOOPS = 8;
+    private static final int CONNECTIONS = 6;
+    private static final int STEP_BYTES_MAX = 50_000;
+    private static final long LIMIT_BYTES = 1_000_000;
+
+    private final BufferBudget budget = new BufferBudget(1, LIMIT_BYTES, System::nanoTime);
+    private final AtomicInteger evictions = new AtomicInteger();
+
+    @Test
+    void loopsThatCloseEachOthersConnectionsLeaveTheWholeBudgetFree() throws Exception {
+        SplittableRandom seeds = new SplittableRandom(Seed.value());
+        int steps = Seed.count(20_000, 2_000_000);
+        List<Callable<Integer>> loops = new ArrayList<>();
+        while (loops.size() < LOOPS) {
+            SplittableRandom random = seeds.split();
+            loops.add(() -> serve(random, steps));
+        }
+        int closed = 0;
+        try (ExecutorService threads = Executors.newFixedThreadPool(LOOPS)) {
+            for (Future<Integer> loop : threads.invokeAll(loops)) closed += loop.get();
+        }
+        assertThat(closed).isPositive();
+        assertThat(evictions.get()).isBetween(closed, closed + LOOPS * CONNECTIONS);
+        assertThat(budget.heap().used()).isZero();
+
+        BufferBudget.Account last = open();
+        for (int step = 0; step <= LIMIT_BYTES / STEP_BYTES_MAX; step++) last.add(STEP_BYTES_MAX);
+        assertThat(last.closing()).isFalse();
+        last.add(1);
+        assertThat(last.closing()).isTrue();
+    }
+
+    /** Buffers more than its clients read, and returns how many connections it had to close. */
+    private int serve(SplittableRandom random, int steps) {
+        List<BufferBudget.Account> accounts = new ArrayList<>();
+        while (accounts.size() < CONNECTIONS) accounts.add(open());
+        int closed = 0;
+        for (int step = 0; step < steps; step++) {
+            int at = random.nextInt(CONNECTIONS);
+            BufferBudget.Account account = accounts.get(at);
+            if (account.closing()) {
+                account.release();
+                accounts.set(at, open());
+                closed++;
+            } else {
+                account.add(random.nextInt(10) == 0 ? -account.bytes() : random.nextInt(STEP_BYTES_MAX));
+            }
+        }
+        accounts.forEach(BufferBudget.Account::release);
+        return closed;
+    }
+
+    private BufferBudget.Account open() {
+        return budget.new Account(0, evictions::incrementAndGet);
+    }
+}
