@@ -19,6 +19,14 @@ public interface Loop {
         step.run();
     }
 
+    /**
+     * Whether the server's buffers have room for a message of this size. A sender that can wait should do so otherwise,
+     * since connections are closed when they overflow. Thread-safe.
+     */
+    default boolean hasRoomFor(long messageBytes) {
+        return true;
+    }
+
     /** Whether the caller runs on this loop. */
     boolean inLoop();
 

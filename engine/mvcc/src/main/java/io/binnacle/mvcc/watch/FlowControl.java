@@ -17,6 +17,7 @@ final class FlowControl {
     private int waitingResponses;
 
     private long waitingBytes;
+    private boolean awaitsMemory;
     /** The response being sent in chunks. */
     private @Nullable LongAnswer longAnswer;
     /**
@@ -32,7 +33,19 @@ final class FlowControl {
 
     /** Whether the client or the transport's buffer can accept another event response. */
     boolean room() {
-        return longAnswer == null && hasRoom();
+        return longAnswer == null && !awaitsMemory && hasRoom();
+    }
+
+    /** The same for a response of this size. One write can have more watchers than memory has room for its copies. */
+    boolean roomFor(long bytes) {
+        if (!room()) return false;
+        awaitsMemory = !sink.hasMemoryFor(bytes);
+        return !awaitsMemory;
+    }
+
+    /** Call when the sink says that the stream may go on. */
+    void resumed() {
+        awaitsMemory = false;
     }
 
     /** Whether another reply to a request can be accepted. */

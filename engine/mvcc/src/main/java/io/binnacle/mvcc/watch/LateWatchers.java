@@ -94,7 +94,7 @@ final class LateWatchers {
     private void give(Watcher watcher, CatchUpRound.Found found, long revision) {
         long from = watcher.next;
         for (Payload payload : found.payloads()) {
-            if (!watcher.stream.room()) {
+            if (!watcher.stream.roomFor(payload.eventBytes())) {
                 watcher.stride = Math.max(payload.firstRevision - from, limits.responseRevisions());
                 watcher.next = payload.firstRevision;
                 watcher.stream.lags(watcher);
@@ -106,7 +106,7 @@ final class LateWatchers {
         }
         watcher.stride = Math.min(2 * watcher.stride, Integer.MAX_VALUE);
         watcher.next = Math.max(watcher.next, found.reached());
-        if (found.longer() != null && !watcher.stream.room()) {
+        if (found.longer() != null && !watcher.stream.roomFor(heldBytes(found.longer()))) {
             watcher.stream.lags(watcher);
         } else if (found.longer() != null) {
             watcher.seen = Math.max(watcher.seen, revision);
@@ -116,5 +116,10 @@ final class LateWatchers {
         } else {
             add(watcher);
         }
+    }
+
+    /** A long response is read as the client takes it, so it holds one event and its previous pair at most. */
+    private long heldBytes(LongRevision events) {
+        return Math.min(events.eventBytes(), 2L * limits.fragmentBytes());
     }
 }

@@ -51,6 +51,10 @@ final class Payload {
         return events.size();
     }
 
+    int eventBytes() {
+        return eventBytes;
+    }
+
     /** The response for a watcher, unfragmented. */
     Bytes message(long watchId) {
         if (message.isEmpty() || messageId != watchId) {

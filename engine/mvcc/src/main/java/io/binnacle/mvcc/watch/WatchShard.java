@@ -335,7 +335,7 @@ public final class WatchShard {
         if (payload == RecentBatch.TOO_LONG) {
             watcher.next = at;
             late.add(watcher);
-        } else if (!watcher.stream.room()) {
+        } else if (!watcher.stream.roomFor(payload.eventBytes())) {
             watcher.next = payload.firstRevision;
             watcher.stream.lags(watcher);
         } else {

@@ -10,6 +10,14 @@ public interface WatchSink {
      */
     boolean writable();
 
+    /**
+     * Whether the server has the memory to queue a response of this size now. If not, {@link WatchStream#writable} must
+     * be called once it may have.
+     */
+    default boolean hasMemoryFor(long bytes) {
+        return true;
+    }
+
     /** Sends an encoded WatchResponse, which other streams may share. Never dropped, even if not writable. */
     void send(Bytes watchResponse);
 

@@ -92,6 +92,7 @@ public final class WatchStream {
 
     private void goOn() {
         if (closed) return;
+        flow.resumed();
         LongAnswer answer = flow.longAnswer();
         if (answer != null && !flow.goOn(answer)) {
             if (flow.takesFragment()) goOnLater();
@@ -339,6 +340,11 @@ public final class WatchStream {
     /** Whether the client or the transport's buffer can accept another response. */
     boolean room() {
         return flow.room();
+    }
+
+    /** The same for a response of this size. */
+    boolean roomFor(long bytes) {
+        return flow.roomFor(bytes);
     }
 
     /** Sends events; to be called only when there is {@link #room}. */

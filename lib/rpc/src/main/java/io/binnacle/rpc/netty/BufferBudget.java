@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Data handed to sockets uses direct memory. Once that share is used up, slow clients get only small chunks.
  *   <li>Unfinished header blocks get another share of direct memory.
  *   <li>Queued output and incomplete or unread input share a part of the heap. The largest single message does not
- *       count, so that any legal one fits. Beyond that, the connections that have held the most for the longest are
- *       closed.
+ *       count, so that any legal one fits. Beyond that, connections are closed: stalled ones first, and the
+ *       largest of them. Senders that can wait ask {@link #hasRoomFor} first, so that it does not come to that.
  * </ul>
  */
 public final class BufferBudget {
@@ -38,8 +38,10 @@ public final class BufferBudget {
     private static final int MARGIN = 4; // divisor for the excess allowed while connections are closing
     private static final int CHECKED_BYTES = 2 * 1024; // connections holding less never look at the shared sum
     private static final int LARGE_BYTES = 16 * 1024; // connections holding less are never closed
-    /** Added to each age, so that size decides among connections that have just begun to hold. */
-    private static final long AGE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
+    /** A large connection counts as stalled once its client has taken nothing for this long. */
+    private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private static final long RECOUNT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** A connection that was closed for lack of room: its client's address, and what was buffered for it. */
     public record Eviction(String remoteAddress, long bytes) {}
@@ -57,12 +59,15 @@ public final class BufferBudget {
     // Guarded by this.
     private final Set<Account> large = new LinkedHashSet<>();
     private long closingBytes;
+    private long stalledBytes;
+    private long stalledCountedNanos;
     /** The account that had the largest message when that was last looked for. */
     private @Nullable Account spared;
 
     BufferBudget(long socketBytesMax, long heldBytesMax, LongSupplier nanoTime) {
         this.socketBytesMax = socketBytesMax;
         this.nanoTime = nanoTime;
+        this.stalledCountedNanos = nanoTime.getAsLong();
         this.heap = new Allowance(heldBytesMax, heldBytes::sum);
     }
 
@@ -105,6 +110,30 @@ public final class BufferBudget {
         return headerBlockBytes.addAndGet(more) <= socketBytesMax / 2 || more < 0;
     }
 
+    /**
+     * Whether this many more bytes can be queued without closing a client that is reading. Those that have stalled do
+     * not count, since they would never make room.
+     */
+    boolean hasRoomFor(long bytes) {
+        long held = heldBytes.sum();
+        return leavesRoom(held, bytes) || leavesRoom(held - stalledBytes(), bytes);
+    }
+
+    /** A quarter is left to those who cannot wait. A message of any size gets its turn once little else is held. */
+    private boolean leavesRoom(long held, long bytes) {
+        return held + bytes <= heap.max() / 4 * 3 || held <= heap.max() / 8;
+    }
+
+    private synchronized long stalledBytes() {
+        long now = nanoTime.getAsLong();
+        if (now - stalledCountedNanos >= RECOUNT_NANOS) {
+            stalledCountedNanos = now;
+            stalledBytes = 0;
+            for (Account each : large) stalledBytes += each.isStalled(now) ? each.bytes : 0;
+        }
+        return stalledBytes;
+    }
+
     /** The heap that one connection holds. Only its own loop changes that, but any loop may choose to close it. */
     final class Account {
         private final int requestBytesMax;
@@ -115,9 +144,10 @@ public final class BufferBudget {
         /** Once set, {@link #bytes} stays as it is until {@link #release}. */
         private volatile boolean closing;
 
-        // Guarded by the budget.
-        private long largeSinceNanos;
-        private long bytesWhenChosen;
+        /** When it became large, or its client last took something. */
+        private volatile long progressNanos;
+
+        private long bytesWhenChosen; // guarded by the budget
 
         /** {@code evict} runs at most once, on any loop. It must have the connection closed and released later. */
         Account(int requestBytesMax, Runnable evict) {
@@ -140,9 +170,17 @@ public final class BufferBudget {
             long after = before + more;
             bytes = after;
             heldBytes.add(more);
-            if (after >= LARGE_BYTES && (before < LARGE_BYTES || more > stepBytes)) stepBytes = more;
-            if ((after >= LARGE_BYTES) != (before >= LARGE_BYTES)) setLarge(this, after >= LARGE_BYTES);
+            boolean wasLarge = before >= LARGE_BYTES;
+            boolean isLarge = after >= LARGE_BYTES;
+            if (isLarge && (!wasLarge || more > stepBytes)) stepBytes = more;
+            if (isLarge && (!wasLarge || more < 0)) progressNanos = nanoTime.getAsLong();
+            if (isLarge != wasLarge) setLarge(this, isLarge);
             if (more > 0 && after >= CHECKED_BYTES && heldBytes.sum() > heap.max()) makeRoom(this);
+        }
+
+        /** Call when the client takes a part of a message. */
+        void progressed() {
+            if (bytes >= LARGE_BYTES) progressNanos = nanoTime.getAsLong();
         }
 
         /** Call when the connection's handlers have let go of their buffers. */
@@ -150,11 +188,16 @@ public final class BufferBudget {
             synchronized (BufferBudget.this) {
                 closing = true;
                 closingBytes -= bytesWhenChosen;
+                if (isStalled(stalledCountedNanos)) stalledBytes = Math.max(0, stalledBytes - bytes);
                 bytesWhenChosen = 0;
                 heldBytes.add(-bytes);
                 bytes = 0;
                 setLarge(this, false);
             }
+        }
+
+        private boolean isStalled(long nowNanos) {
+            return nowNanos - progressNanos >= STALL_NANOS;
         }
 
         /** As much of what it holds as one request and its response can explain. */
@@ -165,7 +208,6 @@ public final class BufferBudget {
 
     private synchronized void setLarge(Account account, boolean now) {
         if (now) {
-            account.largeSinceNanos = nanoTime.getAsLong();
             large.add(account);
         } else {
             large.remove(account);
@@ -203,15 +245,14 @@ public final class BufferBudget {
         return most;
     }
 
-    /** A client that has stalled goes before one that is just receiving a larger response. */
     private @Nullable Account victim() {
         long now = nanoTime.getAsLong();
         Account victim = null;
-        double most = 0;
+        long highest = 0;
         for (Account each : large) {
-            double weight = (double) each.bytes * (now - each.largeSinceNanos + AGE_NANOS_MIN);
-            if (each.closing || weight <= most) continue;
-            most = weight;
+            long rank = each.bytes + (each.isStalled(now) ? Long.MAX_VALUE / 2 : 0);
+            if (each.closing || rank <= highest) continue;
+            highest = rank;
             victim = each;
         }
         return victim;

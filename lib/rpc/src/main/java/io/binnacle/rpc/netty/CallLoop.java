@@ -60,6 +60,11 @@ record CallLoop(NettyLoop whole, Owner owner) implements Loop {
     }
 
     @Override
+    public boolean hasRoomFor(long messageBytes) {
+        return whole.hasRoomFor(messageBytes);
+    }
+
+    @Override
     public boolean inLoop() {
         return whole.inLoop();
     }

@@ -48,12 +48,13 @@ public final class RpcLoops implements AutoCloseable {
     private final boolean epoll;
     private final MultiThreadIoEventLoopGroup group;
     private final List<NettyLoop> loops;
-    private final BufferBudget buffers = BufferBudget.ofProcess();
+    private final BufferBudget buffers;
 
-    private RpcLoops(boolean epoll, MultiThreadIoEventLoopGroup group, List<NettyLoop> loops) {
+    private RpcLoops(boolean epoll, MultiThreadIoEventLoopGroup group, List<NettyLoop> loops, BufferBudget buffers) {
         this.epoll = epoll;
         this.group = group;
         this.loops = loops;
+        this.buffers = buffers;
     }
 
     /**
@@ -81,11 +82,12 @@ public final class RpcLoops implements AutoCloseable {
         IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         MultiThreadIoEventLoopGroup group =
                 new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory(threadName, true), io);
+        BufferBudget buffers = BufferBudget.ofProcess();
         List<NettyLoop> loops = new ArrayList<>();
         for (EventExecutor executor : group) {
-            loops.add(new NettyLoop(loops.size(), count, (EventLoop) executor, failures));
+            loops.add(new NettyLoop(loops.size(), count, (EventLoop) executor, buffers, failures));
         }
-        return new RpcLoops(epoll, group, List.copyOf(loops));
+        return new RpcLoops(epoll, group, List.copyOf(loops), buffers);
     }
 
     /** The loops, by index. */

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class WriteGate extends ChannelDuplexHandler {
 
     private static final int WRITABILITY = 1; // this handler's writability flag on the channel
+    private static final int DATA_BYTES_MIN = 1024; // less may be a ping's answer, which passes a shut window
 
     private final BufferBudget budget;
     private final BufferBudget.Account account;
@@ -75,6 +76,7 @@ final class WriteGate extends ChannelDuplexHandler {
         int length = bytes.readableBytes();
         if (!givenUp() && queue.isEmpty() && given + length <= budget.pieceBytes()) {
             given += length;
+            if (length >= DATA_BYTES_MIN) account.progressed();
             if (slow) budget.inSockets(length);
             ctx.write(bytes, promise);
             return;

@@ -91,7 +91,11 @@ class UploadTest {
     }
 
     private static long heldBytes(TestServer server) throws Exception {
-        return server.loops.at(0).eventLoop().submit(server.loops.buffers().heap()::used).get();
+        return server.loops
+                .at(0)
+                .eventLoop()
+                .submit(server.loops.buffers().heap()::used)
+                .get();
     }
 
     /** Waits until the server has processed everything sent so far. */

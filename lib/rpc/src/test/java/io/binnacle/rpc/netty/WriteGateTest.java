@@ -146,11 +146,27 @@ class WriteGateTest {
     void stalledConnectionsAreClosedBeforeALargerOneThatIsNew() {
         List<SlowChannel> stalled = new ArrayList<>();
         while (stalled.size() < 20) stalled.add(holding(1, 500_000));
-        nowNanos += TimeUnit.SECONDS.toNanos(2);
+        nowNanos += TimeUnit.SECONDS.toNanos(3);
         SlowChannel fresh = holding(3, 1_000_000);
 
         assertThat(fresh.staysOpen()).isTrue();
         assertThat(stalled.stream().filter(channel -> !channel.staysOpen())).hasSizeBetween(2, 5);
+    }
+
+    @Test
+    void sendersWaitForClientsThatReadButNotForStalledOnes() {
+        SlowChannel slow = holding(6, 1_000_000);
+        assertThat(budget.hasRoomFor(1_000_000)).isTrue();
+        assertThat(budget.hasRoomFor(30_000_000)).isFalse();
+
+        nowNanos += TimeUnit.SECONDS.toNanos(3);
+        assertThat(budget.hasRoomFor(30_000_000)).isTrue();
+
+        nowNanos += TimeUnit.SECONDS.toNanos(3);
+        slow.takes(1_000_000);
+        assertThat(budget.hasRoomFor(30_000_000)).isFalse();
+        slow.takes(4_000_000);
+        assertThat(budget.hasRoomFor(30_000_000)).isTrue();
     }
 
     @Test

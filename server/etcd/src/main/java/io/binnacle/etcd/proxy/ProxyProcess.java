@@ -134,8 +134,8 @@ final class ProxyProcess implements AutoCloseable {
         endings.add(proxy::close);
         Upstream self = self(secure);
         endings.add(self::close);
-        ProxySeries series =
-                new ProxySeries(proxy, unexpected, certificates, new LimitSeries(shares, loops.buffers(), new SystemClock()));
+        ProxySeries series = new ProxySeries(
+                proxy, unexpected, certificates, new LimitSeries(shares, loops.buffers(), new SystemClock()));
         MemberMetrics metrics = new MemberMetrics(
                 new NettyHttpClient(
                         loops, new TlsDialling(files.dialSettings(certificates)), null, shares.forwardsPerLoop()),

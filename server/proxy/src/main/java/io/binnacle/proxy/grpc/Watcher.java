@@ -68,7 +68,7 @@ final class Watcher {
     /** Forwards events, skipping those already received from another feed. */
     void events(WatchResponse response, Bytes encoded) {
         if (response.getEvents(0).getKv().getModRevision() >= from) {
-            outbox.send(labelled(encoded));
+            outbox.send(encoded, this::labelled);
             return;
         }
         WatchResponse.Builder rest = response.toBuilder().clearEvents();
