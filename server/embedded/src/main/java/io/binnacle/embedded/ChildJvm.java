@@ -25,6 +25,8 @@ final class ChildJvm {
 
     /** Longer than the child's own waits, of which one operation may have several. */
     private static final long MINUTES_MAX = 10;
+    /** The JVM would size its collector and compilers for all of a build server's processors. */
+    private static final int PROCESSORS_MAX = 4;
     /** They may hold this JVM's agents, such as a debugger with its port. */
     private static final List<String> OPTION_VARIABLES =
             List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
@@ -55,6 +57,8 @@ final class ChildJvm {
     private static ChildJvm launch(Path home) {
         List<String> line = new ArrayList<>(List.of(Jdks.java(home).toString(), "--enable-native-access=ALL-UNNAMED"));
         line.addAll(List.of("-Xlog:disable", "-XX:+DisplayVMOutputToStderr")); // standard output is the pipe
+        line.add("-XX:ActiveProcessorCount="
+                + Math.min(PROCESSORS_MAX, Runtime.getRuntime().availableProcessors()));
         for (String name : SHARED_PROPERTIES) line.add("-D" + name + "=" + System.getProperty(name, ""));
         try {
             line.addAll(List.of("-cp", classPath(), ChildMain.class.getName()));

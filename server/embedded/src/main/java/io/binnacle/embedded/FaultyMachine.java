@@ -54,7 +54,8 @@ final class FaultyMachine implements Machine {
 
     @Override
     public RpcLoops loops(Consumer<Throwable> failures) {
-        RpcLoops started = RpcLoops.startPureJava(Math.min(LOOPS_MAX, Parallelism.PROCESS.half()), "binnacle", failures);
+        RpcLoops started =
+                RpcLoops.startPureJava(Math.min(LOOPS_MAX, Parallelism.PROCESS.half()), "binnacle", failures);
         loops = started.loops();
         return started;
     }
