@@ -108,7 +108,9 @@
     <!-- Tests and the servers they start exit before the optimising compiler pays off. bin/prove, bin/cases and etcd's
          suites run the server with its production flags. bin/test repeats these options. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
-    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1500m ${test.jit} ${test.args}</argLine>
+    <!-- The machine that tests and their members believe they have, such as -XX:ActiveProcessorCount=16. -->
+    <test.machine/>
+    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1500m ${test.jit} ${test.machine} ${test.args}</argLine>
   </properties>
 
   <dependencyManagement>
@@ -440,7 +442,7 @@
           <version>3.6.1</version>
           <configuration>
             <systemPropertyVariables>
-              <server.jvm.options>${test.jit}</server.jvm.options>
+              <server.jvm.options>${test.jit} ${test.machine}</server.jvm.options>
             </systemPropertyVariables>
             <environmentVariables>
               <!-- The first server trains the class cache, so that no training runs beside the tests. -->

@@ -36,6 +36,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -98,6 +99,11 @@ enum Proof {
 
     boolean needsRecordings() {
         return this == TRANSCRIPTS || this == TOOLS || this == GOLDEN || this == DAMAGE;
+    }
+
+    /** False for the simulator, and for the proofs of packages, which run as a user gets them. */
+    boolean startsOurLauncher() {
+        return !EnumSet.of(SIM, SOAK, MUTATIONS, PACKAGES, KUBERNETES, NODE).contains(this);
     }
 
     String word() {

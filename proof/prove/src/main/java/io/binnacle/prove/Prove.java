@@ -2,6 +2,7 @@ package io.binnacle.prove;
 
 import io.binnacle.prove.incidents.IncidentsProof;
 import io.binnacle.prove.process.Directories;
+import io.binnacle.prove.process.Hardware;
 import io.binnacle.prove.process.OurServer;
 import io.binnacle.prove.process.RealEtcd;
 import io.binnacle.prove.process.Repository;
@@ -17,6 +18,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
@@ -32,6 +34,7 @@ public final class Prove {
     private static final String USAGE = """
         usage: bin/prove [--ordinary-network] [NAME] [--server ours|slow|etcd] [--count N] [--seed N] [--part N]
                          [--parallel N] [--keep-going] [--resume COMMIT] [--no-record] [--rows ROW,…]
+                         [--processors N]
           NAME: transcripts, ctl, tools, golden, damage, kill (300 kills), defrag (100 kills), swap (200 histories),
                 fuzz (1000000 requests), frames (1000000 frames), sim (10000 seeds), soak (60 minutes), mutations,
                 packages (2 parts: each package; a fresh clone, equal bytes and trained packages),
@@ -44,6 +47,7 @@ public final class Prove {
           --ordinary-network runs in a separate network namespace, with 1,500-byte packets and small buffers
           --server etcd runs the proof on real etcd 3.7, to validate the proof itself
           --server slow delays the syncs of each of our members by 0 to 60 ms, anew every second
+          --processors N gives our members that many. Otherwise a part's seed decides, as it does the memory limit
           --rows 1,5a plays only these incidents. With it or with --server, incidents records nothing
           --part N runs about N of the count and exits; the next run on the same commit continues from there
           --parallel N runs N parts at a time; most of a swap is waiting
@@ -66,11 +70,27 @@ public final class Prove {
             int count,
             int part,
             int parallel,
+            OptionalInt processors,
             boolean keepGoing,
             String begunOn) {
         /** Whether the run continues an earlier one, and a later one may continue it. */
         boolean resumes() {
             return record || part != Integer.MAX_VALUE || !begunOn.equals("HEAD");
+        }
+
+        /** The server on the hardware of the part with this seed. */
+        ServerCommand placed(ServerCommand command, long partSeed) {
+            if (command.isEtcd()) return command;
+            Hardware drawn = Hardware.drawn(partSeed);
+            Hardware hardware = new Hardware(processors.orElse(drawn.processors()), drawn.memoryMiB());
+            System.out.println("seed " + partSeed + ": " + hardware);
+            return hardware.runs(command);
+        }
+
+        /** The options that a part needs to run again in the same way. */
+        String toRepeat() {
+            return (server.isEmpty() ? "" : " --server " + server)
+                    + (processors.isEmpty() ? "" : " --processors " + processors.getAsInt());
         }
 
         static Options parse(Deque<String> words) {
@@ -82,6 +102,7 @@ public final class Prove {
             int count = 0;
             int part = Integer.MAX_VALUE;
             int parallel = 1;
+            OptionalInt processors = OptionalInt.empty();
             boolean keepGoing = false;
             String begunOn = "HEAD";
             while (!words.isEmpty()) {
@@ -93,6 +114,7 @@ public final class Prove {
                     case "--seed" -> seed = Long.parseLong(value(words));
                     case "--part" -> part = Integer.parseInt(value(words));
                     case "--parallel" -> parallel = Integer.parseInt(value(words));
+                    case "--processors" -> processors = OptionalInt.of(Integer.parseInt(value(words)));
                     case "--keep-going" -> keepGoing = true;
                     case "--resume" -> begunOn = value(words);
                     case "--no-record" -> record = false;
@@ -104,7 +126,8 @@ public final class Prove {
                 }
             }
             if (!IncidentsProof.rows().containsAll(rows)) throw usage();
-            return new Options(proofs, server, rows, record, seed, count, part, parallel, keepGoing, begunOn);
+            return new Options(
+                    proofs, server, rows, record, seed, count, part, parallel, processors, keepGoing, begunOn);
         }
     }
 
@@ -133,7 +156,7 @@ public final class Prove {
             }
             boolean chosen = !options.server.isEmpty() || !options.rows.equals(IncidentsProof.rows());
             proved &= (proof == Proof.INCIDENTS && chosen)
-                    ? playSome(server.orElseThrow(), options)
+                    ? playSome(options.placed(server.orElseThrow(), options.seed), options)
                     : run(proof, server.orElseThrow(), options);
         }
         System.exit(proved ? 0 : 1);
@@ -203,8 +226,9 @@ public final class Prove {
             for (int running = 0; running > 0 || !parts.isEmpty(); running--) {
                 for (; running < options.parallel && !parts.isEmpty(); running++) {
                     ProofProgress.Part part = parts.pop();
-                    var _ = verdicts.submit(
-                            () -> new Verdict(part, proof.run(server, temp, options.seed + part.from(), part.count())));
+                    long seed = options.seed + part.from();
+                    ServerCommand placed = proof.startsOurLauncher() ? options.placed(server, seed) : server;
+                    var _ = verdicts.submit(() -> new Verdict(part, proof.run(placed, temp, seed, part.count())));
                 }
                 Verdict verdict = verdicts.take().get();
                 if (verdict.wrong.isEmpty()) {
@@ -215,11 +239,7 @@ public final class Prove {
                     long seed = options.seed + verdict.part.from();
                     System.out.println("FAILED --seed " + seed + ": " + verdict.wrong.orElseThrow());
                     System.out.println("reproduce: bin/prove %s --seed %d --count %d --no-record%s"
-                            .formatted(
-                                    proof.word(),
-                                    seed,
-                                    verdict.part.count(),
-                                    options.server.isEmpty() ? "" : " --server " + options.server));
+                            .formatted(proof.word(), seed, verdict.part.count(), options.toRepeat()));
                     if (!options.keepGoing) parts.clear();
                 }
             }

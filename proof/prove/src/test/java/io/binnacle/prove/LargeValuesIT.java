@@ -13,13 +13,13 @@ import io.binnacle.base.LongTest;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Cluster;
+import io.binnacle.prove.process.Hardware;
 import io.binnacle.prove.process.Repository;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerLog;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.ToolRun;
 import io.binnacle.prove.wire.OpenCall;
-import io.binnacle.prove.wire.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @LongTest
 final class LargeValuesIT {
 
+    private static final int PROCESSORS = 96;
     private static final String VALUE = "v".repeat(1_000_000);
     private static final String NO_MEMORY = "etcdserver: not enough memory";
 
@@ -207,10 +208,8 @@ final class LargeValuesIT {
         }
     }
 
-    /** Fixes the number of cores, because the event loops divide the memory for responses among them. */
     private Cluster found(int members, int limitMiB, String... flags) throws StartFailure {
-        ServerCommand command = Needs.ourServer()
-                .under("env", "JAVA_TOOL_OPTIONS=-XX:ActiveProcessorCount=2 -XX:MaxRAM=" + limitMiB + "m");
+        ServerCommand command = new Hardware(PROCESSORS, limitMiB).runs(Needs.ourServer());
         Cluster cluster = Cluster.found(temp, Collections.nCopies(members, command), List.of(flags));
         for (int member : cluster.running()) logs.add(cluster.process(member).log());
         return cluster;
@@ -252,22 +251,17 @@ final class LargeValuesIT {
                 .setStartRevision(revision)
                 .setPrevKv(true);
         call.send(WatchRequest.newBuilder().setCreateRequest(create).build().toByteArray());
-        assertThat(WatchResponse.parseFrom(next(call)).getCreated()).isTrue();
+        assertThat(WatchResponse.parseFrom(call.message(Duration.ofMinutes(1))).getCreated())
+                .isTrue();
     }
 
     private static List<Event> events(OpenCall call) throws IOException {
-        return WatchResponse.parseFrom(next(call)).getEventsList();
+        return WatchResponse.parseFrom(call.message(Duration.ofMinutes(1))).getEventsList();
     }
 
     /** The number that ends the event's previous value. */
     private static int previousNumber(Event event) {
         return Integer.parseInt(
                 event.getPrevKv().getValue().substring(VALUE.length()).toStringUtf8());
-    }
-
-    private static byte[] next(OpenCall call) {
-        Outcome outcome = call.receive(Duration.ofMinutes(1));
-        if (outcome instanceof Outcome.Message message) return message.bytes();
-        throw new AssertionError("no response: " + outcome);
     }
 }

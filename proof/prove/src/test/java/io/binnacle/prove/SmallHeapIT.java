@@ -268,7 +268,7 @@ final class SmallHeapIT {
                 .under(
                         "env",
                         "BINNACLE_AOT=off",
-                        "BINNACLE_JAVA_OPTS=-Xmx128m -XX:ActiveProcessorCount=2 -XX:TieredStopAtLevel=1");
+                        "BINNACLE_JAVA_OPTS=-Xmx128m -XX:ActiveProcessorCount=96 -XX:TieredStopAtLevel=1");
     }
 
     private static void put(EtcdClient client, String key, int valueBytes) {

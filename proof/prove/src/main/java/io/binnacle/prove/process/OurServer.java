@@ -37,16 +37,10 @@ public final class OurServer {
         Path launcher = named.isEmpty() ? Repository.root().resolve("bin/etcd") : Path.of(named);
         if (!Files.isExecutable(launcher)) return Optional.empty();
         String options = System.getProperty("server.jvm.options", "");
-        List<String> command = options.isEmpty()
-                ? List.of(launcher.toString())
-                : List.of(
-                        "bash",
-                        "-c",
-                        "BINNACLE_JAVA_OPTS=\"$0 ${BINNACLE_JAVA_OPTS-}\" exec \"$@\"",
-                        options,
-                        launcher.toString());
-        if ("now".equals(System.getenv("BINNACLE_AOT"))) train(command);
-        return Optional.of(new ServerCommand("binnacle", Release.ETCD, command));
+        ServerCommand plain = new ServerCommand("binnacle", Release.ETCD, List.of(launcher.toString()));
+        ServerCommand server = options.isEmpty() ? plain : plain.withJvmOptions(options);
+        if ("now".equals(System.getenv("BINNACLE_AOT"))) train(server.command());
+        return Optional.of(server);
     }
 
     /** Has the launcher build its class cache, or the first server would spend the time of its start on that. */

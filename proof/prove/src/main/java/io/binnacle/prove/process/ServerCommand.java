@@ -24,6 +24,11 @@ public record ServerCommand(String name, String version, List<String> command) {
                 Stream.concat(Stream.of(wrapper), command.stream()).toList());
     }
 
+    /** Our server with further options for its JVM. Those that a later wrapper gives take precedence. */
+    public ServerCommand withJvmOptions(String options) {
+        return under("bash", "-c", "BINNACLE_JAVA_OPTS=\"$0 ${BINNACLE_JAVA_OPTS-}\" exec \"$@\"", options);
+    }
+
     /** Whether this is real etcd, and not Binnacle. */
     public boolean isEtcd() {
         return name.startsWith("etcd");

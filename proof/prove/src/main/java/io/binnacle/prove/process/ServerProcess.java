@@ -2,6 +2,8 @@ package io.binnacle.prove.process;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -159,6 +161,14 @@ public final class ServerProcess implements RunningServer {
 
     public long pid() {
         return process.pid();
+    }
+
+    /** The memory that it holds and that the kernel cannot reclaim. */
+    public long anonymousMiB() throws IOException {
+        String status = Files.readString(Path.of("/proc/" + pid() + "/status"));
+        long mib = Long.parseLong(status.replaceAll("(?s).*RssAnon:\\s*(\\d+).*", "$1")) >> 10;
+        System.out.println("the member holds " + mib + " MiB");
+        return mib;
     }
 
     public ServerLog log() {

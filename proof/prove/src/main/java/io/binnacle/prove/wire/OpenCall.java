@@ -72,6 +72,13 @@ public final class OpenCall {
         unread.push(outcome);
     }
 
+    /** Returns the next message, and fails if the call ends or stays silent instead. */
+    public byte[] message(Duration most) {
+        Outcome next = receive(most);
+        if (next instanceof Outcome.Message(byte[] bytes)) return bytes;
+        throw new IllegalStateException("no response: " + next);
+    }
+
     /** Returns the next message or the final status, or silence on timeout. */
     public Outcome receive(Duration most) {
         if (!unread.isEmpty()) return unread.pop();
