@@ -96,11 +96,20 @@ final class Connections {
     private synchronized void admit() {
         if (!serving || draining) return;
         boolean room = limits.connections().hasRoom();
-        for (Channel listener : listeners) listener.config().setAutoRead(room || spare.hasRoom());
+        for (Channel listener : listeners) setAccepting(listener);
         if (room || sweeps || (!limits.closesIdle() && limits.probes().isEmpty())) return;
         sweeps = true;
         NettyLoop first = loops.at(0);
         first.execute(() -> first.schedule(this::sweep, SWEEP_NANOS));
+    }
+
+    /** Netty defers a stop that another thread asks for, which could then undo a later start. */
+    private void setAccepting(Channel listener) {
+        if (listener.eventLoop().inEventLoop()) {
+            listener.config().setAutoRead(limits.connections().hasRoom() || spare.hasRoom());
+        } else {
+            loops.of(listener.eventLoop()).execute(() -> setAccepting(listener));
+        }
     }
 
     private synchronized void sweep() {

@@ -115,6 +115,28 @@ class ServerLimitsTest {
     }
 
     @Test
+    void aListenerAcceptsAgainIfAnotherThreadReachesTheLimitAndItsOwnLoopMakesRoom() throws IOException {
+        RpcLoops pureJava = RpcLoops.startPureJava(1, "test-loop", failures::add);
+        opened.add(pureJava);
+        RpcServer server = TestServer.serve(RpcServer.builder(pureJava)
+                .limits(new ServerLimits(connections, false, callBytes))
+                .http(ServerLimitsTest::handle));
+        opened.add(server);
+        expectAnswer(connect(server.port(), GET));
+
+        Runnable fillAndFree = () -> {
+            CompletableFuture.runAsync(() -> connections.take(connections.max())).join();
+            connections.give(connections.max());
+        };
+        CompletableFuture.runAsync(fillAndFree, pureJava.at(0)::execute).join();
+        CompletableFuture.runAsync(() -> {}, pureJava.at(0).eventLoop()).join(); // after what the other thread queued
+
+        Socket late = connect(server.port(), GET);
+        late.setSoTimeout(30_000);
+        expectAnswer(late);
+    }
+
+    @Test
     void aProbeIsAnsweredBehindClientsThatHaveNoRoom() throws IOException {
         int port = serve(false, "/livez");
         List<Socket> established = new ArrayList<>();
