@@ -53,7 +53,8 @@ final class WriteWindow {
      */
     void ended(int requestBytes, long tookNanos, boolean crowded, long nowNanos) {
         dropped(requestBytes);
-        if (nowNanos - epochNanos >= EPOCH_NANOS) {
+        // All loops change epochs together. Otherwise each would take the others' backlog for usual, and double it.
+        if (Math.floorDiv(nowNanos, EPOCH_NANOS) != Math.floorDiv(epochNanos, EPOCH_NANOS)) {
             epochNanos = nowNanos;
             sampled = 0;
             sampledWeight = 0;

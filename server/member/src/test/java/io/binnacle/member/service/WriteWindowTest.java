@@ -2,7 +2,9 @@ package io.binnacle.member.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
+import java.util.List;
 import java.util.function.IntToLongFunction;
 import org.junit.jupiter.api.Test;
 
@@ -33,5 +35,27 @@ class WriteWindowTest {
     void onASlowDiskItOpensWide() {
         assertThat(batches(size -> 10_000 * MICRO + size * 10L * MICRO).getAverage())
                 .isGreaterThan(700);
+    }
+
+    /** A batch holds the writes of all loops, so one loop's wide window is the others' latency. */
+    @Test
+    void loopsThatBeginAtDifferentTimesDoNotWidenEachOthersWindows() {
+        List<WriteWindow> windows = new ArrayList<>();
+        int widest = 0;
+        for (long now = 0; now < 60_000_000 * MICRO; ) {
+            if (windows.size() < 8 && now >= windows.size() * 1_200_000 * MICRO) windows.add(new WriteWindow(now));
+            List<WriteWindow> batch = new ArrayList<>();
+            for (WriteWindow window : windows) {
+                for (int size = 0; size < 10_000 && window.hasRoom(); size++) {
+                    window.began(0);
+                    batch.add(window);
+                }
+            }
+            long took = 300 * MICRO + batch.size() * 10L * MICRO;
+            now += took;
+            for (WriteWindow window : batch) window.ended(0, took, true, now);
+            if (now > 11_000_000 * MICRO) widest = Math.max(widest, batch.size());
+        }
+        assertThat(widest).isLessThan(8 * 250);
     }
 }
