@@ -64,7 +64,17 @@ public final class DataDirectory {
     public Closeable claim() throws IOException {
         files.checkMovable();
         disk.createDirectories(work);
-        DiskFile lock = disk.open(work.resolve("lock"), Disk.Open.CREATE_OR_OPEN);
+        return lockWork();
+    }
+
+    /** The file that {@link #lockWork} locks, and creates if need be. */
+    public Path workLock() {
+        return work.resolve("lock");
+    }
+
+    /** Keeps restores out of a work directory that exists, until the result is closed. */
+    public Closeable lockWork() throws IOException {
+        DiskFile lock = disk.open(workLock(), Disk.Open.CREATE_OR_OPEN);
         if (lock.tryLock(DiskFile.Lock.FLOCK_EXCLUSIVE)) return lock::close;
         lock.close();
         throw new IOException("another restore is writing to " + root + ": wait for it or stop it");
@@ -131,7 +141,7 @@ public final class DataDirectory {
         return old;
     }
 
-    /** See {@link MemberFiles#setAside}. */
+    /** See {@link MemberFiles#setAside(Instant)}. */
     public @Nullable Path setAside(Instant now) throws IOException {
         return files.setAside(now);
     }

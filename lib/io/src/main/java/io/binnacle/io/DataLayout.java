@@ -26,6 +26,15 @@ public final class DataLayout {
     /** Holds the write-ahead log, unless {@code --wal-dir} names another place. */
     public static final String WAL = MEMBER + "/wal";
 
+    /** The evidence against a loss of data. etcd does not read this file or the next two. */
+    public static final String GUARD = MEMBER + "/guard.json";
+
+    /** See {@link WaitSignal}. */
+    public static final String STOP_WAITING = MEMBER + "/stop-waiting";
+
+    /** Exists while a member gets a new id. */
+    public static final String REJOIN = "rejoin.json";
+
     /** Where a restore keeps its files until it is done. */
     public static final String RESTORE_WORK = "restore.part";
 

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain Volumes#isFixed must stay}.
  */
 public final class MemberFiles {
+    /** What was set aside has this in its name, before the time. */
+    public static final String QUARANTINE = "quarantine-";
+
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
@@ -35,16 +38,21 @@ public final class MemberFiles {
         this.separateLog = log == null || log.normalize().equals(usual) ? null : log;
     }
 
+    /** Whether a member holds the lock of its database, or of the stand-in for one that it cannot read. */
+    public boolean isInUse() throws IOException {
+        return isLocked(root.resolve(DataLayout.DATABASE)) || isLocked(root.resolve(DataLayout.STAND_IN));
+    }
+
+    private boolean isLocked(Path database) throws IOException {
+        if (!disk.exists(database) || disk.isDirectory(database)) return false;
+        try (DiskFile file = disk.open(database, Disk.Open.READ)) {
+            return !file.tryLock(DiskFile.Lock.FLOCK_SHARED);
+        }
+    }
+
     /** Fails if a member is running on the files, or if its log cannot be moved apart from the rest. */
     public void checkMovable() throws IOException {
-        Path database = root.resolve(DataLayout.DATABASE);
-        if (disk.exists(database) && !disk.isDirectory(database)) {
-            try (DiskFile file = disk.open(database, Disk.Open.READ)) {
-                if (!file.tryLock(DiskFile.Lock.FLOCK_SHARED)) {
-                    throw new IOException("a member is running on " + root + ": stop it first");
-                }
-            }
-        }
+        if (isInUse()) throw new IOException("a member is running on " + root + ": stop it first");
         if (separateLog == null) return;
         Path log = separateLog.normalize();
         if (log.startsWith(member.normalize()) || root.normalize().startsWith(log)) {
@@ -70,27 +78,39 @@ public final class MemberFiles {
      */
     public @Nullable Path setAside(Instant now) throws IOException {
         checkMovable();
-        String name = "quarantine-" + STAMP.format(now);
         Path quarantine = null;
         if (disk.isDirectory(root) && disk.list(root).contains(DataLayout.MEMBER)) { // even a link that leads nowhere
-            quarantine = unused(root.resolve(name));
+            quarantine = unused(root.resolve(name(now)));
             disk.createDirectories(quarantine);
             disk.syncDirectory(root);
             move(member, quarantine.resolve(DataLayout.MEMBER));
             disk.syncDirectory(root);
         }
-        if (separateLog != null && disk.exists(separateLog)) {
-            Path aside = unused(Check.present(nearLog(name)));
-            if (Volumes.isFixed(separateLog)) {
-                moveFiles(separateLog, aside);
-            } else {
-                move(separateLog, aside);
-            }
-        }
+        if (separateLog != null && disk.exists(separateLog)) setLogAside(now);
         return quarantine;
     }
 
-    /** Puts a new {@code member} in place after {@link #setAside}. A separate log must wait in {@code log}. */
+    /** Adds {@code .quarantine-TIME} to the name of one file or directory, and returns its new path. */
+    public Path setAside(Path path, Instant now) throws IOException {
+        Path aside = unused(Path.of(path + "." + name(now)));
+        move(path, aside);
+        return aside;
+    }
+
+    /** The last step of {@link #setAside(Instant)}, for a separate log that exists. Returns where it is now. */
+    public Path setLogAside(Instant now) throws IOException {
+        Path log = Check.present(separateLog);
+        if (!Volumes.isFixed(log)) return setAside(log, now);
+        Path aside = unused(log.resolve(name(now)));
+        moveFiles(log, aside);
+        return aside;
+    }
+
+    private static String name(Instant now) {
+        return QUARANTINE + STAMP.format(now);
+    }
+
+    /** Puts a new {@code member} in place after {@link #setAside(Instant)}. A separate log must wait in {@code log}. */
     public void install(Path staged, Path log) throws IOException {
         if (separateLog != null && Volumes.isFixed(separateLog)) {
             moveFiles(log, separateLog);

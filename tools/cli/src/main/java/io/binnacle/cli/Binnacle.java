@@ -1,6 +1,8 @@
 package io.binnacle.cli;
 
 import io.binnacle.base.Release;
+import io.binnacle.cli.directory.SetAsideCommand;
+import io.binnacle.cli.directory.StopWaitingCommand;
 import io.binnacle.cli.member.ReplaceCommand;
 import io.binnacle.cli.recover.RecoverCommand;
 import io.binnacle.cli.status.DoctorCommand;
@@ -97,6 +99,8 @@ public final class Binnacle {
                 .children(
                         new Command("member", "Changes the membership safely").children(ReplaceCommand.command()),
                         RecoverCommand.command(),
+                        SetAsideCommand.command(),
+                        StopWaitingCommand.command(),
                         new Command("check", "Checks a cluster or a member's directory")
                                 .children(TakeoverCommand.command()),
                         new Command("version", "Prints the version")
