@@ -165,8 +165,7 @@ final class Prognosis {
                     member.label()
                             + " has repaired itself: check its memory and its disk. It keeps the old database of "
                             + HumanBytes.format(vitals.damagedCopyBytes())
-                            + ", with all secrets of that day, until you delete it on its host",
-                    "rm DIRECTORY/member/snap/db.damaged");
+                            + " as member/snap/db.damaged, with all secrets of that day");
         }
         if (vitals.descriptorsPercent() >= DESCRIPTORS_PERCENT_FULL) {
             add(

@@ -209,6 +209,6 @@ class CheckupTest {
     void theFileThatARepairHasKeptIsWorthANote() {
         m2.keptBytes = MB;
 
-        assertThat(findings()).containsExactly("HEALTHY damage [rm DIRECTORY/member/snap/db.damaged]");
+        assertThat(findings()).containsExactly("HEALTHY damage []");
     }
 }
