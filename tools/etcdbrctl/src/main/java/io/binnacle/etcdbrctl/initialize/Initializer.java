@@ -16,6 +16,7 @@ import io.binnacle.etcdbrctl.restore.Restore;
 import io.binnacle.etcdbrctl.restore.RestoreFlags;
 import io.binnacle.etcdbrctl.restore.RestoreSettings;
 import io.binnacle.io.DataLayout;
+import io.binnacle.io.DataPart;
 import io.binnacle.restore.DataDirectory;
 import io.binnacle.restore.Database;
 import io.binnacle.restore.InitialCluster;
@@ -199,7 +200,8 @@ public final class Initializer {
             Files.writeString(guard, namespace);
         } else if (!owner.equals(namespace)) {
             throw new IOException("wrong volume is mounted: " + guard + " names the namespace " + owner
-                    + ", but this is " + namespace + "; if the cluster has moved, delete that file");
+                    + ", but this is " + namespace + "; if the cluster has moved, run this with the member's image: "
+                    + DataPart.SAFE_GUARD.command(data));
         }
     }
 
@@ -311,7 +313,8 @@ public final class Initializer {
             throw refusal(
                     "refusing to join cluster %x: %s is of cluster %x"
                             .formatted(running, settings.dataDir(), own.clusterId()),
-                    "Check the volume and the endpoints. To join all the same, move its folder member away");
+                    "Check the volume and the endpoints. To join all the same, run this with the member's image: "
+                            + DataPart.memberCommand(settings.dataDir(), wal));
         }
         metrics.timed(
                 Metric.RESTORATION_DURATION_SECONDS,
