@@ -12,7 +12,7 @@ until(lambda: page(2, '/livez') == 'ok\n', 60) or end(False, 'it fails /livez: '
 if call(2, 'kv/range', key=b64('k'), serializable=True): end(False, 'it serves keys that may be old')
 text = tool('binnacle', 'doctor', '--dial-timeout=10s', '--endpoints=' + client(1))[1]
 'run: ' in text or end(False, 'the doctor says: ' + ' '.join(text.split()))
-subprocess.run(text.split('run: ')[1].splitlines()[0], shell=True, check=True)
+subprocess.run(BIN + '/' + text.split('run: ')[1].splitlines()[0], shell=True, check=True)
 until(lambda: has(2, 'k'), 30) or end(False, 'it still waits: ' + said(2))
 code, text = tool('etcdctl', '--endpoints=' + client(2), '--command-timeout=30s', 'put', 'k', 'v')
 end(code == 0, 'after its command, a put gives ' + text.strip())

@@ -54,7 +54,9 @@ class AmnesiaTest {
         assertThat(value(c)).isEqualTo("old");
         script.isolate(wiped, true);
         startAlone(wiped);
-        assertThat(script.deaths.get(wiped)).isInstanceOf(StartError.class).hasMessageContaining(GUARD.toString());
+        assertThat(script.deaths.get(wiped))
+                .isInstanceOf(StartError.class)
+                .hasMessageEndingWith("run: binnacle set-aside guard.json --data-dir=/d/data");
     }
 
     @ParameterizedTest
@@ -156,7 +158,7 @@ class AmnesiaTest {
         wipe(a);
         startAlone(a);
         script.run(30 * SECOND);
-        assertThat(script.member(a).health().waitsFor()).contains("calls it as a peer");
+        assertThat(script.member(a).health().waitsFor()).contains("calls it as a peer", "however long");
     }
 
     @Test
@@ -166,7 +168,9 @@ class AmnesiaTest {
 
         script.start(b, Script.naming(script.hosts), true);
 
-        assertThat(script.end(b)).contains("has already been bootstrapped", "binnacle member replace");
+        assertThat(script.end(b))
+                .contains("has already been bootstrapped", "binnacle member replace")
+                .doesNotContain("set-aside");
         assertThat(b.disk().exists(Path.of("/d/data"))).isFalse();
         assertNothingLost();
     }
@@ -209,7 +213,7 @@ class AmnesiaTest {
     }
 
     @Test
-    void besideAMemberThatHasRunAllAlongARolledBackOneWaitsUntilTheCommandThatItNames() throws IOException {
+    void besideAMemberThatHasRunAllAlongARolledBackOneWaitsUntilItsFileIsMadeByHand() throws IOException {
         SimDisk image = b.image();
         script.put(a, "k", "new");
         script.run(5 * SECOND);
@@ -219,10 +223,9 @@ class AmnesiaTest {
         script.start(b);
         script.run(90 * SECOND);
         assertThat(script.member(c).raft().leadership().leader()).isZero();
-        String reason = script.member(b).health().waitsFor();
 
         b.disk()
-                .open(Path.of(reason.split("run: touch ", 2)[1]), Disk.Open.CREATE_NEW)
+                .open(GUARD.resolveSibling("stop-waiting"), Disk.Open.CREATE_NEW)
                 .close();
 
         assertThat(value(b)).isEqualTo("new");

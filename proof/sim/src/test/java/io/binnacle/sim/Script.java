@@ -40,7 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +78,9 @@ final class Script implements LifeWatcher {
 
     /** The quota of the members that start from now on. */
     long quotaBytes = -1;
+
+    /** The timeouts of the members that start from now on. */
+    MemberSetup.Timing timing = new MemberSetup.Timing(100 * MILLI, true, 10, true, 7 * SECOND);
 
     private final Links links;
     private final Invariants invariants = new Invariants();
@@ -220,7 +222,7 @@ final class Script implements LifeWatcher {
                         names.getOrDefault(host, "m" + host.number()),
                         List.of("http://10.0.0." + host.number() + ":2379")),
                 cluster,
-                new MemberSetup.Timing(TimeUnit.MILLISECONDS.toNanos(100), true, 10, true, TimeUnit.SECONDS.toNanos(7)),
+                timing,
                 log,
                 new MemberSetup.Storage(DATA, quotaBytes, 50, 1_000_000)));
     }

@@ -5,7 +5,7 @@ import static io.binnacle.sim.Script.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Check;
-import io.binnacle.io.Disk;
+import io.binnacle.io.WaitSignal;
 import io.binnacle.member.autopilot.AutopilotSettings;
 import io.binnacle.member.autopilot.Mode;
 import io.binnacle.member.guard.Amnesia;
@@ -33,7 +33,7 @@ final class Site {
 
     private static final long STEP_NANOS = SECOND / 4;
     private static final long SERVE_NANOS_MAX = 30 * SECOND;
-    private static final Pattern TOUCH = Pattern.compile("run: touch (\\S+)");
+    private static final Pattern STOP_WAITING = Pattern.compile("run: binnacle stop-waiting --data-dir=(\\S+)");
 
     final Script script;
     final SplittableRandom random;
@@ -182,9 +182,11 @@ final class Site {
         for (Host host : down) {
             String said = whyNotServing(host);
             note("m" + host.number() + " says: " + said);
-            Matcher touch = TOUCH.matcher(said);
-            if (touch.find())
-                host.disk().open(Path.of(touch.group(1)), Disk.Open.CREATE_NEW).close();
+            Matcher command = STOP_WAITING.matcher(said);
+            if (command.find()) {
+                WaitSignal signal = new WaitSignal(host.disk(), Path.of(command.group(1)));
+                host.disk().rename(signal.draft(host.clock().wallMillis()), signal.path());
+            }
             if (said.contains("binnacle member replace")) unwanted.add(host);
         }
         replace(unwanted);

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.binnacle.base.Seed;
 import io.binnacle.io.DataLayout;
+import io.binnacle.io.MemberFiles;
 import io.binnacle.io.SystemDisk;
 import io.binnacle.member.health.MemberState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -219,7 +221,12 @@ class StatefulSetTest {
     void anUnfinishedRestoreIsNoEmptyVolume() throws IOException {
         set.pod(0).disk().createDirectories(Path.of("/d/data", DataLayout.RESTORE_WORK));
         set.scale(1);
-        expectWait(0, "a restore is unfinished");
+        expectWait(0, "run: binnacle set-aside restore.part --data-dir=/d/data");
+
+        Path data = Path.of("/d/data");
+        new MemberFiles(set.pod(0).disk(), data, null).setAside(data.resolve(DataLayout.RESTORE_WORK), Instant.EPOCH);
+
+        set.expectWhole();
     }
 
     @Test

@@ -86,7 +86,7 @@ public final class AmnesiaGuard extends Duty implements Admission.Policy {
         }
         dataLoss.check();
         this.log = admission.logEnd();
-        this.notice = new WaitNotice(member, world.disk(), file);
+        this.notice = new WaitNotice(member, world.disk());
         PeerQueries queries = new PeerQueries(member, calls, this);
         this.peers = new PeerCheck(member, file, queries);
         this.formerPeers = new FormerPeers(member, file, queries);

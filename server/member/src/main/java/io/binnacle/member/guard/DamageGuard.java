@@ -1,5 +1,6 @@
 package io.binnacle.member.guard;
 
+import io.binnacle.io.DataPart;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.consensus.LocalMember;
@@ -32,7 +33,8 @@ public final class DamageGuard {
                     ? "Started again, it fetches a database that the majority confirms, if there is one. "
                     : "";
             String why = damage + ". " + repair + Remedy.replace(member.id(), member.setup())
-                    + ". If its keys are known to be right, delete " + file.path();
+                    + ". If its keys are known to be right, run: "
+                    + DataPart.GUARD.command(member.setup().storage().dataDir());
             LOG.atError().addKeyValue("error", why).log("checkInitialHashKV failed");
             throw new StartError(why);
         }

@@ -1,5 +1,6 @@
 package io.binnacle.member.guard;
 
+import io.binnacle.io.DataPart;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.applyloop.Published;
 import io.binnacle.member.consensus.Admission;
@@ -83,6 +84,7 @@ record DataLoss(LocalMember member, GuardFile file) {
     /** The stored verdict, with the way around it. */
     private String message() {
         return file.amnesia() + ". If this data is meant to replace the cluster's, stop every member that still has"
-                + " the other data, delete " + file.path() + " and start again";
+                + " the other data, and before the next start run: "
+                + DataPart.GUARD.command(member.setup().storage().dataDir());
     }
 }

@@ -38,6 +38,8 @@ final class FormerPeers {
     private static final int SUSPECTS_MAX = 16;
     private static final int STRANGERS_MAX = 64;
     private static final int UNANSWERED_ELECTIONS_MAX = 3;
+    /** Leaves time for the requests that follow. */
+    private static final long UNANSWERED_NANOS_MAX = MemberSetup.Timing.WAIT_NANOS_MAX / 2;
 
     private final LocalMember member;
     private final GuardFile file;
@@ -64,7 +66,7 @@ final class FormerPeers {
         this.dataLoss = new DataLoss(member, file);
         this.nextNanos = member.clock().nanoTime();
         this.giveUpNanos =
-                nextNanos + UNANSWERED_ELECTIONS_MAX * member.setup().timing().electionNanos();
+                nextNanos + Math.min(member.setup().timing().waitNanos(UNANSWERED_ELECTIONS_MAX), UNANSWERED_NANOS_MAX);
     }
 
     void called(DiallingPeer caller) {
@@ -85,7 +87,13 @@ final class FormerPeers {
     /** Whom a member that has not served yet must wait for; empty for nobody. */
     String waitsFor() {
         if (suspects.isEmpty()) return "";
-        return evidence(suspects.getFirst()) + ". It waits until that member says whether it has lost data";
+        DiallingPeer own = suspects.stream()
+                .filter(each -> each.clusterId() == member.clusterId())
+                .findFirst()
+                .orElse(null);
+        return evidence(own == null ? suspects.getFirst() : own)
+                + ". It waits until that member says whether it has lost data"
+                + (own == null ? ", for at most a minute" : ", however long that takes");
     }
 
     /** Asks each suspect whose answer is not due for its members, unless a question has just ended. */

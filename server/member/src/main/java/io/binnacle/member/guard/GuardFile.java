@@ -49,8 +49,7 @@ public final class GuardFile {
      */
     public GuardFile(Disk disk, LocalMember member) throws IOException {
         this.disk = disk;
-        this.path =
-                member.setup().storage().dataDir().resolve(DataLayout.MEMBER).resolve("guard.json");
+        this.path = member.setup().storage().dataDir().resolve(DataLayout.GUARD);
         this.owner = Member.hex(member.clusterId()) + "/" + Member.hex(member.id());
         this.stored = fields();
         if (!disk.exists(path)) return;
@@ -86,11 +85,6 @@ public final class GuardFile {
                     .log("failed to parse the guard file; treating the directory as a copy");
             stale = true;
         }
-    }
-
-    /** Where the file is. Deleting it lifts its verdicts. */
-    public Path path() {
-        return path;
     }
 
     /** Why a hash check refused this member; empty if none has. */

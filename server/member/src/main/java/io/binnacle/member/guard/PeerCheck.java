@@ -38,8 +38,8 @@ final class PeerCheck {
 
     private static final int PEERS_MAX = 128;
     /**
-     * A peer that sends messages for this many election timeouts but cannot be asked is admitted, so that a one-way
-     * firewall does not keep this member out for good.
+     * A peer that sends messages for this many election timeouts, or a minute, but cannot be asked is admitted, so that
+     * a one-way firewall does not keep this member out for good.
      */
     private static final int UNASKED_ELECTIONS_MAX = 15;
 
@@ -62,15 +62,14 @@ final class PeerCheck {
 
         PeerReport report = PeerReport.NONE;
         Lineage lineage = Lineage.SHARED;
-        /** The first and the last message of a run without long pauses. */
-        long heardFromNanos;
+        /** For how long it has sent messages without a long pause. */
+        long heardForNanos;
 
+        boolean heard;
         long heardNanos;
 
         Peer(long nowNanos) {
             nextNanos = nowNanos;
-            heardFromNanos = nowNanos;
-            heardNanos = nowNanos;
         }
     }
 
@@ -95,11 +94,16 @@ final class PeerCheck {
         if (peer == null || peer.lineage != Lineage.SHARED) return false;
         if (peer.verified) return true;
         long now = member.clock().nanoTime();
-        long electionNanos = member.setup().timing().electionNanos();
-        if (now - peer.heardNanos > 3 * electionNanos) peer.heardFromNanos = now;
+        MemberSetup.Timing timing = member.setup().timing();
+        long waitNanos = timing.waitNanos(UNASKED_ELECTIONS_MAX);
+        long pauseNanos = peer.heard ? now - peer.heardNanos : 0;
+        // One pause never makes up the whole wait: the peer may have been down, and can be asked now.
+        peer.heardForNanos =
+                pauseNanos > 3 * timing.electionNanos() ? 0 : peer.heardForNanos + Math.min(pauseNanos, waitNanos / 2);
+        peer.heard = true;
         peer.heardNanos = now;
         ask(id, peer);
-        return now - peer.heardFromNanos > UNASKED_ELECTIONS_MAX * electionNanos;
+        return peer.heardForNanos >= waitNanos;
     }
 
     /** Asks a peer that has just dialled in, also at the URLs it gives: it may have joined or moved meanwhile. */

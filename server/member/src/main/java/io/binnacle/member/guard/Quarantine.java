@@ -4,6 +4,7 @@ import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.health.LogEnd;
+import io.binnacle.member.setup.MemberSetup.Timing;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -29,7 +30,7 @@ final class Quarantine {
 
     private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
 
-    /** How many election timeouts a majority waits for the rest: enough for machines that boot together. */
+    /** How many election timeouts, up to a minute, a majority waits for the rest: enough for machines to boot. */
     private static final int ABSENT_ELECTIONS_MAX = 60;
 
     private final LocalMember member;
@@ -39,6 +40,8 @@ final class Quarantine {
     private final Set<Long> asked = new HashSet<>();
     private boolean follows;
     private boolean elects;
+    /** Once it elects: the log that a leader must have. */
+    private LogEnd awaited = LogEnd.NONE;
     /** The ticks for which a majority has answered and none of it has served. A pause of the process adds none. */
     private long waitedTicks;
 
@@ -58,7 +61,47 @@ final class Quarantine {
     String waitsFor() {
         if (member.health().state().mayVote(member.raft().admission().logEnd())) return "";
         return "the data directory is a copy and may be out of date, or its disk was rolled back. It waits for a"
-                + " leader that has the newest writes: start the other members";
+                + " leader that has the newest writes. " + outlook();
+    }
+
+    /** Whether the wait ends by itself if no further member starts. */
+    private String outlook() {
+        List<Long> others = otherVoters();
+        List<Long> present = others.stream().filter(peers::answers).toList();
+        int half = member.membership().voters() / 2;
+        boolean hasNewest = newest(present).compareTo(awaited) >= 0
+                || member.raft().admission().logEnd().compareTo(awaited) >= 0;
+        boolean canElect = elects && hasNewest && present.size() >= half;
+        if (canElect || current(present) > half) return "Enough members answer, so this ends by itself";
+        if (waitedTicks > 0) {
+            return "Start the other members. All were down, so it goes on without them within a minute";
+        }
+        // etcd does not say that it has restarted.
+        boolean restartHelps = present.size() >= half
+                && present.stream().noneMatch(id -> peers.report(id).log().equals(LogEnd.NONE));
+        return "This does not end by itself: start the other members"
+                + (restartHelps
+                        ? ". If those are lost, a restart of the ones that answer ends it within a minute"
+                        : "");
+    }
+
+    private List<Long> otherVoters() {
+        return member.membership().members().stream()
+                .filter(each -> !each.learner() && each.id() != member.id())
+                .map(Member::id)
+                .toList();
+    }
+
+    private long current(List<Long> voters) {
+        return voters.stream().filter(id -> !peers.report(id).stale()).count();
+    }
+
+    /** The newest log of those voters. */
+    private LogEnd newest(List<Long> voters) {
+        return voters.stream()
+                .map(id -> peers.report(id).log())
+                .max(Comparator.naturalOrder())
+                .orElse(LogEnd.NONE);
     }
 
     /**
@@ -70,30 +113,22 @@ final class Quarantine {
         if (!file.isStale()) return;
         if (!follows) askForQuorum();
         Membership.State cluster = member.membership();
-        List<Long> others = cluster.members().stream()
-                .filter(each -> !each.learner() && each.id() != member.id())
-                .map(Member::id)
-                .toList();
+        List<Long> others = otherVoters();
         List<Long> present = others.stream().filter(peers::answers).toList();
         boolean allWereDown = present.size() >= cluster.voters() / 2
                 && present.stream().allMatch(id -> peers.report(id).starting());
         waitedTicks = allWereDown ? waitedTicks + 1 : 0;
-        long current = others.stream().filter(id -> !peers.report(id).stale()).count();
-        if (released
-                || waitedTicks
-                        > (long) ABSENT_ELECTIONS_MAX * member.setup().timing().electionTicks()) {
+        Timing timing = member.setup().timing();
+        if (released || waitedTicks > timing.waitNanos(ABSENT_ELECTIONS_MAX) / timing.tickNanos()) {
             electAmong(present, "it waits no longer for the other voters; writes that only they have are lost");
-        } else if (current <= cluster.voters() / 2) {
+        } else if (current(others) <= cluster.voters() / 2) {
             electAmong(others, "no quorum is left without members on earlier states of their data");
         }
     }
 
     private void electAmong(List<Long> voters, String why) {
-        LogEnd newest = voters.stream()
-                .map(id -> peers.report(id).log())
-                .max(Comparator.naturalOrder())
-                .orElse(LogEnd.NONE);
-        member.health().onCopy(newest);
+        awaited = newest(voters);
+        member.health().onCopy(awaited);
         if (elects) return;
         elects = true;
         (voters.isEmpty() ? LOG.atInfo() : LOG.atWarn())

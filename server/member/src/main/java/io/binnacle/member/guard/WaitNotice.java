@@ -1,10 +1,10 @@
 package io.binnacle.member.guard;
 
-import io.binnacle.base.text.ReportText;
+import io.binnacle.base.Check;
 import io.binnacle.io.Disk;
+import io.binnacle.io.WaitSignal;
 import io.binnacle.member.consensus.LocalMember;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,27 +16,33 @@ final class WaitNotice {
     private static final long REMINDER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final LocalMember member;
-    private final Disk disk;
-    private final Path signal;
-    /** When the wait is logged next. One that ends within two election timeouts is never logged. */
+    private final WaitSignal signal;
+    /** When the wait is logged next. One that ends within two election timeouts, or 10 s, is never logged. */
     private long remindNanos;
+
+    /** Whether the signal was given before the start. */
+    private final boolean early;
+    /** Such a signal counts from then on, when the peers have had their time to answer. */
+    private final long answeredNanos;
 
     private boolean released;
 
-    /** Deletes a signal that came too late for an earlier wait. */
-    WaitNotice(LocalMember member, Disk disk, GuardFile file) throws IOException {
+    /** Takes a signal that is there already, so that it cannot outlast this start. */
+    WaitNotice(LocalMember member, Disk disk) throws IOException {
         this.member = member;
-        this.disk = disk;
-        this.signal = file.path().resolveSibling("stop-waiting");
+        this.signal = new WaitSignal(disk, member.setup().storage().dataDir());
         this.remindNanos =
-                member.clock().nanoTime() + 2 * member.setup().timing().electionNanos();
-        takeSignal();
-    }
-
-    private boolean takeSignal() throws IOException {
-        boolean given = disk.exists(signal);
-        if (given) disk.delete(signal);
-        return given;
+                member.clock().nanoTime() + Math.min(2 * member.setup().timing().electionNanos(), REMINDER_NANOS);
+        this.answeredNanos = remindNanos;
+        boolean given = signal.isGiven();
+        this.early = given && signal.isFresh(member.clock().wallMillis());
+        if (!given || !signal.take()) return;
+        disk.syncDirectory(Check.present(signal.path().getParent()));
+        if (early) return;
+        LOG.atWarn()
+                .addKeyValue("path", signal.path().toString())
+                .addKeyValue("remedy", "if it was meant for this start, run: " + signal.command())
+                .log("ignoring a signal to stop waiting that may be left from an earlier wait");
     }
 
     /** Whether the operator has ended the wait. */
@@ -46,12 +52,12 @@ final class WaitNotice {
 
     /** Shows a wait that the operator can end. */
     void showWithRelease(String reason) throws IOException {
-        if (!reason.isEmpty()) released |= takeSignal();
+        if (!reason.isEmpty())
+            released |= signal.take() || (early && member.clock().nanoTime() - answeredNanos >= 0);
         show(
                 reason.isEmpty() || released
                         ? reason
-                        : reason + ". To go on at the risk of losing writes, run: touch "
-                                + ReportText.forShell(signal.toAbsolutePath().toString()));
+                        : reason + ". To go on at the risk of losing writes, run: " + signal.command());
     }
 
     /** Shows a wait, or its end if the reason is empty. */

@@ -80,8 +80,21 @@ public record MemberSetup(
     public record Timing(
             long tickNanos, boolean tickAdvance, int electionTicks, boolean preVote, long requestTimeoutNanos) {
 
+        /** No wait that holds a member back and ends by itself is longer. It exceeds any legal election timeout. */
+        public static final long WAIT_NANOS_MAX = 60_000_000_000L;
+
         public long electionNanos() {
             return tickNanos * electionTicks;
+        }
+
+        /** The length of a wait that is counted in election timeouts. */
+        public long waitNanos(int elections) {
+            return waitNanos(elections, electionNanos());
+        }
+
+        /** The same, for a given election timeout. */
+        public static long waitNanos(int elections, long electionNanos) {
+            return Math.min(elections * electionNanos, WAIT_NANOS_MAX);
         }
     }
 

@@ -34,11 +34,14 @@ final class ClusterBootstrap {
     private final MemberSetup setup;
     private final RemoteCluster remote;
     private final Losses losses;
+    private final boolean hasFiles;
 
-    ClusterBootstrap(MemberSetup setup, RemoteCluster remote) {
+    /** Takes whether an earlier start has left files in the data directory. */
+    ClusterBootstrap(MemberSetup setup, RemoteCluster remote, boolean hasFiles) {
         this.setup = setup;
         this.remote = remote;
         this.losses = new Losses(setup);
+        this.hasFiles = hasFiles;
     }
 
     /**
@@ -75,8 +78,9 @@ final class ClusterBootstrap {
                     .addKeyValue("remote-cluster-id", Member.hex(found.clusterId()))
                     .addKeyValue(
                             "remedy",
-                            "if it is meant to be part of that cluster, check --initial-cluster-token, or empty its"
-                                    + " directory and use --initial-cluster-state=existing")
+                            "if it is meant to be part of that cluster, stop it and run '" + Remedy.setAside(setup)
+                                    + "'. Then correct --initial-cluster-token, or use"
+                                    + " --initial-cluster-state=existing")
                     .log("founding a new cluster, although a running one lists this member");
         }
         return decision;
@@ -88,7 +92,7 @@ final class ClusterBootstrap {
         throw new StartError("member " + Member.hex(self.id()) + " has already been bootstrapped, but "
                 + setup.storage().dataDir() + " holds no data. If that is the wrong directory or is not mounted,"
                 + " correct it. Otherwise the member has lost its data and must not use its id again. "
-                + Remedy.replace(self.id(), setup));
+                + Remedy.replace(self.id(), setup, hasFiles));
     }
 
     /**
@@ -219,7 +223,7 @@ final class ClusterBootstrap {
                 .findFirst()
                 .map(self -> ". Member " + Member.hex(self.id())
                         + " has already run with this name or address. If that is this member, it has lost its data. "
-                        + Remedy.replace(self.id(), setup))
+                        + Remedy.replace(self.id(), setup, hasFiles))
                 .orElse("");
     }
 

@@ -11,6 +11,7 @@ import io.binnacle.base.text.HumanBytes;
 import io.binnacle.bolt.BoltException;
 import io.binnacle.io.Clock;
 import io.binnacle.io.DataLayout;
+import io.binnacle.io.DataPart;
 import io.binnacle.io.Disk;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.MemberCounts;
@@ -63,7 +64,6 @@ public final class MemberStart {
     private final Disk disk;
     private final Clock clock;
     private final DataDirectory directory;
-    private final ClusterBootstrap bootstrap;
     private final Losses losses;
     private @Nullable NewIdentity granted;
     private @Nullable Wal wal;
@@ -84,7 +84,6 @@ public final class MemberStart {
         this.clock = world.clock();
         this.directory =
                 new DataDirectory(disk, setup.storage().dataDir(), setup.log().walDir());
-        this.bootstrap = new ClusterBootstrap(setup, world.remote());
         this.losses = new Losses(setup);
     }
 
@@ -107,7 +106,7 @@ public final class MemberStart {
         if (granted == null && !(hasLog && hadDatabase)) resumeRejoin();
         if (granted == null && !hasLog && setup.cluster().pod() != null) raiseWithoutLog(hadDatabase);
         NewIdentity decision =
-                hasLog ? null : granted != null ? granted : bootstrap.decide(); // before anything is written
+                hasLog ? null : granted != null ? granted : bootstrap().decide(); // before anything is written
         directory.prepare();
         // its lock guards the directory; take it before touching any other file
         Backend backend = openDatabase(directory.db());
@@ -136,11 +135,16 @@ public final class MemberStart {
         }
     }
 
+    private ClusterBootstrap bootstrap() throws IOException {
+        return new ClusterBootstrap(setup, world.remote(), disk.exists(directory.snap()));
+    }
+
     /** A recovery that was killed between its renames has left no data, and the member would start empty. */
     private void checkNoRecovery() throws StartError, IOException {
         Path root = setup.storage().dataDir();
         if (disk.exists(root.resolve(DataLayout.RECOVERY)) && !disk.exists(root.resolve(DataLayout.MEMBER))) {
-            throw new StartError("a recovery of " + root + " is unfinished: run binnacle recover on it again");
+            throw new StartError("a recovery of " + root + " is unfinished. To finish it, run: binnacle recover"
+                    + DataPart.flags(root, directory.wal()));
         }
     }
 
@@ -304,7 +308,9 @@ public final class MemberStart {
         }
         resumeRejoin();
         losses.raiseEmptyPod();
-        NewIdentity again = setup.cluster().joinsExisting() ? bootstrap.decide() : bootstrap.founders();
+        NewIdentity again = setup.cluster().joinsExisting()
+                ? bootstrap().decide()
+                : bootstrap().founders();
         checkSame(metadata, again);
         logStarting(again);
         return new OpenLog(wal, at, metadata.getNodeID(), metadata.getClusterID(), again.founders(), again.known());
@@ -373,7 +379,7 @@ public final class MemberStart {
                 + Member.hex(metadata.getNodeID()) + " of cluster " + Member.hex(metadata.getClusterID())
                 + " and has no entries, but the configuration " + (configured.founds() ? "bootstraps" : "joins as")
                 + " member " + Member.hex(configured.memberId()) + " of cluster " + Member.hex(configured.clusterId())
-                + ": start with the original configuration, or with an empty directory");
+                + ": start with the original configuration, or first run: " + Remedy.setAside(setup));
     }
 
     private static Metadata metadataOf(WalContents contents) throws StartError {

@@ -3,6 +3,8 @@ package io.binnacle.member.start;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.json.Json;
 import io.binnacle.base.json.JsonObject;
+import io.binnacle.io.DataLayout;
+import io.binnacle.io.DataPart;
 import io.binnacle.io.Disk;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.setup.MemberSetup;
@@ -35,7 +37,7 @@ public final class RejoinFile {
         this.disk = disk;
         this.root = setup.storage().dataDir();
         this.directory = new DataDirectory(disk, root, setup.log().walDir());
-        this.path = root.resolve("rejoin.json");
+        this.path = root.resolve(DataLayout.REJOIN);
     }
 
     /** Whether a rejoin is under way. */
@@ -53,7 +55,9 @@ public final class RejoinFile {
                     Loss.of(json.get("loss")), Member.ofHex(json.get("replaces").text()));
         } catch (IOException malformed) {
             throw new IOException(
-                    "cannot parse " + path + " (" + malformed.getMessage() + "); delete it and start again", malformed);
+                    "cannot parse " + path + " (" + malformed.getMessage() + "). Before the next start, run: "
+                            + DataPart.REJOIN.command(root),
+                    malformed);
         }
     }
 

@@ -1,7 +1,7 @@
 package io.binnacle.member.start;
 
 import io.binnacle.base.text.ReportText;
-import io.binnacle.io.DataLayout;
+import io.binnacle.io.DataPart;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.setup.MemberSetup;
 
@@ -12,9 +12,19 @@ public final class Remedy {
 
     /** Replaces the member with this id, if that is known, by a new one in the same place. */
     public static String replace(long id, MemberSetup setup) {
-        return "To bring it back, move " + setup.storage().dataDir().resolve(DataLayout.MEMBER) + walElsewhere(setup)
-                + " aside and run '" + command(id, setup)
-                + "' against a healthy member. If there is none, run 'binnacle doctor'";
+        return replace(id, setup, true);
+    }
+
+    /** The same for a member that may have no files to set aside. */
+    public static String replace(long id, MemberSetup setup, boolean hasFiles) {
+        return "To bring it back, run "
+                + (hasFiles ? "'" + setAside(setup) + "' on its host while it is stopped, and " : "") + "'"
+                + command(id, setup) + "' against a healthy member. If there is none, run 'binnacle doctor'";
+    }
+
+    /** The command that leaves the member without data. */
+    static String setAside(MemberSetup setup) {
+        return DataPart.memberCommand(setup.storage().dataDir(), setup.log().walDir());
     }
 
     /** The command alone. It prefers the id, since a learner that is given by name counts as its own successor. */
@@ -23,11 +33,5 @@ public final class Remedy {
                 + (id == 0 || id == Loss.UNKNOWN
                         ? ReportText.forShell(setup.attributes().name())
                         : Member.hex(id));
-    }
-
-    private static String walElsewhere(MemberSetup setup) {
-        boolean inside =
-                setup.log().walDir().startsWith(setup.storage().dataDir().resolve(DataLayout.MEMBER));
-        return inside ? "" : " and " + setup.log().walDir();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Seed;
+import io.binnacle.io.DataLayout;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
 import io.binnacle.io.ForwardingDisk;
@@ -78,7 +79,8 @@ class GuardFileTest {
     }
 
     private void write(String json) throws IOException {
-        try (DiskFile file = disk.open(new GuardFile(disk, member).path(), Disk.Open.CREATE_OR_TRUNCATE)) {
+        try (DiskFile file =
+                disk.open(member.setup().storage().dataDir().resolve(DataLayout.GUARD), Disk.Open.CREATE_OR_TRUNCATE)) {
             file.write(0, Bytes.utf8(json).asByteBuffer());
         }
     }

@@ -94,7 +94,9 @@ public final class ReplaceCommand {
             case Step.Change change -> change(status, change);
             case Step.Start(String initialCluster) ->
                 await(
-                        "Waiting for " + replacement.name() + " to start. Move its old data aside, and start it with",
+                        "Waiting for " + replacement.name() + " to start. If it has old data, run this on its host:",
+                        "    binnacle set-aside member --data-dir=ITS_DIRECTORY",
+                        "Then start it with",
                         "    --name=" + forShell(replacement.name()),
                         "    --initial-advertise-peer-urls=" + forShell(String.join(",", replacement.peerUrls())),
                         "    --initial-cluster=" + forShell(initialCluster),

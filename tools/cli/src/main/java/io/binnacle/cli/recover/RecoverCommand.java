@@ -17,6 +17,7 @@ import io.binnacle.command.FlagValues;
 import io.binnacle.command.Invocation;
 import io.binnacle.command.UrlCheck;
 import io.binnacle.io.DataLayout;
+import io.binnacle.io.DataPart;
 import io.binnacle.member.apply.Member;
 import io.binnacle.restore.DataDirectory;
 import io.binnacle.restore.Once;
@@ -137,7 +138,7 @@ public final class RecoverCommand {
         if (Files.notExists(database)) throw CommandFailure.of(1, database + " does not exist: check --data-dir");
         if (Files.notExists(wal)) throw CommandFailure.of(1, wal + " does not exist: check --wal-dir");
         new DataDirectory(dataDir).checkStopped();
-        checkGuardFile(dataDir.resolve(DataLayout.MEMBER).resolve("guard.json"));
+        checkGuardFile();
         try {
             return Survivor.read(dataDir, wal);
         } catch (IOException unusable) {
@@ -150,7 +151,8 @@ public final class RecoverCommand {
     }
 
     /** Refuses a survivor whose guard file records damage or data loss, since no peer could repair it afterwards. */
-    private static void checkGuardFile(Path guard) throws CommandFailure, IOException {
+    private void checkGuardFile() throws CommandFailure, IOException {
+        Path guard = dataDir.resolve(DataLayout.GUARD);
         if (Files.notExists(guard)) return;
         String reason;
         try {
@@ -163,7 +165,8 @@ public final class RecoverCommand {
         throw CommandFailure.of(
                 1,
                 printable("this member distrusts its data (" + reason
-                        + "). Choose another survivor or a backup. To use it all the same, delete " + guard));
+                        + "). Choose another survivor or a backup. To use it all the same, first run: "
+                        + DataPart.GUARD.command(dataDir)));
     }
 
     private static String describe(IOException failed) {

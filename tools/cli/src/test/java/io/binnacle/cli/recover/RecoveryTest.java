@@ -13,6 +13,7 @@ import io.binnacle.cli.Binnacle;
 import io.binnacle.command.Console;
 import io.binnacle.command.Output;
 import io.binnacle.io.DataLayout;
+import io.binnacle.io.DataPart;
 import io.binnacle.io.Disk;
 import io.binnacle.io.RestoreIds;
 import io.binnacle.io.SystemClock;
@@ -95,7 +96,9 @@ class RecoveryTest {
         Path wal = data.resolve(DataLayout.WAL);
         makeSurvivor(data, wal);
         Path guard = Files.writeString(data.resolve("member/guard.json"), "{\"damage\":\"outvoted\"}");
-        assertThat(recover(1, data, wal)).contains("distrusts its data (outvoted)");
+        assertThat(recover(1, data, wal))
+                .contains("distrusts its data (outvoted)")
+                .endsWith("run: " + DataPart.GUARD.command(data) + "\n");
 
         Files.writeString(guard, "{}");
         try (RandomAccessFile log =

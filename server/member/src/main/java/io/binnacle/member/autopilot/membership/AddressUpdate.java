@@ -10,6 +10,7 @@ import io.binnacle.member.cluster.Duty;
 import io.binnacle.member.cluster.PeerCalls;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.member.peer.PeerAnswer;
+import io.binnacle.member.setup.MemberSetup.Timing;
 import io.binnacle.raft.confchange.ConfChangeType;
 import java.util.HashSet;
 import java.util.List;
@@ -112,15 +113,16 @@ public final class AddressUpdate extends Duty {
                 voter.peerUrls(),
                 member.clusterId(),
                 member.setup().timing().requestTimeoutNanos() + 4 * electionNanos,
-                await(answer -> repeatIn(onResponse(answer) * electionNanos)));
+                await(answer -> repeatIn(onResponse(answer))));
     }
 
-    /** Returns the number of election timeouts to wait. */
-    private int onResponse(PeerAnswer answer) {
+    /** Returns how long to wait, in nanoseconds. */
+    private long onResponse(PeerAnswer answer) {
+        Timing timing = member.setup().timing();
         Response decision = MembershipResponse.in(answer).decision();
         if (decision.kind() == Kind.READY || decision.kind() == Kind.GRANTED) {
             dryRunsPassed++;
-            return 1;
+            return timing.waitNanos(MembershipRules.SILENT_ELECTIONS) / MembershipRules.SILENT_ELECTIONS;
         }
         if (loggedReasons.size() < REASONS_MAX && loggedReasons.add(decision.reason())) {
             LOG.atWarn()
@@ -131,6 +133,6 @@ public final class AddressUpdate extends Duty {
         }
         dryRunsPassed = 0;
         attempts++;
-        return RETRY_ELECTIONS;
+        return timing.waitNanos(RETRY_ELECTIONS);
     }
 }

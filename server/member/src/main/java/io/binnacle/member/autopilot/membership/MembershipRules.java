@@ -11,6 +11,7 @@ import io.binnacle.member.autopilot.membership.MembershipDecision.Kind;
 import io.binnacle.member.autopilot.membership.MembershipDecision.Response;
 import io.binnacle.member.autopilot.membership.MembershipRequest.Move;
 import io.binnacle.member.autopilot.membership.MembershipRequest.Replace;
+import io.binnacle.member.setup.MemberSetup.Timing;
 import io.binnacle.member.setup.Pod;
 import io.binnacle.member.start.Loss;
 import java.util.Collections;
@@ -87,7 +88,7 @@ record MembershipRules(
 
     /** Removal comes first: a dead voter beside its successor would only raise the quorum. */
     private MembershipDecision onListed(Replace asker, Member old, boolean inPlace) {
-        long neededNanos = Math.max(SILENT_ELECTIONS * electionNanos, inPlace ? 0 : patienceNanos);
+        long neededNanos = Math.max(Timing.waitNanos(SILENT_ELECTIONS, electionNanos), inPlace ? 0 : patienceNanos);
         String needed = GoDuration.format(neededNanos);
         if (activity(old).silentNanos() < neededNanos) {
             return Response.waits(text(old) + " has not been silent for " + needed);
@@ -194,7 +195,7 @@ record MembershipRules(
         for (Member member : cluster.members()) {
             MemberActivity seen = activity(member);
             if (!member.learner() || !member.hasRun()) continue;
-            if (seen.steadyNanos() < STEADY_ELECTIONS * electionNanos) continue;
+            if (seen.steadyNanos() < Timing.waitNanos(STEADY_ELECTIONS, electionNanos)) continue;
             int ordinal = ordinalAt(member.peerUrls());
             if (scale.excludes(ordinal)) continue;
             if (ordinal >= 0 || cluster.isSuccessor(member))

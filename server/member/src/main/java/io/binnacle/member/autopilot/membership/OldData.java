@@ -17,6 +17,7 @@ final class OldData {
 
     private final MemberFiles files;
     private final Clock clock;
+    private final boolean exists;
 
     /** Fails at once if they could not be moved. */
     OldData(MemberSetup setup, Disk disk, Clock clock) throws IOException {
@@ -24,12 +25,18 @@ final class OldData {
         Path wal = setup.log().walDir();
         this.files = new MemberFiles(disk, data, wal.startsWith(data.resolve(DataLayout.MEMBER)) ? null : wal);
         this.clock = clock;
+        this.exists = disk.exists(data.resolve(DataLayout.MEMBER));
         files.checkMovable();
+    }
+
+    /** Whether there were any at the start. */
+    boolean exists() {
+        return exists;
     }
 
     void putAside() throws IOException {
         Path kept = files.setAside(Instant.ofEpochMilli(clock.wallMillis()));
         if (kept == null) return;
-        LOG.atWarn().addKeyValue("path", kept.toString()).log("put the old data aside; delete it when you like");
+        LOG.atWarn().addKeyValue("path", kept.toString()).log("put the old data aside; it is never read again");
     }
 }

@@ -4,6 +4,7 @@ import io.binnacle.base.Check;
 import io.binnacle.base.MemberIds;
 import io.binnacle.io.Clock;
 import io.binnacle.io.DataLayout;
+import io.binnacle.io.DataPart;
 import io.binnacle.io.Disk;
 import io.binnacle.io.RestoreIds;
 import io.binnacle.member.apply.Member;
@@ -225,7 +226,8 @@ final class PodPlacement implements Placement {
         } else if (pod.ordinal() != 0) {
             return obstacle.pause("all pods are empty, and " + pod.name(0) + " has not founded the cluster yet");
         } else if (disk.exists(setup.storage().dataDir().resolve(DataLayout.RESTORE_WORK))) {
-            return obstacle.pause("a restore is unfinished here: set it again, or delete this volume to begin empty");
+            return obstacle.pause("a restore is unfinished here: set it again. To begin empty instead, run: "
+                    + DataPart.RESTORE_WORK.command(setup.storage().dataDir()));
         } else {
             found();
         }

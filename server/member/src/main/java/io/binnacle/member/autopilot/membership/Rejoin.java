@@ -219,6 +219,6 @@ final class Rejoin implements Placement {
 
     private StartError refusal(String why) {
         return new StartError(loss.evidence() + ". The autopilot cannot bring this member back: " + why + ". "
-                + Remedy.replace(loss.memberId(), setup));
+                + Remedy.replace(loss.memberId(), setup, oldData.exists()));
     }
 }
