@@ -125,7 +125,8 @@ class ServerLimitsTest {
         expectAnswer(connect(server.port(), GET));
 
         Runnable fillAndFree = () -> {
-            CompletableFuture.runAsync(() -> connections.take(connections.max())).join();
+            CompletableFuture.runAsync(() -> connections.take(connections.max()))
+                    .join();
             connections.give(connections.max());
         };
         CompletableFuture.runAsync(fillAndFree, pureJava.at(0)::execute).join();
