@@ -122,6 +122,7 @@ final class WatchGroup {
             feed.beginsAnew();
             feed.confirmed = true;
             for (Watcher watcher : feed.watchers) watcher.confirm(encoded);
+            if (feed.watchers.stream().anyMatch(Watcher::isAsked)) feed.ask(); // asked before the call was open
         } else if (response.getEventsCount() == 0) {
             feed.next = Math.max(feed.next, header.getRevision() + 1);
             for (Watcher watcher : feed.watchers) watcher.progress(response, encoded);

@@ -10,10 +10,7 @@ import io.binnacle.rpc.Call;
 import io.binnacle.rpc.CallReceiver;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -31,11 +28,8 @@ final class WatchStream implements CallReceiver {
     private final Map<String, String> metadata;
     private final Outbox outbox;
     private final Map<Long, Entry> entries = new ConcurrentHashMap<>();
+    private final StreamProgress progress = new StreamProgress(this::send);
     private long lastId = -1;
-    /** Watchers that have not yet responded to a stream-wide progress request. */
-    private final Set<Watcher> unheard = new HashSet<>();
-
-    private @Nullable ResponseHeader slowest; // among those that have responded
 
     WatchStream(Watches watches, Call call) {
         this.watches = watches;
@@ -52,7 +46,7 @@ final class WatchStream implements CallReceiver {
             switch (request.getRequestUnionCase()) {
                 case CREATE_REQUEST -> create(request.getCreateRequest());
                 case CANCEL_REQUEST -> cancel(request.getCancelRequest().getWatchId());
-                case PROGRESS_REQUEST -> progress();
+                case PROGRESS_REQUEST -> askProgress();
                 case REQUESTUNION_NOT_SET -> {} // ignored, as on a member
             }
             call.request(1);
@@ -71,28 +65,18 @@ final class WatchStream implements CallReceiver {
             Watcher watcher = new Watcher(id, request.getStartRevision(), request.getProgressNotify(), outbox, this);
             Watches.Kind kind = watches.kind(request, metadata);
             entries.put(id, new Entry(kind, watcher));
+            progress.added();
             watches.add(kind, watcher);
         }
     }
 
-    /** A progress response covers all of a stream's watchers, so report the one furthest behind. */
-    private void progress() {
-        slowest = null;
-        unheard.clear();
-        List<Entry> all = List.copyOf(entries.values());
-        for (Entry entry : all) unheard.add(entry.watcher);
-        for (Entry entry : all) watches.ask(entry.kind, entry.watcher);
+    private void askProgress() {
+        progress.asked(entries.keySet());
+        for (Entry entry : entries.values()) watches.ask(entry.kind, entry.watcher);
     }
 
-    /** A watcher that was {@link Watcher#ask asked} for its progress has seen all events up to a revision. */
-    void reached(Watcher watcher, ResponseHeader header) {
-        call.loop().execute(() -> {
-            if (!unheard.remove(watcher)) return;
-            if (slowest == null || header.getRevision() < slowest.getRevision()) slowest = header;
-            if (unheard.isEmpty()) {
-                send(WatchResponse.newBuilder().setHeader(slowest).setWatchId(-1));
-            }
-        });
+    StreamProgress progress() {
+        return progress;
     }
 
     private long nextId() {
@@ -123,7 +107,9 @@ final class WatchStream implements CallReceiver {
         Entry entry = entries.remove(id);
         if (entry == null) return null;
         watches.slots().release();
-        return watches.remove(entry.kind, entry.watcher);
+        ResponseHeader header = watches.remove(entry.kind, entry.watcher);
+        progress.removed(id);
+        return header;
     }
 
     private void send(WatchResponse.Builder response) {
@@ -150,6 +136,7 @@ final class WatchStream implements CallReceiver {
     /** The cluster cancelled a watcher. The client has already been notified. */
     void cancelled(Watcher watcher) {
         if (entries.remove(watcher.id()) != null) watches.slots().release();
+        progress.removed(watcher.id());
     }
 
     /** Ends the whole stream. */

@@ -20,6 +20,9 @@ final class Watcher {
     private final Outbox outbox;
     private final WatchStream owner;
     private long from;
+    /** The client may have been told this revision, by an event or a notification. */
+    private long told;
+
     private boolean confirmed;
     private boolean asked;
 
@@ -67,17 +70,22 @@ final class Watcher {
 
     /** Forwards events, skipping those already received from another feed. */
     void events(WatchResponse response, Bytes encoded) {
+        long last = response.getEvents(response.getEventsCount() - 1).getKv().getModRevision();
         if (response.getEvents(0).getKv().getModRevision() >= from) {
-            outbox.send(encoded, this::labelled);
+            tell(last, encoded);
             return;
         }
         WatchResponse.Builder rest = response.toBuilder().clearEvents();
         for (Event event : response.getEventsList()) {
             if (event.getKv().getModRevision() >= from) rest.addEvents(event);
         }
-        if (rest.getEventsCount() > 0) {
-            outbox.send(labelled(Upstream.encoded(rest)));
-        }
+        if (rest.getEventsCount() > 0) tell(last, Upstream.encoded(rest));
+    }
+
+    private void tell(long revision, Bytes encoded) {
+        told = revision;
+        owner.progress().sends(id, revision);
+        outbox.send(encoded, this::labelled);
     }
 
     /** Records that the stream has requested this watcher's progress. */
@@ -92,11 +100,14 @@ final class Watcher {
 
     /** Handles a progress notification, either requested or sent after an idle period. */
     void progress(WatchResponse response, Bytes encoded) {
+        long revision = response.getHeader().getRevision();
+        if (revision < told) return; // its previous feed was ahead of this one
         if (asked) {
             asked = false;
-            owner.reached(this, response.getHeader());
+            told = revision;
+            owner.progress().reached(id, response.getHeader());
         } else if (progress && response.getWatchId() == 0) {
-            outbox.send(labelled(encoded));
+            tell(revision, encoded);
         }
     }
 

@@ -64,7 +64,7 @@ final class Watches implements CallHandler {
         groups.computeIfPresent(kind, (same, group) -> group.isEmpty() ? null : group);
     }
 
-    /** Requests a watcher's progress, which is {@link WatchStream#reached reported} to its stream. */
+    /** Requests a watcher's progress, which is {@link StreamProgress#reached reported} to its stream. */
     void ask(Kind kind, Watcher watcher) {
         WatchGroup group = groups.get(kind);
         if (group != null) group.ask(watcher);

@@ -51,6 +51,15 @@ class WatchSharingTest {
                     false);
         }
 
+        void askProgress() throws InterruptedException {
+            call.send(
+                    WatchRequest.newBuilder()
+                            .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                            .build()
+                            .toByteArray(),
+                    false);
+        }
+
         WatchResponse next() throws Exception {
             byte[] message = call.take();
             if (message == null) throw new AssertionError("the stream has ended: " + call.status());
@@ -165,15 +174,22 @@ class WatchSharingTest {
 
             WatchResponse answer = WatchResponse.getDefaultInstance();
             while (answer.getHeader().getRevision() < written || answer.getEventsCount() > 0) {
-                client.call.send(
-                        WatchRequest.newBuilder()
-                                .setProgressRequest(WatchProgressRequest.getDefaultInstance())
-                                .build()
-                                .toByteArray(),
-                        false);
+                client.askProgress();
                 if (client.call.await(TimeUnit.MILLISECONDS.toNanos(100))) answer = client.next();
             }
             assertThat(answer.getWatchId()).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void aProgressRequestRightBehindTheCreationIsAnswered() throws Exception {
+        try (FakeMember member = new FakeMember(history, 1);
+                ProxyUnderTest proxy = new ProxyUnderTest(member)) {
+            Client client = Client.watch(proxy.client(), 0, Map.of());
+            client.askProgress();
+
+            assertThat(client.next().getCreated()).isTrue();
+            assertThat(client.next().getWatchId()).isEqualTo(-1);
         }
     }
 
