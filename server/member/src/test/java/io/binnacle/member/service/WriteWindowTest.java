@@ -43,7 +43,7 @@ class WriteWindowTest {
         List<WriteWindow> windows = new ArrayList<>();
         int widest = 0;
         for (long now = 0; now < 60_000_000 * MICRO; ) {
-            if (windows.size() < 8 && now >= windows.size() * 1_200_000 * MICRO) windows.add(new WriteWindow(now));
+            if (windows.size() < 8 && now >= 1_200_000 * MICRO * windows.size()) windows.add(new WriteWindow(now));
             List<WriteWindow> batch = new ArrayList<>();
             for (WriteWindow window : windows) {
                 for (int size = 0; size < 10_000 && window.hasRoom(); size++) {
