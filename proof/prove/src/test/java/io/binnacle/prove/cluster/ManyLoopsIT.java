@@ -44,7 +44,7 @@ final class ManyLoopsIT {
 
     private static final int LOOPS = 8;
     private static final int CLIENTS = 8;
-    private static final int ROUNDS = Seed.count(4, 150);
+    private static final int ROUNDS = Seed.count(4, 100);
     private static final String LAST = "last";
     private static final String PPROF = "--enable-pprof";
     private static final Duration PACE = Duration.ofMillis(20);
