@@ -5,9 +5,9 @@ import io.binnacle.command.CommandFailure;
 import io.binnacle.command.Flag;
 import io.binnacle.command.Invocation;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.util.Locale;
 
 /** The flag and the errors that the commands on a data directory share. */
 final class Directories {
@@ -28,7 +28,8 @@ final class Directories {
 
     static CommandFailure failure(IOException failed) {
         String file = failed instanceof FileSystemException named ? named.getFile() + ": " : "";
-        String advice = failed instanceof AccessDeniedException ? "; run this as the member's user, or as root" : "";
-        return CommandFailure.of(1, file + FileFault.reason(failed) + advice);
+        String reason = FileFault.reason(failed);
+        boolean denied = reason.toLowerCase(Locale.ROOT).endsWith("permission denied");
+        return CommandFailure.of(1, file + reason + (denied ? "; run this as the member's user, or as root" : ""));
     }
 }
