@@ -1,6 +1,7 @@
 package io.binnacle.cli;
 
 import io.binnacle.base.Release;
+import io.binnacle.cli.directory.LeftoversCommand;
 import io.binnacle.cli.directory.SetAsideCommand;
 import io.binnacle.cli.directory.StopWaitingCommand;
 import io.binnacle.cli.member.ReplaceCommand;
@@ -100,6 +101,7 @@ public final class Binnacle {
                         new Command("member", "Changes the membership safely").children(ReplaceCommand.command()),
                         RecoverCommand.command(),
                         SetAsideCommand.command(),
+                        LeftoversCommand.command(),
                         StopWaitingCommand.command(),
                         new Command("check", "Checks a cluster or a member's directory")
                                 .children(TakeoverCommand.command()),

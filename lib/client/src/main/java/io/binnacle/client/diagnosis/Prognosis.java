@@ -165,7 +165,8 @@ final class Prognosis {
                     member.label()
                             + " has repaired itself: check its memory and its disk. It keeps the old database of "
                             + HumanBytes.format(vitals.damagedCopyBytes())
-                            + " as member/snap/db.damaged, with all secrets of that day");
+                            + ", with all secrets of that day, until you delete it on its host",
+                    "binnacle leftovers --data-dir=DIRECTORY --delete=member/snap/db.damaged");
         }
         if (vitals.descriptorsPercent() >= DESCRIPTORS_PERCENT_FULL) {
             add(

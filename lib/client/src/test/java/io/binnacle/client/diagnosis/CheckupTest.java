@@ -209,6 +209,6 @@ class CheckupTest {
     void theFileThatARepairHasKeptIsWorthANote() {
         m2.keptBytes = MB;
 
-        assertThat(findings()).containsExactly("HEALTHY damage []");
+        assertThat(findings()).containsExactly("HEALTHY damage [binnacle leftovers --data-dir=DIRECTORY --delete=member/snap/db.damaged]");
     }
 }

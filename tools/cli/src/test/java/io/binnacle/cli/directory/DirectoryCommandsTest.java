@@ -206,6 +206,28 @@ class DirectoryCommandsTest {
         assertThat(tree()).isEqualTo(before);
     }
 
+    @Test
+    void onlyALeftoverThatIsNamedIsDeleted() throws IOException {
+        String leftovers = "binnacle leftovers" + DataPart.flags(data, data.resolve(DataLayout.WAL));
+        assertThat(paste(0, leftovers)).contains("There are no leftovers");
+        paste(0, DataPart.memberCommand(data, wal));
+        makeMember();
+        List<Path> living = tree().stream().filter(path -> !path.startsWith(data) || !path.toString().contains("quarantine")).toList();
+        write(data.resolve(DataLayout.DAMAGED));
+        paste(0, DataPart.GUARD.command(data));
+        write(data.resolve(DataLayout.GUARD));
+
+        List<Path> before = tree();
+        for (String name : List.of("member", DataLayout.DATABASE, ".", "..", "'quarantine-*'"))
+            assertThat(paste(1, leftovers + " --delete=" + name)).contains("is no leftover");
+        List<String> listed = paste(0, leftovers).lines().toList();
+        assertThat(listed).hasSize(3).first().isEqualTo("member/snap/db.damaged (21 B)");
+        assertThat(tree()).isEqualTo(before);
+
+        for (String line : listed) paste(0, leftovers + " --delete=" + line.split(" ", -1)[0]);
+        assertThat(tree()).isEqualTo(living);
+    }
+
     /** Only root can give files away, so for any other user this shows just that the owner stays. */
     @Test
     void whatTheCommandsMakeBelongsToTheMembersUser() throws IOException {

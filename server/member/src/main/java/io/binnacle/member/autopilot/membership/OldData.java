@@ -37,6 +37,6 @@ final class OldData {
     void putAside() throws IOException {
         Path kept = files.setAside(Instant.ofEpochMilli(clock.wallMillis()));
         if (kept == null) return;
-        LOG.atWarn().addKeyValue("path", kept.toString()).log("put the old data aside; it is never read again");
+        LOG.atWarn().addKeyValue("path", kept.toString()).log("put the old data aside; binnacle leftovers can delete it");
     }
 }
