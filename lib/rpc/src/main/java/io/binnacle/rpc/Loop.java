@@ -5,8 +5,8 @@ public interface Loop {
 
     /**
      * Runs a task on the loop soon, preserving the calling thread's submission order. Thread-safe. Costs one queue slot
-     * and at most one wakeup: queued tasks run as a batch and their writes are flushed together. Once the loop has ended,
-     * and its connections with it, the task is dropped.
+     * and at most one wakeup: queued tasks run as a batch and their writes are flushed together. Once the loop has
+     * ended, and its connections with it, the task is dropped.
      */
     void execute(Runnable task);
 

@@ -14,6 +14,7 @@ import io.binnacle.prove.history.EventLog;
 import io.binnacle.prove.history.Operation;
 import io.binnacle.prove.history.RecordingClients;
 import io.binnacle.prove.history.WatchedHistory;
+import io.binnacle.prove.process.Hardware;
 import io.binnacle.prove.process.ProxyProcess;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerSetup;
@@ -63,10 +64,7 @@ final class ManyLoopsIT {
 
     @Test
     void requestsOnManyEventLoopsLoseNothingAndKeepTheirOrder(@TempDir Path temp) throws Exception {
-        ServerCommand server = Needs.ourServer()
-                .under(
-                        "env",
-                        "JAVA_TOOL_OPTIONS=-XX:MaxRAM=2g -XX:CICompilerCount=2 -XX:ActiveProcessorCount=" + 2 * LOOPS);
+        ServerCommand server = new Hardware(2 * LOOPS, 2048).runs(Needs.ourServer());
         // No request may fail, so a busy machine must cause no election and break no peer stream.
         List<String> flags = List.of("--bcrypt-cost=4", "--election-timeout=5000", "--raft-read-timeout=1m", PPROF);
         try (Cluster cluster = Cluster.found(temp, Collections.nCopies(3, server), flags);

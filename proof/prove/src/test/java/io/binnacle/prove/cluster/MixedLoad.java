@@ -19,7 +19,6 @@ import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.wire.Exchange;
 import io.binnacle.prove.wire.Http1;
 import io.binnacle.prove.wire.OpenCall;
-import io.binnacle.prove.wire.Outcome;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -95,9 +94,7 @@ record MixedLoad(String name, List<EtcdClient> connections, List<Integer> ports,
     }
 
     private static <T> T next(OpenCall call, Parser<T> parser) throws InvalidProtocolBufferException {
-        Outcome next = call.receive(RESPONSE_MAX);
-        if (next instanceof Outcome.Message(byte[] bytes)) return parser.parseFrom(bytes);
-        throw new AssertionError("no response: " + next);
+        return parser.parseFrom(call.message(RESPONSE_MAX));
     }
 
     /** Each failed attempt is another client's success, so they are bounded. */
