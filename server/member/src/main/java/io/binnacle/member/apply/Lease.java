@@ -21,17 +21,17 @@ public final class Lease {
     /** An entry by which it was granted. An earlier lease may have had its id. */
     private final long knownAtIndex;
 
-    private final ConcurrentSkipListSet<Bytes> keys = new ConcurrentSkipListSet<>();
+    private volatile Set<Bytes> keys = FewKeys.NONE;
     /** The remaining TTL at the last checkpoint; 0 means the full TTL. */
     private volatile long checkpointedSeconds;
 
     private volatile long expiryNanos = NEVER;
     /** When the leader next checks for expiry. Apply agent only; fixed while the lease is queued by it. */
     private long dueNanos;
-    // guarded by keys; null if empty, since there may be many leases
+    // guarded by this; null if empty, since there may be many leases
     private @Nullable Set<Runnable> endListeners;
-    private boolean ended; // guarded by keys
-    private boolean renewed; // under this leader; guarded by keys
+    private boolean ended; // guarded by this
+    private boolean renewed; // under this leader; guarded by this
 
     Lease(long id, long ttlSeconds, long checkpointedSeconds, long knownAtIndex) {
         this.knownAtIndex = knownAtIndex;
@@ -54,9 +54,31 @@ public final class Lease {
         return checkpointedSeconds;
     }
 
-    /** The keys attached to it, sorted: a live view that may change while it is read. */
+    /** The keys attached to it, sorted. The set may or may not show later changes. */
     public Set<Bytes> keys() {
         return keys;
+    }
+
+    /** Whether it has ever outgrown {@link FewKeys}. */
+    boolean hasSkipList() {
+        return !(keys instanceof FewKeys);
+    }
+
+    void attach(Bytes key) {
+        if (keys instanceof FewKeys few) {
+            FewKeys more = few.with(key);
+            keys = more.size() <= FewKeys.SIZE_MAX ? more : new ConcurrentSkipListSet<>(more);
+        } else {
+            keys.add(key);
+        }
+    }
+
+    void detach(Bytes key) {
+        if (keys instanceof FewKeys few) {
+            keys = few.without(key);
+        } else {
+            keys.remove(key);
+        }
     }
 
     /** When it expires, on the monotonic clock; {@link Long#MAX_VALUE} on a member that is not the leader. */
@@ -76,7 +98,7 @@ public final class Lease {
      * @return an action that unregisters the listener, to run if the caller stops waiting early
      */
     public Runnable whenEnded(Runnable listener) {
-        synchronized (keys) {
+        synchronized (this) {
             if (!ended) {
                 if (endListeners == null) endListeners = new LinkedHashSet<>();
                 endListeners.add(listener);
@@ -88,7 +110,7 @@ public final class Lease {
     }
 
     private void forget(Runnable listener) {
-        synchronized (keys) {
+        synchronized (this) {
             if (endListeners == null) return;
             endListeners.remove(listener);
             if (endListeners.isEmpty()) endListeners = null;
@@ -96,7 +118,7 @@ public final class Lease {
     }
 
     int endListeners() {
-        synchronized (keys) {
+        synchronized (this) {
             return endListeners == null ? 0 : endListeners.size();
         }
     }
@@ -114,7 +136,7 @@ public final class Lease {
     }
 
     void renew(long untilNanos) {
-        synchronized (keys) {
+        synchronized (this) {
             renewed = true;
             expiryNanos = untilNanos;
         }
@@ -122,7 +144,7 @@ public final class Lease {
 
     /** Stops its clock, and returns when it would have expired. */
     long suspend() {
-        synchronized (keys) {
+        synchronized (this) {
             long before = expiryNanos;
             renewed = false;
             expiryNanos = NEVER;
@@ -132,7 +154,7 @@ public final class Lease {
 
     /** Lets it expire sooner, unless it was granted after this entry or has been renewed. Returns whether it did. */
     boolean shorten(long untilNanos, long index) {
-        synchronized (keys) {
+        synchronized (this) {
             if (renewed || knownAtIndex > index || untilNanos >= expiryNanos) return false;
             expiryNanos = untilNanos;
             return true;
@@ -144,7 +166,7 @@ public final class Lease {
     }
 
     void end() {
-        synchronized (keys) {
+        synchronized (this) {
             ended = true;
         }
         release();
@@ -153,7 +175,7 @@ public final class Lease {
     /** Notifies and removes the listeners waiting for the lease to end. */
     void release() {
         Set<Runnable> waiting;
-        synchronized (keys) {
+        synchronized (this) {
             waiting = endListeners;
             endListeners = null;
         }

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,14 @@ public final class Leases implements LeaseBook {
 
     private static final int LARGE_KEYS = 4096;
 
+    /** The heap of a lease on a leader, which any member may become. {@code FullMemoryIT} measures it. */
+    private static final int LEASE_BYTES = 156;
+    /** That of a skip list without its keys, which the index counts. */
+    private static final int SKIP_LIST_BYTES = 136;
+
+    /** A lease of up to this many seconds is brief. Each Kubernetes API server announces itself on one of 15. */
+    public static final long BRIEF_SECONDS = 30;
+
     private final Backend backend;
     private final MemberCounts counts;
     private final long ttlSecondsMin;
@@ -52,6 +61,9 @@ public final class Leases implements LeaseBook {
      */
     private final TreeSet<Lease> due =
             new TreeSet<>(Comparator.comparingLong(Lease::dueNanos).thenComparingLong(Lease::id));
+
+    private final AtomicLong heapBytes = new AtomicLong();
+    private final AtomicLong briefBytes = new AtomicLong();
 
     private volatile boolean primary;
     /** The term in which this member has begun a hand-over by itself; 0 for none. Core thread only. */
@@ -84,12 +96,11 @@ public final class Leases implements LeaseBook {
      */
     public static Leases restore(Backend backend, long ttlSecondsMin, MemberCounts counts) {
         Leases leases = new Leases(backend, ttlSecondsMin, counts);
-        Records.all(backend, Bucket.LEASE).forEach((key, value) -> {
+        Records.each(backend, Bucket.LEASE, (key, value) -> {
             io.binnacle.api.leasepb.Lease stored =
                     Stored.parse("lease", key, value, io.binnacle.api.leasepb.Lease.parser());
             long ttl = Math.max(stored.getTTL(), ttlSecondsMin);
-            leases.byId.put(
-                    stored.getID(), new Lease(stored.getID(), ttl, stored.getRemainingTTL(), backend.appliedIndex()));
+            leases.add(new Lease(stored.getID(), ttl, stored.getRemainingTTL(), backend.appliedIndex()));
         });
         return leases;
     }
@@ -109,7 +120,7 @@ public final class Leases implements LeaseBook {
         if (ttlSeconds > TTL_SECONDS_MAX) return new Grant.Denied(Refusal.LEASE_TTL_TOO_LARGE);
         if (byId.containsKey(id)) return new Grant.Denied(Refusal.LEASE_EXISTS);
         Lease lease = new Lease(id, Math.max(ttlSeconds, ttlSecondsMin), 0, backend.appliedIndex() + 1);
-        byId.put(id, lease);
+        add(lease);
         store(lease, 0);
         counts.leasesGranted.increment();
         counts.leaseTtls.observe((double) lease.ttlSeconds());
@@ -117,8 +128,19 @@ public final class Leases implements LeaseBook {
         return new Grant.Granted(lease.ttlSeconds());
     }
 
+    private void add(Lease lease) {
+        byId.put(lease.id(), lease);
+        count(lease, LEASE_BYTES);
+    }
+
+    private void count(Lease lease, long bytes) {
+        heapBytes.addAndGet(bytes);
+        if (lease.ttlSeconds() <= BRIEF_SECONDS) briefBytes.addAndGet(bytes);
+    }
+
     /** Ends a lease. The caller must delete its keys first, in the same entry. */
     void end(Lease lease) {
+        count(lease, -LEASE_BYTES - (lease.hasSkipList() ? SKIP_LIST_BYTES : 0));
         large.remove(lease);
         byId.remove(lease.id());
         due.remove(lease);
@@ -148,6 +170,16 @@ public final class Leases implements LeaseBook {
     /** The leases that have thousands of keys. */
     public Collection<Lease> large() {
         return large;
+    }
+
+    /** The heap that all leases take, without their keys. */
+    public long heapBytes() {
+        return heapBytes.get();
+    }
+
+    /** The part of it that {@linkplain #BRIEF_SECONDS brief} leases take. */
+    public long briefBytes() {
+        return briefBytes.get();
     }
 
     /** Whether this member is responsible for expiring and renewing leases. */
@@ -305,13 +337,19 @@ public final class Leases implements LeaseBook {
     @Override
     public void attach(long id, Bytes key) {
         Lease lease = byId.get(id);
-        if (lease != null && lease.keys().add(key) && lease.keys().size() == LARGE_KEYS) large.add(lease);
+        if (lease == null) return;
+        boolean hadSkipList = lease.hasSkipList();
+        lease.attach(key);
+        if (lease.keys().size() == LARGE_KEYS) large.add(lease);
+        if (lease.hasSkipList() != hadSkipList) count(lease, SKIP_LIST_BYTES);
     }
 
     @Override
     public void detach(long id, Bytes key) {
         Lease lease = byId.get(id);
-        if (lease != null && lease.keys().remove(key) && lease.keys().size() == LARGE_KEYS - 1) large.remove(lease);
+        if (lease == null) return;
+        lease.detach(key);
+        if (lease.keys().size() == LARGE_KEYS - 1) large.remove(lease);
     }
 
     /** Adds a duration to a time, saturating on overflow, which the longest TTLs can cause. */

@@ -13,7 +13,9 @@ import io.binnacle.base.Check;
 import io.binnacle.member.apply.Leases.Renewal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -93,6 +95,40 @@ class LeasesTest {
         long without = state.store.revision();
         assertThat(revoke(2)).isEqualTo("ok");
         assertThat(state.store.revision()).as("no keys, no revision").isEqualTo(without);
+    }
+
+    @Test
+    void theHeapOfLeasesIsTheSameAfterARestartAndIsFreedAtTheirEnd() throws Exception {
+        grant(1, 10);
+        grant(2, 100);
+        long bare = state.leases.heapBytes();
+        assertThat(state.leases.briefBytes()).isPositive().isEqualTo(bare / 2);
+        for (int key = 0; key < FewKeys.SIZE_MAX; key++) put("k" + key, 1);
+        assertThat(state.leases.heapBytes()).as("the index counts the keys").isEqualTo(bare);
+        put("one more", 1);
+
+        assertThat(state.leases.heapBytes()).isGreaterThan(bare);
+        assertThat(new AppliedState(state.backend, -1).leases.heapBytes()).isEqualTo(state.leases.heapBytes());
+        revoke(1);
+        revoke(2);
+        assertThat(state.leases.heapBytes()).isZero();
+        assertThat(state.leases.briefBytes()).isZero();
+    }
+
+    @Test
+    void aLeasesKeysAreSortedHoweverManyItHas() {
+        grant(1, 10);
+        Set<Bytes> expected = new TreeSet<>();
+        for (int step = 0; step < 100; step++) {
+            String key = "k" + step * 7 % (1 + step / 4);
+            boolean leased = step % 3 > 0;
+            put(key, leased ? 1 : 0);
+            if (leased) expected.add(Bytes.utf8(key));
+            else expected.remove(Bytes.utf8(key));
+
+            assertThat(found(1).keys()).containsExactlyElementsOf(expected);
+        }
+        assertThat(found(1).hasSkipList()).isTrue();
     }
 
     @Test
