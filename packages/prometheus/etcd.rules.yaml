@@ -82,6 +82,19 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "the database of {{ $labels.instance }} is near its quota; run binnacle doctor to see what fills it"
+      - alert: EtcdMemoryLow
+        expr: binnacle_memory_used_ratio{job="etcd"} >= 0.8
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has used {{ $value | humanizePercentage }} of its memory for keys and leases; puts stop at 88%"
+      - alert: EtcdMemoryFull
+        # Each expiry makes room for a moment, which must not restart the wait.
+        expr: avg_over_time(binnacle_memory_full{job="etcd"}[1m]) > 0.5
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} refuses puts and leases; compact, delete keys, revoke leases or raise the memory limit"
       - alert: EtcdPrefixRefused
         expr: binnacle_prefix_refused{job="etcd"} == 1
         for: 1m

@@ -17,6 +17,7 @@ final class Diagnosis {
     /** As in the alert {@code EtcdQuotaLow}. */
     static final long QUOTA_PERCENT_FULL = 90;
 
+    /** As in the alert {@code EtcdMemoryLow}. */
     private static final int INDEX_PERCENT_FULL = 80;
 
     private static final String DISARM = "etcdctl alarm disarm";
@@ -152,16 +153,17 @@ final class Diagnosis {
                 Cures.reclaim(status)));
     }
 
-    /** No alarm shows that a member refuses puts for lack of memory. */
     private void index(MemberStatus member) {
-        MemberMetrics vitals = member.vitals();
-        if (vitals == null || vitals.indexPercent() < INDEX_PERCENT_FULL) return;
+        boolean full = member.sample() != null && member.sample().memoryFull();
+        long percent = member.vitals() == null ? 0 : member.vitals().indexPercent();
+        if (!full && percent < INDEX_PERCENT_FULL) return;
+        String problem = full
+                ? " refuses puts and new leases, since its memory is full"
+                : " has used " + percent + "% of its memory for keys and leases, and puts stop at 88%";
         findings.add(new HealthFinding(
-                ClusterHealth.DEGRADED,
+                full ? ClusterHealth.CRITICAL : ClusterHealth.DEGRADED,
                 "index",
-                member.label() + " has used " + vitals.indexPercent()
-                        + "% of the memory for its key index, and refuses puts from 88% on. Compact, delete keys, or"
-                        + " raise the members' memory limit",
+                member.label() + problem + ". Compact, delete keys, revoke leases, or raise the members' memory limit",
                 Cures.reclaim(status).getFirst()));
     }
 

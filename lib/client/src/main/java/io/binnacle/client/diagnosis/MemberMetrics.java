@@ -13,7 +13,7 @@ import java.util.Set;
  * @param damaged whether it knows that its database is damaged
  * @param hashMismatch whether its last comparison of hashes found a difference that no member will mend
  * @param descriptorsPercent how many of its file descriptors are in use
- * @param indexPercent how much of the memory for its key index is in use; 0 for etcd, which has no limit
+ * @param indexPercent how much of the memory for its keys and leases is in use; 0 for etcd, which has no limit
  * @param connectedPeers the ids of the members that it is connected to
  * @param staleAuthorities the CA files that it cannot read any more
  */

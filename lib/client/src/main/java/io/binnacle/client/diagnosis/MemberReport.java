@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param inUseBytes the part of it that holds data
  * @param quotaBytes 0 if there is no quota, or it is unknown
  * @param revision 0 if it is unknown
+ * @param memoryFull whether it refuses puts and leases for lack of memory
  * @param autopilot null if the member has none, or did not tell
  */
 public record MemberReport(
@@ -26,6 +27,7 @@ public record MemberReport(
         long inUseBytes,
         long quotaBytes,
         long revision,
+        boolean memoryFull,
         @Nullable AutopilotStatus autopilot) {
 
     /** A sample that says nothing of a revision or an autopilot. */
@@ -50,6 +52,7 @@ public record MemberReport(
                 inUseBytes,
                 quotaBytes,
                 0,
+                false,
                 null);
     }
 
@@ -65,6 +68,7 @@ public record MemberReport(
                 inUseBytes,
                 quotaBytes,
                 revision,
+                memoryFull,
                 other);
     }
 

@@ -2,6 +2,7 @@ package io.binnacle.client.status;
 
 import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
+import io.binnacle.api.etcdserverpb.AlarmResponse;
 import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.Member;
 import io.binnacle.api.etcdserverpb.MemberListRequest;
@@ -41,6 +42,7 @@ final class Probe implements AutoCloseable {
     /** An alarm among the errors of a status, which needs no quorum. The spacing varies, and an id of 0 is left out. */
     private static final Pattern ALARM = Pattern.compile("(?:memberID: *(\\d+) +)?alarm: *(\\w+) *");
 
+    private static final String MEMORY_FULL = "etcdserver: not enough memory";
     private static final String TIMED_OUT = "timed out";
     private static final long CONNECT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -102,10 +104,7 @@ final class Probe implements AutoCloseable {
             list = client.unary(Rpc.memberList(), MemberListRequest.getDefaultInstance(), left(deadline));
             if (!mayCommit()) return;
             // This call goes through the log, so its answer proves that the member can commit and apply.
-            for (AlarmMember each :
-                    client.unary(Rpc.alarm(), ALARMS, left(deadline)).getAlarmsList()) {
-                alarms.add(new Alarm(each.getMemberID(), type(each)));
-            }
+            readAlarms(left(deadline));
             committed = true;
         } catch (RpcFailure failed) {
             failure = failed;
@@ -145,6 +144,16 @@ final class Probe implements AutoCloseable {
 
     private static long left(long deadline) {
         return Math.max(1, deadline - System.nanoTime());
+    }
+
+    /** A member lists its full memory as its own NOSPACE. If that alarm is really raised, the status has it. */
+    private void readAlarms(long nanos) throws RpcFailure {
+        AlarmResponse listed = client.unary(Rpc.alarm(), ALARMS, nanos);
+        for (AlarmMember each : listed.getAlarmsList()) {
+            boolean own = each.getMemberID() == listed.getHeader().getMemberId();
+            if (own && each.getAlarm() == AlarmType.NOSPACE && status != null) continue;
+            alarms.add(new Alarm(each.getMemberID(), type(each)));
+        }
     }
 
     private static String type(AlarmMember alarm) {
@@ -252,6 +261,7 @@ final class Probe implements AutoCloseable {
                 status.getDbSizeInUse(),
                 scraped == null ? Math.max(0, status.getDbSizeQuota()) : scraped.quotaBytes(),
                 status.getHeader().getRevision(),
+                status.getErrorsList().stream().anyMatch(error -> error.startsWith(MEMORY_FULL)),
                 scraped == null ? null : autopilot);
     }
 

@@ -27,6 +27,7 @@ public final class Scrape {
 
     private static final Pattern ID = Pattern.compile("[0-9a-f]{1,16}");
     private static final String LOG_SYNCS = "etcd_disk_wal_fsync_duration_seconds";
+    private static final String MEMORY_USED = "binnacle_memory_used_ratio";
     private static final String NOT_BEFORE = "binnacle_certificate_not_before_seconds";
     private static final String NOT_AFTER = "binnacle_certificate_not_after_seconds";
 
@@ -83,12 +84,12 @@ public final class Scrape {
                 gauge("etcd_mvcc_db_total_size_in_use_in_bytes"),
                 Math.max(0, gauge("etcd_server_quota_backend_bytes")),
                 gauge("etcd_debugging_mvcc_current_revision"),
+                gauge("binnacle_memory_full") == 1,
                 null);
     }
 
     MemberMetrics vitals() {
         long descriptors = gauge("process_max_fds");
-        long index = indexBytes("binnacle_limit_max");
         return new MemberMetrics(
                 read,
                 gauge("binnacle_damaged_copy_bytes"),
@@ -97,12 +98,19 @@ public final class Scrape {
                 gauge("binnacle_damaged") == 1,
                 gauge("binnacle_hash_mismatch") == 1,
                 descriptors <= 0 ? 0 : gauge("process_open_fds") * 100 / descriptors,
-                index <= 0 ? 0 : indexBytes("binnacle_limit_used") * 100 / index,
+                indexPercent(),
                 raised("etcd_network_active_peers", "Remote")
                         .filter(ID.asMatchPredicate())
                         .map(id -> Long.parseUnsignedLong(id, 16))
                         .collect(Collectors.toSet()),
                 raised("binnacle_ca_file_stale", "file").toList());
+    }
+
+    /** Earlier releases have only the limit, which leaves out what a large lease needs to expire. */
+    private long indexPercent() {
+        if (series.containsKey(MEMORY_USED)) return (long) (sum(MEMORY_USED) * 100);
+        long max = indexBytes("binnacle_limit_max");
+        return max <= 0 ? 0 : indexBytes("binnacle_limit_used") * 100 / max;
     }
 
     private long indexBytes(String series) {

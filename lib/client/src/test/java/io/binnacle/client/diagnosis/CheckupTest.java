@@ -34,6 +34,7 @@ class CheckupTest {
         boolean stalled;
         long keptBytes;
         long indexPercent;
+        boolean memoryFull;
         Set<Long> peers = Set.of();
 
         @Nullable
@@ -56,6 +57,7 @@ class CheckupTest {
                     inUseBytes,
                     1000 * MB,
                     70 + id,
+                    memoryFull,
                     space == null ? null : new AutopilotStatus("self", Duration.ZERO, List.of(), space));
             MemberMetrics vitals =
                     new MemberMetrics(time, keptBytes, syncs, stalled, false, false, 1, indexPercent, peers, List.of());
@@ -97,6 +99,13 @@ class CheckupTest {
         m2.indexPercent = 80;
 
         assertThat(findings()).containsExactly("DEGRADED index [etcdctl compaction --physical 71]");
+    }
+
+    @Test
+    void aMemberThatRefusesPutsMakesTheClusterCritical() {
+        m2.memoryFull = true;
+
+        assertThat(findings()).containsExactly("CRITICAL index [etcdctl compaction --physical 71]");
     }
 
     @Test

@@ -73,6 +73,19 @@ class ScrapeTest {
         assertThat(vitals.indexPercent()).isEqualTo(85);
     }
 
+    @Test
+    void aMembersOwnWordOnItsMemoryCountsBeforeItsLimit() {
+        Scrape scrape = scrape(ID + """
+            binnacle_limit_max{limit="index_bytes"} 100
+            binnacle_limit_used{limit="index_bytes"} 30
+            binnacle_memory_used_ratio 0.885
+            binnacle_memory_full 1
+            """);
+
+        assertThat(scrape.vitals().indexPercent()).isEqualTo(88);
+        assertThat(scrape.sample().memoryFull()).isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "<html>", "go_goroutines 9", "etcd_server_id{server_id=\"xyz\"} 1"})
     void anotherProgramsPageIsNoScrape(String page) {

@@ -8,6 +8,7 @@ import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.applyloop.Published;
 import io.binnacle.member.autopilot.Mode;
+import io.binnacle.member.autopilot.space.MemoryUse;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.rpc.HttpExchange;
 import java.net.URLDecoder;
@@ -50,7 +51,9 @@ final class HealthHttp {
     void health(HttpExchange exchange) {
         Map<String, List<String>> query = query(exchange);
         boolean serializable = query.getOrDefault("serializable", List.of()).contains("true");
-        String reason = alarmReason(query.getOrDefault("exclude", List.of()));
+        List<String> excluded = query.getOrDefault("exclude", List.of());
+        String reason = alarmReason(excluded);
+        if (reason.isEmpty()) reason = memoryReason(excluded);
         if (reason.isEmpty() && !serializable && member.health().state().isDamaged()) reason = "DATABASE DAMAGED";
         String wait = member.health().waitsFor();
         if (reason.isEmpty() && !serializable && !wait.isEmpty()) reason = "WAITING:" + wait;
@@ -80,6 +83,13 @@ final class HealthHttp {
             return "ALARM " + name;
         }
         return OK;
+    }
+
+    /** A probe that excludes NOSPACE spares a member that must serve to be cured, and so must spare this one. */
+    private String memoryReason(List<String> excluded) {
+        boolean fails = !excluded.contains(AlarmType.NOSPACE.name())
+                && MemoryUse.of(member.published()).isFull();
+        return fails ? "MEMORY FULL" : OK;
     }
 
     private void answerHealth(HttpExchange exchange, String reason) {

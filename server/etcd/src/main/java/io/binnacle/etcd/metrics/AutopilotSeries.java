@@ -5,6 +5,7 @@ import io.binnacle.base.metrics.Series;
 import io.binnacle.member.apply.MemberCounts;
 import io.binnacle.member.autopilot.Action;
 import io.binnacle.member.autopilot.Autopilot;
+import io.binnacle.member.autopilot.space.MemoryUse;
 import io.binnacle.member.wiring.WiredMember;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -35,6 +36,14 @@ public final class AutopilotSeries {
                 "binnacle_hash_mismatch",
                 "Whether the member's last comparison found a member with other keys. 1 if it did, 0 otherwise.",
                 () -> wired.repair().seesMismatch() ? 1 : 0);
+        series.gauge(
+                "binnacle_memory_used_ratio",
+                "The part of the memory for keys and leases that is taken. Puts are refused above 0.875.",
+                () -> MemoryUse.of(wired.member().published()).ratio());
+        series.gauge(
+                "binnacle_memory_full",
+                "Whether the member refuses puts and leases for lack of memory. 1 if it does, 0 otherwise.",
+                () -> MemoryUse.of(wired.member().published()).isFull() ? 1 : 0);
     }
 
     /** Writes what holds a member back, unless that is empty. */

@@ -7,6 +7,8 @@ import io.binnacle.api.kv.Txn;
 import io.binnacle.base.Allowance;
 import io.binnacle.base.text.HumanBytes;
 import io.binnacle.member.apply.Lease;
+import io.binnacle.member.apply.Leases;
+import io.binnacle.member.autopilot.space.MemoryUse;
 import io.binnacle.member.autopilot.space.SpaceGuard;
 import io.binnacle.member.consensus.LocalMember;
 import io.binnacle.mvcc.MvccStore;
@@ -14,32 +16,30 @@ import io.binnacle.mvcc.MvccView;
 import io.binnacle.mvcc.index.IndexView;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.mvcc.index.KeyRevision;
+import io.binnacle.rpc.Call;
 import io.binnacle.rpc.Code;
 import io.binnacle.rpc.Status;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Refuses the writes that the heap could not hold. That must happen before they are proposed: once in the log, a write
- * would end every member, and end it again at each start. Thread-safe.
+ * Refuses writes and leases that the heap could not hold. That must happen before they are proposed: once in the log, a
+ * write would end every member, and end it again at each start. Thread-safe.
  */
 final class IndexMemory {
 
-    /** What a deleted key takes beside its bytes, in the index, its event, the write buffer and the file's commit. */
-    private static final int DELETION_BYTES = 400;
     /** Deleting all keys takes less than this many times their index. */
     private static final int DELETION_FACTOR = 8;
-    /** Puts leave this part of the limit to deletions and to vital keys, so that there is a way out. */
-    private static final int RESERVE_PARTS = 8;
+    /** A full member grants brief leases until they take this part of the limit. */
+    private static final int BRIEF_PARTS = 64;
 
     /** Between two compactions, deletions may grow a full index by this part of the limit. */
     private static final int OVERDRAFT_PARTS = 16;
 
     /** Up to this size, copied values cost no more than a large put, for which the write buffer has room. */
     private static final int COPIED_BYTES_UNCOUNTED = 4 << 20;
-
-    private static final String OR_RAISE = ", or raise the members' memory limit";
 
     private final LocalMember member;
     private final SpaceGuard space;
@@ -53,11 +53,10 @@ final class IndexMemory {
     IndexMemory(LocalMember member, SpaceGuard space, long bytesMax) {
         this.member = member;
         this.space = space;
-        this.bytes =
-                new Allowance(bytesMax, () -> member.published().kv().index().heapBytes());
+        this.bytes = new Allowance(bytesMax, () -> MemoryUse.heldBytes(member.published()));
     }
 
-    /** The index, and what is reserved for writes that are not yet applied. */
+    /** The index, the leases, and what is reserved for writes that are not yet applied. */
     Allowance bytes() {
         return bytes;
     }
@@ -104,20 +103,19 @@ final class IndexMemory {
      */
     long reserve(UnaryCall call, Op write) {
         IndexView index = member.published().kv().index();
-        long free = bytes.max() - index.heapBytes();
-        long kept = keptBytes();
+        MemoryUse use = use();
         long wanted = 0;
         long copied = 0;
         for (Op op : flatten(write)) {
             if (op instanceof DeleteRange delete) {
                 KeyRange range = KeyRange.of(delete.key(), delete.rangeEnd());
-                wanted += index.countLive(range) * DELETION_BYTES;
+                wanted += index.countLive(range) * MemoryUse.DELETION_BYTES;
                 if (delete.rangeEnd().isEmpty()) continue; // the request holds the key, so it costs no more than a put
                 // The condition bounds the keys visited, however many ranges the write has.
                 if (wanted <= bytes.max()) wanted += index.liveKeyBytes(range);
             } else if (op instanceof Put put) {
                 if (put.ignoreValue()) copied += copyBytes(index, put);
-                String lack = lack(put, free, kept);
+                String lack = lack(put, use);
                 if (lack.isEmpty()) continue;
                 bytes.reach();
                 return refuse(call, lack);
@@ -150,11 +148,12 @@ final class IndexMemory {
     private synchronized boolean overdraw(long wanted) {
         long part = bytes.max() / OVERDRAFT_PARTS;
         MvccView view = member.published().kv();
-        if (view.index().heapBytes() + part <= bytes.max()) return false;
+        long held = MemoryUse.heldBytes(member.published());
+        if (held + part <= bytes.max()) return false;
         MvccStore store = member.database().store();
         boolean compacting = store.scanDue() || store.maintenanceDue();
         if (ceilingBytes == 0 || (view.compactRevision() != ceilingRevision && !compacting)) {
-            ceilingBytes = view.index().heapBytes() + part;
+            ceilingBytes = held + part;
             ceilingRevision = view.compactRevision();
         }
         if (bytes.used() + wanted > ceilingBytes) return false;
@@ -162,31 +161,41 @@ final class IndexMemory {
         return true;
     }
 
-    /** What puts must leave free. Nobody can refuse a lease's expiry, so its keys must stay deletable. */
-    private long keptBytes() {
-        long kept = bytes.max() / RESERVE_PARTS;
-        for (Lease lease : member.published().leases().large()) kept = Math.max(kept, expiryBytes(lease));
-        return kept;
-    }
-
     /** Why a put does not fit; empty if it does. */
-    private String lack(Put put, long freeBytes, long keptBytes) {
-        if (freeBytes < keptBytes && !space.keys().isVital(put.key()))
-            return "the key index is full. Delete keys and compact the history";
+    private String lack(Put put, MemoryUse use) {
+        if (use.isFull() && !space.keys().isVital(put.key())) return use.advice();
         Lease lease = put.lease() == 0 ? null : member.published().leases().find(put.lease());
-        long reserve = bytes.max() / RESERVE_PARTS;
-        return lease != null && expiryBytes(lease) > Math.max(freeBytes - reserve, reserve)
-                ? "the lease has too many keys to expire at once. Use more leases"
-                : "";
+        return lease == null || use.hasRoomOn(lease)
+                ? ""
+                : "the lease has too many keys to expire at once. Use more leases";
     }
 
-    /** A key's length does not count, since the lease frees its copy of the key as the deletion makes one. */
-    private static long expiryBytes(Lease lease) {
-        return (long) lease.keys().size() * DELETION_BYTES;
+    /** Rejects a grant unless it fits. A vital key may need a brief lease, and a grant does not say for which key. */
+    boolean admitsLease(Call call, long ttlSeconds) {
+        MemoryUse use = use();
+        if (!use.isFull()) return true;
+        if (ttlSeconds <= Leases.BRIEF_SECONDS && member.published().leases().briefBytes() < bytes.max() / BRIEF_PARTS)
+            return true;
+        bytes.reach();
+        refuse(call, use.advice());
+        return false;
     }
 
-    private static long refuse(UnaryCall call, String why) {
-        call.finish(new Status(Code.RESOURCE_EXHAUSTED, "etcdserver: not enough memory: " + why + OR_RAISE));
+    /** The error that puts and grants get at present, if any. */
+    Optional<String> refusal() {
+        return Optional.of(use()).filter(MemoryUse::isFull).map(full -> error(full.advice()));
+    }
+
+    private MemoryUse use() {
+        return MemoryUse.of(member.published(), bytes.max());
+    }
+
+    private static long refuse(Call call, String why) {
+        call.finish(new Status(Code.RESOURCE_EXHAUSTED, error(why)));
         return -1;
+    }
+
+    private static String error(String why) {
+        return "etcdserver: not enough memory: " + why + ", or raise the members' memory limit";
     }
 }

@@ -9,6 +9,7 @@ import io.binnacle.api.etcdserverpb.LeaseStatus;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.binnacle.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.api.wire.StrictWalk;
 import io.binnacle.base.Bytes;
 import io.binnacle.member.apply.AuthView;
@@ -32,6 +33,7 @@ public final class LeaseService {
 
     private static final String NAME = "etcdserverpb.Lease";
     private static final StrictWalk LEASES = StrictWalk.of(LeaseLeasesRequest.class);
+    private static final int LISTED_BYTES_MAX = 13;
 
     private final Services services;
     private final LeaderLeases leases;
@@ -59,6 +61,7 @@ public final class LeaseService {
         while (complete.getID() == 0) {
             complete.setID(services.member().proposals().nextId() & Long.MAX_VALUE);
         }
+        if (!services.memory().admitsLease(call, request.getTTL())) return;
         services.propose(call, Kind.LEASE_GRANT, Services.encode(complete), who);
     }
 
@@ -112,19 +115,27 @@ public final class LeaseService {
     private void leases(Call call, Bytes message) {
         Identity who = services.requireUser(call) ? services.identify(call) : null;
         if (who == null) return;
-        List<Lease> all = new ArrayList<>(services.member().published().leases().all());
+        List<Listed> all = new ArrayList<>();
         Permissions permissions = new Permissions(
                 services.member().published().auth(),
                 services.member().published().leases());
-        for (Lease lease : all) {
+        for (Lease lease : services.member().published().leases().all()) {
+            all.add(new Listed(lease.id(), lease.expiryNanos()));
             Refusal hidden = permissions.leaseKeysVisible(who, lease.keys());
             if (hidden == null) continue;
             Services.refuse(call, hidden);
             return;
         }
-        all.sort(Comparator.comparingLong(Lease::expiryNanos).thenComparingLong(Lease::id));
-        LeaseLeasesResponse.Builder response = LeaseLeasesResponse.newBuilder();
-        for (Lease lease : all) response.addLeases(LeaseStatus.newBuilder().setID(lease.id()));
-        services.reply(call, 0, Services.encode(response));
+        all.sort(Comparator.comparingLong(Listed::expiryNanos).thenComparingLong(Listed::id));
+        ProtoWriter response = new ProtoWriter(all.size() * LISTED_BYTES_MAX);
+        for (Listed lease : all) {
+            int begun = response.begin(LeaseLeasesResponse.LEASES_FIELD_NUMBER);
+            response.varintField(LeaseStatus.ID_FIELD_NUMBER, lease.id());
+            response.end(begun);
+        }
+        services.reply(call, 0, response.take());
     }
+
+    /** Holds an expiry still while the list is sorted, since other threads renew. */
+    private record Listed(long id, long expiryNanos) {}
 }

@@ -2,6 +2,8 @@ package io.binnacle.member.service;
 
 import io.binnacle.api.etcdserverpb.AlarmMember;
 import io.binnacle.api.etcdserverpb.AlarmRequest;
+import io.binnacle.api.etcdserverpb.AlarmResponse;
+import io.binnacle.api.etcdserverpb.AlarmType;
 import io.binnacle.api.etcdserverpb.DefragmentRequest;
 import io.binnacle.api.etcdserverpb.DefragmentResponse;
 import io.binnacle.api.etcdserverpb.DowngradeInfo;
@@ -14,6 +16,7 @@ import io.binnacle.api.etcdserverpb.MoveLeaderRequest;
 import io.binnacle.api.etcdserverpb.StatusRequest;
 import io.binnacle.api.etcdserverpb.StatusResponse;
 import io.binnacle.api.kv.RaftRequest.Kind;
+import io.binnacle.api.wire.ProtoWriter;
 import io.binnacle.api.wire.StrictWalk;
 import io.binnacle.backend.Checkpoint;
 import io.binnacle.backend.DefragmentJob;
@@ -25,6 +28,7 @@ import io.binnacle.member.apply.Identity;
 import io.binnacle.member.apply.KvRefusals;
 import io.binnacle.member.apply.Member;
 import io.binnacle.member.apply.Membership;
+import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.member.applyloop.Published;
@@ -39,6 +43,7 @@ import io.binnacle.rpc.RpcMethod;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -99,7 +104,28 @@ public final class MaintenanceService {
         }
         Identity who = services.identify(call);
         if (who == null) return;
-        services.propose(call, Kind.ALARM, Bytes.of(request.toByteArray()), who);
+        boolean asksForSpace = request.getAlarm() == AlarmType.NONE || request.getAlarm() == AlarmType.NOSPACE;
+        UnaryOperator<Outcome> shown = onlyShown && asksForSpace ? this::withFullMemory : UnaryOperator.identity();
+        services.propose(call, Kind.ALARM, Bytes.of(request.toByteArray()), who, shown);
+    }
+
+    /**
+     * Lists full memory as this member's NOSPACE, the only form that {@code etcdctl endpoint health} and operators'
+     * programs know. It is not stored: that would stop vital keys too, and all other members.
+     */
+    private Outcome withFullMemory(Outcome listed) {
+        if (!(listed instanceof Outcome.Done(long revision, Bytes stored))) return listed;
+        LocalMember member = services.member();
+        AlarmMember own = AlarmMember.newBuilder()
+                .setMemberID(member.id())
+                .setAlarm(AlarmType.NOSPACE)
+                .build();
+        if (services.memory().refusal().isEmpty()
+                || member.published().alarms().raised().contains(own)) return listed;
+        ProtoWriter all = new ProtoWriter(stored.length());
+        all.raw(stored);
+        all.raw(Services.encode(AlarmResponse.newBuilder().addAlarms(own)));
+        return new Outcome.Done(revision, all.take());
     }
 
     private void status(Call call, StatusRequest request) {
@@ -127,10 +153,11 @@ public final class MaintenanceService {
         }
         for (AlarmMember alarm : member.published().alarms().raised()) {
             response.addErrors("memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " alarm:"
-                    + (alarm.getAlarm() == io.binnacle.api.etcdserverpb.AlarmType.UNRECOGNIZED
+                    + (alarm.getAlarm() == AlarmType.UNRECOGNIZED
                             ? Integer.toString(alarm.getAlarmValue())
                             : alarm.getAlarm().name()));
         }
+        services.memory().refusal().ifPresent(response::addErrors);
         services.reply(call, 0, Services.encode(response));
     }
 

@@ -65,6 +65,16 @@ public final class Services {
 
     /** Takes the member, how to identify callers, and the limits. Calls over {@code slowNanos} are logged. */
     public Services(LocalMember member, Identities identities, int maxRequestBytes, int maxTxnOps, long slowNanos) {
+        this(member, identities, maxRequestBytes, maxTxnOps, slowNanos, HeapShares.PROCESS.indexBytes());
+    }
+
+    Services(
+            LocalMember member,
+            Identities identities,
+            int maxRequestBytes,
+            int maxTxnOps,
+            long slowNanos,
+            long indexBytes) {
         this.member = member;
         this.identities = identities;
         this.maxRequestBytes = maxRequestBytes;
@@ -72,7 +82,7 @@ public final class Services {
         this.lastCheck = new LearnerCheck(null, false);
         this.anonymous = new AnonymousCalls(member);
         this.space = new SpaceGuard(member);
-        this.memory = new IndexMemory(member, space, HeapShares.PROCESS.indexBytes());
+        this.memory = new IndexMemory(member, space, indexBytes);
         this.ends = new CallEnds(member.clock(), slowNanos);
         this.traffic = new TrafficCounters(identities);
     }
@@ -99,7 +109,7 @@ public final class Services {
         return memory;
     }
 
-    /** The heap that the key index may take. */
+    /** The heap that the key index and the leases may take. */
     public Allowance indexBytes() {
         return memory.bytes();
     }

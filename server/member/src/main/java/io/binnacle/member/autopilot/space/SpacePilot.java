@@ -38,6 +38,7 @@ public final class SpacePilot extends Duty {
     private final SpaceGuard guard;
     private final Watermarks marks;
     private final Surveys surveys;
+    private final MemoryLog memory = new MemoryLog();
     private final UsageTrend trend = new UsageTrend();
     private final HeldFor wasteful = new HeldFor();
     private final HeldFor eased = new HeldFor();
@@ -93,6 +94,7 @@ public final class SpacePilot extends Duty {
         if (fresh) guard.judged(surveys.last().wantedBytes());
         fresh = false;
         report();
+        memory.observe(MemoryUse.of(member.published()));
     }
 
     private void surveyed(Survey result) {

@@ -51,9 +51,9 @@ final class Surveys {
         return !running && guard.wantedBytes() != 0;
     }
 
-    /** Whether the key index nears the size at which puts are refused. */
+    /** Whether the key index and the leases near the size at which puts are refused. */
     boolean isIndexFull() {
-        return member.published().kv().index().heapBytes() >= HeapShares.PROCESS.indexBytes() / 4 * 3;
+        return MemoryUse.heldBytes(member.published()) >= HeapShares.PROCESS.indexBytes() / 4 * 3;
     }
 
     Survey last() {
