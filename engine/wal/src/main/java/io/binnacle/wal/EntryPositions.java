@@ -1,11 +1,10 @@
 package io.binnacle.wal;
 
-import io.binnacle.base.Check;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps consecutive entry indexes to their current records: segment, offset and preceding rolling checksum, 20 bytes per
- * entry. Kept bounded by {@link #dropBefore}, which is called as segments are released.
+ * Maps consecutive entry indexes to their current records: segment, offset and preceding rolling checksum, 16 bytes per
+ * entry. Kept bounded by {@link #dropBefore} at each snapshot, since one segment can hold a million small entries.
  */
 final class EntryPositions {
 
@@ -62,13 +61,11 @@ final class EntryPositions {
         return new Position(segments[at], offsets[at], crcs[at]);
     }
 
-    void dropBefore(SegmentName segment) {
-        while (size > 0 && segments[head].sequence() < segment.sequence()) {
-            head++;
-            size--;
-            firstIndex++;
-        }
-        Check.that(size >= 0, "negative count of positions");
+    void dropBefore(long index) {
+        int dropped = Math.clamp(index - firstIndex, 0, size);
+        head += dropped;
+        size -= dropped;
+        firstIndex += dropped;
         if (size == 0) head = 0;
     }
 }

@@ -332,7 +332,7 @@ public final class Wal implements AutoCloseable {
 
     /**
      * Unlocks and closes the segments made obsolete by a snapshot at {@code index}, so that they can be purged. The
-     * last segment that starts below the index is kept.
+     * last segment that starts below the index is kept, but entries below the index can no longer be {@link #read}.
      */
     public void release(long index) throws IOException {
         int keep = 0;
@@ -340,7 +340,7 @@ public final class Wal implements AutoCloseable {
         int first = Math.max(0, keep - 1);
         for (WalOpening.Held segment : held.subList(0, first)) segment.file().close();
         held.subList(0, first).clear();
-        positions.dropBefore(held.getFirst().name());
+        positions.dropBefore(index);
     }
 
     /**
@@ -349,8 +349,7 @@ public final class Wal implements AutoCloseable {
      * @param from the first index, after the snapshot at which the log was opened
      * @param to the end index, exclusive
      * @param maxBytes the limit on data bytes; the first entry is returned even if it exceeds this
-     * @return consecutive entries starting at {@code from}; empty if that entry is not in a held segment or not yet
-     *     flushed
+     * @return consecutive entries starting at {@code from}; empty if that entry is released or not yet flushed
      */
     public List<Entry> read(long from, long to, long maxBytes) throws IOException {
         List<Entry> entries = new ArrayList<>();

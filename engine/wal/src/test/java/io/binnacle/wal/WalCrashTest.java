@@ -323,6 +323,7 @@ class WalCrashTest {
             assertThat(Wal.purge(disk, DIRECTORY, 1)).isNotEmpty();
             assertThat(disk.list(DIRECTORY).size()).isLessThan(before);
             assertThat(wal.read(1, 10, 100)).isEmpty();
+            assertThat(wal.read(389, 390, 100)).as("in the segment that stays").isEmpty();
             assertThat(wal.read(390, 399, Long.MAX_VALUE)).isEqualTo(expected.subList(389, 398));
             assertThat(WalReading.validSnapshots(disk, DIRECTORY)).containsExactly(new WalSnapshot(390, 1, members));
             assertThat(WalReading.readOnly(disk, DIRECTORY, new WalSnapshot(390, 1, members))

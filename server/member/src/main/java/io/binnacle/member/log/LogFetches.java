@@ -46,7 +46,7 @@ public final class LogFetches {
             } else {
                 log.supply(next.low(), next.entries());
             }
-            if (next.gone()) kept.lost();
+            if (next.gone() && next.low() >= log.firstIndex()) kept.lost(); // or it was trimmed meanwhile
             work++;
         }
         if (work > 0) raft.storageFetched();
