@@ -18,6 +18,9 @@ public final class NetOverrides {
     /** Sees every Raft message but a snapshot as it is sent, and returns whether it is lost. */
     public Predicate<Message> drops = _ -> false;
 
+    /** Whether the transports have room for proposals. */
+    public boolean takesProposals = true;
+
     /** Whether a joining member hears only the first peer that it asks, rather than the most up-to-date one. */
     public boolean firstPeerResponds;
 

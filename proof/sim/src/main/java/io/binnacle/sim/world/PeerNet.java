@@ -328,6 +328,11 @@ public final class PeerNet {
             }
         }
 
+        @Override
+        public boolean takesProposals(long id) {
+            return overrides.takesProposals;
+        }
+
         private void send(Message message) {
             Port receiver = port(message.to());
             Way way = receiver == null

@@ -85,11 +85,12 @@ final class ProposalQueue {
     }
 
     /**
-     * Whether proposals are being accepted: there is a leader, local or remote, and no leadership transfer is in
-     * progress.
+     * Whether proposals are being accepted: this member leads and is not transferring leadership, or another leads
+     * and the way to it has room.
      */
     boolean taken() {
-        return raft.leader() != NodeId.NONE && !raft.handsOver();
+        long leader = raft.leader();
+        return leader == raft.id() ? !raft.handsOver() : leader != NodeId.NONE && transport.takesProposals(leader);
     }
 
     /** Submits the queued proposals if they are being accepted. */

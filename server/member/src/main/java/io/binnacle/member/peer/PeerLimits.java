@@ -28,7 +28,7 @@ public record PeerLimits(
     static final int STREAM_MESSAGES_MAX = 4096;
     /** Maximum queued entry data per stream, in bytes. The in-memory log may already have evicted these entries. */
     static final long STREAM_BYTES_MAX = 64L << 20;
-    /** Maximum messages queued for posting to one member. */
+    /** Maximum messages queued for posting to one member. Proposals have as many places again. */
     static final int PIPELINE_MESSAGES_MAX = 64;
     /** Maximum in-flight posts to one member. */
     static final int PIPELINE_POSTS_MAX = 4;

@@ -151,6 +151,8 @@ final class PeerLink {
      * posts.
      */
     void send(Message message) {
+        // A former leader stops on this answer, so it must not overtake a proposal. That leader asks again.
+        if (message.type() == MessageType.APP_RESP && message.index() == 0 && pipeline.proposals() > 0) return;
         StreamWriter writer = message.type() == MessageType.APP ? writer(StreamKind.APPEND) : null;
         if (writer == null && message.type() != MessageType.SNAP) writer = writer(StreamKind.MESSAGE);
         if (writer == null ? pipeline.offer(message) : writer.offer(message)) return;
@@ -165,6 +167,11 @@ final class PeerLink {
                     .log("dropped internal Raft message since sending buffer is full");
         }
         dropped(message);
+    }
+
+    /** Without a stream, proposals wait in the core until a post is free, and then leave as one message. */
+    boolean takesProposals() {
+        return messageWriter.get() != null || pipeline.proposals() < PeerLimits.PIPELINE_POSTS_MAX;
     }
 
     /** The writer for the stream that the peer has dialled, or null if there is none. Thread-safe. */

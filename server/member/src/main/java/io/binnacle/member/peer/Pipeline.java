@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jctools.queues.varhandle.SpscVarHandleArrayQueue;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,7 +28,8 @@ final class Pipeline {
     private static final String PATH = "/raft";
 
     private final PeerLink link;
-    private final Queue<Message> queue = new SpscVarHandleArrayQueue<>(PeerLimits.PIPELINE_MESSAGES_MAX);
+    private final Queue<Message> queue = new SpscVarHandleArrayQueue<>(2 * PeerLimits.PIPELINE_MESSAGES_MAX);
+    private final AtomicInteger proposals = new AtomicInteger();
     private final AtomicBoolean woken = new AtomicBoolean();
     private final Set<Post> posts = new HashSet<>(); // in flight
     private boolean stopped;
@@ -37,7 +39,17 @@ final class Pipeline {
     }
 
     boolean offer(Message message) {
-        return queue.offer(message);
+        if (message.type() != MessageType.PROP) {
+            return queue.size() < PeerLimits.PIPELINE_MESSAGES_MAX && queue.offer(message);
+        }
+        if (!queue.offer(message)) return false;
+        proposals.incrementAndGet();
+        return true;
+    }
+
+    /** The number of proposals that are queued or in flight. */
+    int proposals() {
+        return proposals.get();
     }
 
     void wake() {
@@ -122,14 +134,15 @@ final class Pipeline {
         @Override
         public void failed(String why) {
             link.urls().failed(target);
-            link.status().deactivate(SOURCE, "write", why);
+            // A post can time out after the peer is back, and nothing would mark it as active again.
+            if (link.writer(StreamKind.MESSAGE) == null) link.status().deactivate(SOURCE, "write", why);
             link.dropped(message);
             over();
         }
 
         private void over() {
             if (timer != null) timer.cancel();
-            posts.remove(this);
+            if (posts.remove(this) && message.type() == MessageType.PROP) proposals.decrementAndGet();
             turn();
         }
     }

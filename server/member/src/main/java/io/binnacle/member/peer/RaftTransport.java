@@ -74,6 +74,12 @@ public final class RaftTransport implements Transport {
     }
 
     @Override
+    public boolean takesProposals(long id) {
+        PeerLink link = peers.get(id);
+        return link == null || link.takesProposals();
+    }
+
+    @Override
     public void sendSnapshot(Message message, SnapshotSource database) {
         PeerLink link = peers.get(message.to());
         if (link != null) {

@@ -13,6 +13,11 @@ public interface Transport {
     /** Sends non-snapshot messages, preserving their order per recipient. Messages to unknown members are dropped. */
     void send(List<Message> messages);
 
+    /** Whether to send this member a proposal now. Raft repeats no dropped proposal, so it had better wait. */
+    default boolean takesProposals(long id) {
+        return true;
+    }
+
     /**
      * Sends a snapshot message followed by its database, at a bounded rate and on another thread. The outcome is
      * reported through {@link TransportInbox#snapshotSent}. The source is always closed afterwards.

@@ -20,6 +20,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -235,6 +236,62 @@ class RaftTransportTest {
             b.transport.send(List.of(Message.bare(MessageType.VOTE_RESP, 1, 2, 4)));
             // a advertises port 1
             TestMember.until("b's own URL is refused", () -> b.unreachable.contains(1L));
+        }
+    }
+
+    private static Message proposal(long to) {
+        return Message.carrying(MessageType.PROP, to, 1, EntrySlice.of(Entry.proposed(Bytes.utf8("p"))));
+    }
+
+    @Test
+    void otherMessagesLeaveRoomForProposalsAmongThePosts() throws Exception {
+        try (TestMember a = TestMember.start(1, folder);
+                TestMember b = TestMember.start(2, folder)) {
+            a.transport.addPeer(2, b.urls()); // b does not dial
+            List<Message> batch = new ArrayList<>(Collections.nCopies(200, Message.bare(MessageType.VOTE, 2, 1, 1)));
+            batch.add(proposal(2));
+            a.transport.send(batch);
+            TestMember.until("the proposal", () -> b.received.stream().anyMatch(m -> m.type() == MessageType.PROP));
+        }
+    }
+
+    @Test
+    void postedProposalsHoldBackFurtherOnesAndTheAnswerToAFormerLeader() throws Exception {
+        try (TestMember a = TestMember.start(1, folder);
+                TestMember b = TestMember.start(2, folder)) {
+            try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+                a.transport.addPeer(2, List.of("http://127.0.0.1:" + silent.getLocalPort()));
+                a.transport.send(Collections.nCopies(PeerLimits.PIPELINE_POSTS_MAX, proposal(2)));
+                assertThat(a.transport.takesProposals(2)).isFalse();
+
+                b.transport.addPeer(1, a.urls());
+                TestMember.until("the streams", () -> a.streamsTo(b));
+                assertThat(a.transport.takesProposals(2)).isTrue();
+                Message marker = Message.bare(MessageType.VOTE, 2, 1, 1);
+                a.transport.send(List.of(Message.bare(MessageType.APP_RESP, 2, 1, 1), marker));
+                assertThat(b.received.poll(10, TimeUnit.SECONDS)).isEqualTo(marker);
+            }
+            Message answer = Message.bare(MessageType.APP_RESP, 2, 1, 2);
+            TestMember.until("an answer once the posts have ended", () -> {
+                a.transport.send(List.of(answer));
+                return b.received.contains(answer);
+            });
+        }
+    }
+
+    @LongTest
+    @Test
+    void aPostThatFailsAfterTheMemberIsBackLeavesItActive() throws Exception {
+        try (TestMember a = TestMember.start(1, folder);
+                TestMember b = TestMember.start(2, folder);
+                ServerSocket old = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            a.transport.addPeer(2, List.of("http://127.0.0.1:" + old.getLocalPort())); // never responds
+            a.transport.send(List.of(proposal(2)));
+            a.transport.updatePeer(2, b.urls());
+            b.transport.addPeer(1, a.urls());
+            TestMember.until("the streams", () -> a.streamsTo(b) && b.streamsTo(a));
+            assertThat(a.unreachable.poll(10, TimeUnit.SECONDS)).isEqualTo(2);
+            TestMember.until("it is active", () -> a.active(b));
         }
     }
 
