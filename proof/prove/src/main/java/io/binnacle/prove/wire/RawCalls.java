@@ -1,6 +1,7 @@
 package io.binnacle.prove.wire;
 
 import io.grpc.CallOptions;
+import io.grpc.ChannelCredentials;
 import io.grpc.ClientCall;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
@@ -50,8 +51,13 @@ public final class RawCalls implements AutoCloseable {
 
     /** Connects lazily. Without a connection, calls fail immediately unless {@code waits} is true. */
     public RawCalls(String address, boolean waits) {
+        this(address, waits, InsecureChannelCredentials.create());
+    }
+
+    /** The same, with these credentials for the connection. */
+    public RawCalls(String address, boolean waits, ChannelCredentials credentials) {
         options = waits ? CallOptions.DEFAULT.withWaitForReady() : CallOptions.DEFAULT;
-        channel = Grpc.newChannelBuilder(address, InsecureChannelCredentials.create())
+        channel = Grpc.newChannelBuilder(address, credentials)
                 .maxInboundMessageSize(Integer.MAX_VALUE)
                 .maxInboundMetadataSize(1 << 20)
                 .disableRetry()

@@ -1,6 +1,7 @@
 package io.binnacle.member.consensus;
 
 import io.binnacle.io.Waker;
+import io.binnacle.member.apply.Identity;
 import io.binnacle.member.applyloop.ApplyLoop;
 import io.binnacle.member.log.LogWriter;
 import io.binnacle.member.setup.MemberListener;
@@ -35,7 +36,7 @@ final class CoreLinks implements ApplyLoop.Owner, LogWriter.Owner, MemoryStorage
 
     @Override
     public void quotaExceeded() {
-        member.database().raiseNoSpace(outcome -> {});
+        member.database().raiseNoSpace(Identity.NONE, outcome -> {});
     }
 
     @Override

@@ -164,11 +164,11 @@ public final class MemberDatabase {
         if (parts.apply().published().alarms().noSpace()) lackedSpace = true;
     }
 
-    /** Raises this member's NOSPACE alarm. */
-    public void raiseNoSpace(Consumer<Outcome> then) {
+    /** Raises this member's NOSPACE alarm, in the name of the caller whose write did not fit. */
+    public void raiseNoSpace(Identity who, Consumer<Outcome> then) {
         lackedSpace = true;
         Bytes request = Alarms.request(AlarmAction.ACTIVATE, AlarmType.NOSPACE, memberId);
-        proposals.propose(RaftRequest.Kind.ALARM, request, Identity.NONE, then::accept);
+        proposals.propose(RaftRequest.Kind.ALARM, request, who, then::accept);
     }
 
     void close() {

@@ -11,6 +11,7 @@ import io.binnacle.member.apply.Outcome;
 import io.binnacle.member.apply.Refusal;
 import io.binnacle.member.apply.SemVer;
 import io.binnacle.rpc.Call;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Maintenance.Downgrade: validate, enable, cancel. */
@@ -66,6 +67,7 @@ final class DowngradeCalls {
                 .setVer(target.minorOnly().toString())
                 .build();
         propose(
+                call,
                 set,
                 outcome -> call.loop().execute(() -> {
                     switch (outcome) {
@@ -82,14 +84,15 @@ final class DowngradeCalls {
             return;
         }
         propose(
+                call,
                 DowngradeInfoSetRequest.newBuilder().setEnabled(false).build(),
                 outcome -> call.loop().execute(() -> answer(call)));
     }
 
-    private void propose(DowngradeInfoSetRequest set, java.util.function.Consumer<Outcome> then) {
-        services.member()
-                .proposals()
-                .propose(Kind.DOWNGRADE_INFO_SET, Bytes.of(set.toByteArray()), Identity.NONE, then::accept);
+    private void propose(Call call, DowngradeInfoSetRequest set, Consumer<Outcome> then) {
+        Identity who = services.identify(call);
+        if (who == null) return;
+        services.member().proposals().propose(Kind.DOWNGRADE_INFO_SET, Bytes.of(set.toByteArray()), who, then::accept);
     }
 
     private void answer(Call call) {

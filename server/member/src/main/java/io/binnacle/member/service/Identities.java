@@ -21,10 +21,18 @@ public final class Identities {
 
     private static final String BEARER = "Bearer ";
     private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final int NAMES_MAX = 256;
+
+    private record Named(X509Certificate certificate, String name) {}
 
     private final LocalMember member;
     private final TokenScheme scheme;
     private final boolean certificatesName;
+    /**
+     * Saves parsing a connection's certificate for each call. The loops share it without a lock, since an entry is
+     * immutable and a lost one is only parsed again.
+     */
+    private final @Nullable Named[] names = new Named[NAMES_MAX];
 
     /**
      * Identifies the callers of a member.
@@ -42,22 +50,33 @@ public final class Identities {
     }
 
     /**
-     * The caller's identity; null if the token is invalid. All callers are anonymous while authentication is disabled.
+     * The caller's identity; null if the token is invalid. While authentication is disabled, a token is ignored but a
+     * certificate still names the caller, as in etcd. So a write that {@code auth enable} overtakes has its user.
      */
     @Nullable
     Identity of(Call call) {
-        return member.published().auth().enabled() ? of(call.headers(), call.peerCertificates()) : Identity.NONE;
+        boolean named = certificatesName || member.published().auth().enabled();
+        return named ? of(call.headers(), call.peerCertificates()) : Identity.NONE;
     }
 
     /** The same for a request with these headers and this chain of certificates. */
     @Nullable
     Identity of(Metadata headers, List<X509Certificate> chain) {
         AuthView auth = member.published().auth();
-        if (!auth.enabled()) return Identity.NONE;
-        String token = tokenOf(headers);
+        String token = auth.enabled() ? tokenOf(headers) : null;
         if (token != null) return of(token);
         boolean named = certificatesName && !chain.isEmpty() && headers.get("grpcgateway-accept") == null;
-        return named ? new Identity(HostNames.commonName(chain.getFirst()), auth.revision()) : Identity.NONE;
+        return named ? new Identity(commonName(chain.getFirst()), auth.revision()) : Identity.NONE;
+    }
+
+    private String commonName(X509Certificate certificate) {
+        int slot = System.identityHashCode(certificate) & (NAMES_MAX - 1);
+        Named known = names[slot];
+        if (known == null || known.certificate() != certificate) {
+            known = new Named(certificate, HostNames.commonName(certificate));
+            names[slot] = known;
+        }
+        return known.name();
     }
 
     /** The identity for a token, which may be null if there is none. Returns null if the token is invalid. */

@@ -370,7 +370,7 @@ public final class Services {
         if (who == null || anonymous.isAnonymous(who)) {
             refuse(call, Refusal.NO_SPACE);
         } else {
-            member.database().raiseNoSpace(outcome -> call.loop().execute(() -> refuse(call, Refusal.NO_SPACE)));
+            member.database().raiseNoSpace(who, outcome -> call.loop().execute(() -> refuse(call, Refusal.NO_SPACE)));
         }
         return false;
     }
