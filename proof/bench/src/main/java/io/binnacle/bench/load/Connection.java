@@ -118,6 +118,10 @@ public final class Connection implements AutoCloseable {
         return ended;
     }
 
+    void reconnect() {
+        channel.resetConnectBackoff();
+    }
+
     private Metadata metadata() {
         Metadata metadata = new Metadata();
         if (!token.isEmpty()) metadata.put(TOKEN, token);

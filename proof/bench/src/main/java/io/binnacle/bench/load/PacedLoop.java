@@ -55,6 +55,12 @@ public final class PacedLoop implements AutoCloseable {
         thread = Thread.ofPlatform().name("pace").daemon().start(this::pace);
     }
 
+    /** Connects now to the servers that were down, instead of after the back-off. */
+    public void reconnect() {
+        for (int number = 0; number < connections.count(); number++)
+            connections.of(number).reconnect();
+    }
+
     private void pace() {
         long startNanos = System.nanoTime();
         for (long number = 0; !closed && number * intervalNanos < TimeUnit.SECONDS.toNanos(RUN_SECONDS_MAX); number++) {

@@ -9,7 +9,6 @@ import io.binnacle.bench.process.Metrics;
 import io.binnacle.bench.process.ProcReading;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -17,12 +16,11 @@ import java.util.concurrent.TimeUnit;
 final class Everyday implements Scenario {
 
     private static final String PREFIX = "bench/everyday/";
-    private static final Request PUT = Request.put(PREFIX, 2048);
+    static final Request PUT = Request.put(PREFIX, 2048);
     private static final Request GET = Request.get(PREFIX, false);
-    private static final int KEYS = 1_000;
+    static final int KEYS = 1_000;
     private static final int PER_SECOND = 100;
     private static final int BURST_FACTOR = 12;
-    private static final int RESTARTS = 30;
 
     @Override
     public String name() {
@@ -34,8 +32,8 @@ final class Everyday implements Scenario {
         return "three members whose syncs take 2 ms longer, a watch on each, and a client that knows all three: 100"
                 + " puts of 2 KB and 100 linearizable gets a second. \"Young\" is the first 20 s. \"Warm\" is the 20 s"
                 + " that end two minutes after a burst, which is 100 s at twelve times the load and stores 250 MB."
-                + " \"Idle\" is the next five minutes, with no request. Then come 30 restarts in turn at 500 puts a"
-                + " second. CPU and memory are per member";
+                + " \"Idle\" is the next five minutes, with no request. Then comes the scenario \"restarts\"."
+                + " CPU and memory are per member";
     }
 
     @Override
@@ -46,12 +44,12 @@ final class Everyday implements Scenario {
             try {
                 cluster.delayAll(2);
                 for (int port : cluster.ports()) watches.add(watch(port));
-                Day day = new Day(bed.scale(), cluster, watches);
+                Day day = new Day(bed.scale(), cluster);
                 figures.add("young: ", day.load(PER_SECOND, 0, 20));
                 figures.add("burst: ", day.load(BURST_FACTOR * PER_SECOND, 0, 100));
                 figures.add("warm: ", day.load(PER_SECOND, 100, 20));
                 figures.add("idle: ", day.costs(300));
-                figures.add("restarts: ", day.restarts());
+                figures.add("restarts: ", Restarts.measure(bed.scale(), cluster, watches));
             } finally {
                 watches.forEach(WatchCrowd::close);
             }
@@ -59,11 +57,11 @@ final class Everyday implements Scenario {
         return figures;
     }
 
-    private static WatchCrowd watch(int port) throws IOException, InterruptedException {
+    static WatchCrowd watch(int port) throws IOException, InterruptedException {
         return new WatchCrowd(port, Request.watch(PREFIX, true), 1, 1, 60);
     }
 
-    private record Day(Scale scale, SlowDisks cluster, List<WatchCrowd> watches) {
+    private record Day(Scale scale, SlowDisks cluster) {
 
         Figures load(int perSecond, int unmeasuredSeconds, int seconds) throws IOException, InterruptedException {
             try (PacedLoop writes = paced(PUT, perSecond);
@@ -106,24 +104,6 @@ final class Everyday implements Scenario {
         /** Go still counts what it has given back to the system. */
         private static double heapBytes(Metrics metrics) {
             return metrics.sum("go_memstats_heap_sys_bytes") - metrics.sum("go_memstats_heap_released_bytes");
-        }
-
-        Figures restarts() throws IOException, InterruptedException {
-            double[] stopSeconds = new double[Math.max(watches.size(), RESTARTS / scale.part())];
-            try (PacedLoop writes = paced(PUT, 500)) {
-                for (int restart = 0; restart < stopSeconds.length; restart++) {
-                    int member = restart % watches.size();
-                    TimeUnit.SECONDS.sleep(1); // the client finds a member again only after its back-off
-                    stopSeconds[restart] = cluster.restart(member) / 1e9;
-                    watches.set(member, watch(cluster.ports().get(member))).close();
-                }
-                LoadResult written = writes.phase();
-                Figures figures = new Figures();
-                figures.less("writes failed", (double) written.failed());
-                figures.less("write p99 ms", written.millis(99));
-                figures.less("longest stop s", Arrays.stream(stopSeconds).max().orElseThrow());
-                return figures;
-            }
         }
 
         private PacedLoop paced(Request request, int perSecond) {

@@ -142,6 +142,7 @@ public final class Scenarios {
                 new LeaderKilled(),
                 new Disks(),
                 new Everyday(),
+                new Restarts(),
                 new Ceiling(),
                 new CatchUp());
     }
