@@ -261,7 +261,11 @@ public final class Server implements AutoCloseable {
                 .completeOnTimeout(null, 2 * graceNanos, TimeUnit.NANOSECONDS)
                 .join();
         left.join();
-        if (handsOver) new LeadershipHandover(member).run();
+        if (handsOver) {
+            LeadershipHandover.begin(member)
+                    .completeOnTimeout(null, member.raft().departureNanosMax(), TimeUnit.NANOSECONDS)
+                    .join();
+        }
         logPeers("stopping serving peer traffic");
         release();
         logPeers("stopped serving peer traffic");

@@ -25,7 +25,6 @@ import io.binnacle.raft.MessageType;
 import io.binnacle.raft.NodeId;
 import io.binnacle.raft.ReadState;
 import io.binnacle.raft.Ready;
-import io.binnacle.raft.Role;
 import io.binnacle.raft.confchange.ConfChange;
 import io.binnacle.raft.confchange.ConfChangeType;
 import io.binnacle.raft.core.RaftNode;
@@ -70,6 +69,7 @@ final class Consensus implements Agent {
     private final Outbound outbound;
     private final ChangeCommits changeCommits;
     private final LeaderView leader;
+    private final Departure departure;
     private final Pace pace;
     private final Clock clock;
     private final KeptLog kept;
@@ -134,7 +134,8 @@ final class Consensus implements Agent {
         this.transfers = new SnapshotTransfers(raft, apply, transport, clock, waker, ends.counts(), kept, health);
         this.outbound = new Outbound(raft.id(), transport, transfers, heartbeats);
         this.changeCommits = new ChangeCommits(raft.committed(), raft.lastIndex());
-        this.leader = new LeaderView(raft.id(), clock);
+        this.leader = new LeaderView(raft.id(), clock, setup.timing().electionNanos());
+        this.departure = new Departure(raft, transport, peers, fromPeers, reads, clock, setup.timing());
         this.clock = clock;
         this.pace = new Pace(clock, setup.timing(), raft.id());
         this.timeoutNanos = setup.timing().requestTimeoutNanos();
@@ -168,12 +169,7 @@ final class Consensus implements Agent {
         return pending.reservedBytes();
     }
 
-    /** Whether apply is so far behind the commit index that new requests are refused. */
-    boolean overloaded() {
-        return overloaded(false);
-    }
-
-    /** Like {@link #overloaded()}, but favoured requests tolerate twice the apply lag. */
+    /** Whether apply is so far behind that new requests are refused. Favoured ones tolerate twice the lag. */
     boolean overloaded(boolean favoured) {
         return committed - apply.published().appliedIndex() > (favoured ? 2 * applyLagMax : applyLagMax);
     }
@@ -225,6 +221,10 @@ final class Consensus implements Agent {
     /** What lets peers' messages reach the core. Use only on the core thread. */
     Admission admission() {
         return admission;
+    }
+
+    Departure departure() {
+        return departure;
     }
 
     /** The Raft core. Use only on the core thread. */
@@ -396,9 +396,11 @@ final class Consensus implements Agent {
     }
 
     private int takeMessages() {
+        departure.advance();
         int work = 0;
         for (Message next = null; work < MESSAGES_PER_TURN && (next = fromPeers.nextMessage()) != null; work++) {
-            admission.step(next);
+            leader.heard(next);
+            if (departure.passes(next)) admission.step(next);
         }
         for (long id = fromPeers.nextUnreachable(); id != 0; id = fromPeers.nextUnreachable()) {
             raft.reportUnreachable(id);
@@ -484,8 +486,7 @@ final class Consensus implements Agent {
     }
 
     private void publishLeadership() {
-        Leadership now = new Leadership(
-                raft.leader(), raft.role() == Role.LEADER, raft.term(), raft.isSoleVoter() && raft.leadsWithCommit());
+        Leadership now = Leadership.of(raft);
         Leadership before = leadership();
         if (now.sameAs(before)) return;
         if (now.local() && (!before.local() || now.term() != before.term())) proposals.elected();

@@ -2,8 +2,9 @@ package io.binnacle.member.consensus;
 
 import io.binnacle.io.Clock;
 import io.binnacle.member.apply.Member;
+import io.binnacle.raft.Message;
+import io.binnacle.raft.MessageType;
 import io.binnacle.raft.NodeId;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,6 +15,7 @@ final class LeaderView {
 
     private final long self;
     private final Clock clock;
+    private final long electionNanos;
     private volatile Leadership leadership = Leadership.NONE;
 
     /**
@@ -27,19 +29,14 @@ final class LeaderView {
     /** Whether the log was writing when the leader was lost, and has finished no write since. */
     private volatile boolean lostDuringWrite;
 
-    LeaderView(long self, Clock clock) {
+    /** Until this time, a lack of a leader is taken for the election that a transfer has called. */
+    private volatile long transferEndNanos;
+
+    LeaderView(long self, Clock clock, long electionNanos) {
         this.self = self;
         this.clock = clock;
-    }
-
-    synchronized boolean awaitLeader(long id, long nanos) throws InterruptedException {
-        long deadlineNanos = clock.nanoTime() + nanos;
-        while (leadership.leader() != id) {
-            long leftNanos = deadlineNanos - clock.nanoTime();
-            if (leftNanos <= 0) return false;
-            TimeUnit.NANOSECONDS.timedWait(this, leftNanos);
-        }
-        return true;
+        this.electionNanos = electionNanos;
+        this.transferEndNanos = clock.nanoTime();
     }
 
     Leadership leadership() {
@@ -47,7 +44,14 @@ final class LeaderView {
     }
 
     boolean missesLeader() {
-        return leadership.leader() == NodeId.NONE && !lostDuringWrite;
+        return leadership.leader() == NodeId.NONE && !lostDuringWrite && clock.nanoTime() - transferEndNanos >= 0;
+    }
+
+    /** Sees a peer's message before the core does. */
+    void heard(Message message) {
+        boolean transfer = message.type() == MessageType.TIMEOUT_NOW
+                || (message.type() == MessageType.VOTE && message.isTransferCampaign());
+        if (transfer && leadership.leader() != NodeId.NONE) transferEndNanos = clock.nanoTime() + electionNanos;
     }
 
     /** Records that the log has finished a write. */
@@ -86,9 +90,6 @@ final class LeaderView {
             }
         }
         leadership = now;
-        synchronized (this) {
-            notifyAll();
-        }
     }
 
     private void log(String what, long leader, long term) {

@@ -19,6 +19,11 @@ public record Leadership(long leader, boolean local, long term, boolean soleVote
 
     static final Leadership NONE = new Leadership(0, false, 0, false);
 
+    static Leadership of(RaftNode raft) {
+        return new Leadership(
+                raft.leader(), raft.role() == Role.LEADER, raft.term(), raft.isSoleVoter() && raft.leadsWithCommit());
+    }
+
     /** Whether this member is the leader and the sole voter. */
     public boolean leadsAlone() {
         return local && soleVoter;

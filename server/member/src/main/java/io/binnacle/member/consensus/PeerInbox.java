@@ -128,6 +128,10 @@ final class PeerInbox implements TransportInbox {
         return taken(proposals.poll());
     }
 
+    boolean hasProposals() {
+        return !proposals.isEmpty();
+    }
+
     @Nullable
     SnapshotReport nextSnapshotReport() {
         return snapshots.poll();

@@ -16,6 +16,7 @@ import io.binnacle.raft.core.RaftNode;
 import io.binnacle.raft.core.Status;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
@@ -211,15 +212,34 @@ public final class RaftControl {
 
     /**
      * Whether this member has no leader, not counting a loss during a write to the log that has yet to end. The others
-     * may be silent because they wait for the same storage. etcd notices nothing during such a write either.
+     * may be silent because they wait for the same storage. etcd notices nothing during such a write either. Nor does
+     * the election of a transfer count, for one election timeout.
      */
     public boolean missesLeader() {
         return consensus.leaderView().missesLeader();
     }
 
-    /** Blocks until the given member is known to lead, for at most this long. Returns whether it does. */
-    public boolean awaitLeader(long id, long nanos) throws InterruptedException {
-        return consensus.leaderView().awaitLeader(id, nanos);
+    /**
+     * Prepares this member's stop; see {@link Departure}. Completes when it may stop, but never if the core is stuck.
+     * So wait for at most {@link #departureNanosMax}.
+     *
+     * @param eligible the voters that may lead in its place
+     */
+    public CompletableFuture<Void> depart(LongPredicate eligible) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        Departure departure = consensus.departure();
+        boolean needed = leadership().local() || departure.isNeeded();
+        if (needed && consensus.execute(() -> departure.begin(eligible, done))) {
+            waker.wake();
+        } else {
+            done.complete(null);
+        }
+        return done;
+    }
+
+    /** The longest time that {@link #depart} takes on a core that runs. */
+    public long departureNanosMax() {
+        return timeoutNanos + Departure.LINGER_NANOS;
     }
 
     /** Closes the connections to other members. Later messages to them are dropped. */
