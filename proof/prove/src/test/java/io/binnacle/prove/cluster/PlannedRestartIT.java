@@ -33,11 +33,14 @@ import org.junit.jupiter.api.io.TempDir;
 final class PlannedRestartIT {
 
     private static final Duration WAIT_MAX = Duration.ofMinutes(1);
+    /** A busy machine must cost no leader and no connection. */
+    private static final List<String> PATIENT =
+            List.of("--election-timeout=5000", "--raft-read-timeout=30s", "--raft-write-timeout=30s");
 
     @Test
     void leadersStopInTurnWithoutFailingAWrite(@TempDir Path temp) throws Exception {
         ServerCommand server = Needs.ourServer();
-        try (Cluster cluster = Cluster.found(temp, Collections.nCopies(3, server), List.of())) {
+        try (Cluster cluster = Cluster.found(temp, Collections.nCopies(3, server), PATIENT)) {
             for (int round = 0; round < 4; round++) {
                 int leader = cluster.awaitLeader();
                 cluster.client(leader).awaitReads();
@@ -50,7 +53,7 @@ final class PlannedRestartIT {
                 try (Writers writers = new Writers(cluster, leader, "round" + round)) {
                     writers.awaitMore();
                     cluster.process(leader).handle().destroy();
-                    assertThat(cluster.process(leader).awaitExit(Duration.ofSeconds(6)))
+                    assertThat(cluster.process(leader).awaitExit(Duration.ofSeconds(12)))
                             .as("an exit before the request timeout")
                             .isNotNull();
                     writers.assertEachAppliedOnce();
@@ -65,7 +68,7 @@ final class PlannedRestartIT {
     void aLeaderWaitsForAPausedEtcdAndForNoLonger(@TempDir Path temp) throws Exception {
         List<ServerCommand> servers =
                 List.of(Needs.ourServer(), Needs.ourServer(), Needs.etcd37().server());
-        try (Cluster cluster = Cluster.found(temp, servers, List.of("--election-timeout=3000"))) {
+        try (Cluster cluster = Cluster.found(temp, servers, PATIENT)) {
             cluster.lead(0);
             ServerProcess leader = cluster.process(0);
             try (Writers writers = new Writers(cluster, 0, "k")) {

@@ -220,7 +220,7 @@ public final class RaftControl {
     }
 
     /**
-     * Prepares this member's stop; see {@link Departure}. Completes when it may stop, but never if the core is stuck.
+     * Prepares this member's stop; see {@code Departure}. Completes when it may stop, but never if the core is stuck.
      * So wait for at most {@link #departureNanosMax}.
      *
      * @param eligible the voters that may lead in its place

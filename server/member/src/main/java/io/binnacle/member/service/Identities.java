@@ -69,6 +69,7 @@ public final class Identities {
         return named ? new Identity(commonName(chain.getFirst()), auth.revision()) : Identity.NONE;
     }
 
+    @SuppressWarnings("ReferenceEquality") // equals compares the encodings
     private String commonName(X509Certificate certificate) {
         int slot = System.identityHashCode(certificate) & (NAMES_MAX - 1);
         Named known = names[slot];
