@@ -35,7 +35,7 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
 
     private static final long DRAIN_PING = 0x0106010813060202L; // arbitrary, but distinct from keep-alive pings
     private static final long KEEP_ALIVE_PING = 0;
-    private static final long LINGER_MILLIS = 1000; // lets the too_many_pings GOAWAY arrive
+    private static final long LINGER_MILLIS = 1000; // lets the last frames arrive, as in etcd
 
     private final RpcConfig config;
     private final NettyLoop loop;
@@ -222,14 +222,12 @@ final class GrpcConnection extends Http2ConnectionHandler implements NettyLoop.F
         closeIfDrained();
     }
 
+    /** Lets the client close first. A frame for a closed socket is answered by a reset, which can cost responses. */
     private void closeIfDrained() {
-        if (lastStreamSaid && connection().numActiveStreams() == 0) {
-            ChannelHandlerContext ctx = context();
-            ctx.executor().execute(() -> {
-                flush(ctx);
-                ctx.close();
-            });
-        }
+        if (!lastStreamSaid || connection().numActiveStreams() > 0) return;
+        ChannelHandlerContext ctx = context();
+        touch();
+        ctx.executor().schedule(() -> ctx.close(), LINGER_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     void pinged() {

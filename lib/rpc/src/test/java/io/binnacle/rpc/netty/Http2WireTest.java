@@ -106,6 +106,23 @@ class Http2WireTest {
     }
 
     @Test
+    void aDrainedConnectionStillReadsUntilItsClientHasHadTimeToClose() throws IOException {
+        try (TestServer server = new TestServer(ECHO);
+                RawClient client = RawClient.open(server.port())) {
+            client.send(RawClient.PING, 0, 0, new byte[8]);
+            client.next(RawClient.PING);
+            CompletableFuture<Void> gone = server.server.shutdownGracefully(TimeUnit.MINUTES.toNanos(10));
+            client.send(RawClient.PING, RawClient.ACK, 0, client.next(RawClient.PING).payload());
+            client.next(RawClient.GOAWAY);
+
+            client.send(RawClient.PING, 0, 0, new byte[8]);
+            assertThat(client.next()).extracting(RawClient.Frame::type).isEqualTo(RawClient.PING);
+            assertThat(client.next()).isNull();
+            gone.join();
+        }
+    }
+
+    @Test
     void anythingButTheTwoProtocolsIsClosedWithoutAByte() throws IOException {
         try (TestServer server = new TestServer(ECHO)) {
             for (String sent : new String[] {
