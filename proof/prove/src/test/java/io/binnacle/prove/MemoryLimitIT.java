@@ -221,6 +221,9 @@ final class MemoryLimitIT {
     void inTheModeFullHistoryThatFillsTheIndexIsCompacted() throws Exception {
         try (ServerProcess member = ServerProcess.start(within(128).under("env", "BINNACLE_AUTOPILOT=full"), setup)) {
             client.awaitReads();
+            assertThat(fill(0, 240_000, 0))
+                    .as("keys that leave the rest to history")
+                    .isEqualTo(240_000);
             for (int round = 0; round < 600; round++)
                 Waiting.until(
                         "room", Duration.ofMinutes(1), Duration.ofMillis(100), () -> fill(0, KEYS_PER_TXN, 0) > 0);

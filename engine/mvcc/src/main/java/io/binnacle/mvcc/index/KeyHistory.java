@@ -6,45 +6,53 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All revisions of a key except the newest, in ascending order, as seen by one version of the tree.
+ * All revisions of a key except the newest, as {@link Deltas}. Immutable, so versions of the tree share it.
  *
- * <p>Revisions are stored in chunks shared by all versions. Only the writer appends, always to the newest version and
- * beyond anything an older version reads: each version records how much of the last chunk it owns. Appending therefore
- * takes constant time. Chunks are searched backwards through jump pointers in a logarithmic number of steps (a
- * skew-binary list).
+ * <p>The recent revisions lead back from the key's newest one, which the leaf holds. A write copies only those. Once
+ * they are long enough they become a chunk, which needs nothing else to be read. Chunks are searched backwards through
+ * jump pointers in a logarithmic number of steps (a skew-binary list), so a read decodes two short arrays at most.
  */
 final class KeyHistory {
 
-    private static final int FIRST_CAPACITY = 2;
-    private static final int CAPACITY_MAX = 128;
-    /** A chunk, its array's header, and the history that points to it. */
-    private static final int CHUNK_BYTES = 56;
+    /** Longer chunks would save little, and each write would copy more. */
+    private static final int RECENT_BYTES_MAX = 96;
 
-    /** The last chunk. */
-    private final Chunk tail;
-    /** The number of revisions in the last chunk that belong to this version; all earlier chunks are full. */
-    private final int used;
+    // The sizes of objects, with compact headers.
+    private static final int HISTORY_BYTES = 16;
+    private static final int CHUNK_BYTES = 32;
+    private static final int ARRAY_HEADER_BYTES = 12;
 
-    private KeyHistory(Chunk tail, int used) {
-        this.tail = tail;
-        this.used = used;
+    private static final byte[] NONE = new byte[0];
+
+    private final byte[] recent;
+    /** The newest chunk. */
+    private final @Nullable Chunk chunks;
+
+    private KeyHistory(byte[] recent, @Nullable Chunk chunks) {
+        this.recent = recent;
+        this.chunks = chunks;
     }
 
-    /**
-     * Every chunk but the last is full. {@code revisions} is shared and is written only beyond the part visible to
-     * readers.
-     */
+    /** At least one revision. The deltas lead back from a blank one. */
     private static final class Chunk {
-        final long[] revisions;
+        final byte[] deltas;
+        final long oldestMain;
         final @Nullable Chunk previous;
         final @Nullable Chunk jump;
         final int ordinal;
 
-        Chunk(long[] revisions, @Nullable Chunk previous) {
-            this.revisions = revisions;
+        Chunk(byte[] deltas, long oldestMain, @Nullable Chunk previous) {
+            this.deltas = deltas;
+            this.oldestMain = oldestMain;
             this.previous = previous;
             this.ordinal = previous == null ? 0 : previous.ordinal + 1;
             this.jump = jumpFrom(previous);
+        }
+
+        static Chunk of(byte[] deltas, @Nullable Chunk previous) {
+            KeyRevision oldest = new KeyRevision();
+            for (Deltas rest = new Deltas(deltas); rest.hasNext(); ) rest.next(oldest);
+            return new Chunk(deltas, oldest.main(), previous);
         }
 
         private static @Nullable Chunk jumpFrom(@Nullable Chunk previous) {
@@ -54,110 +62,92 @@ final class KeyHistory {
             int farStep = near.jump == null ? -1 : near.ordinal - near.jump.ordinal;
             return nearStep == farStep ? near.jump : previous;
         }
-
-        int capacity() {
-            return revisions.length / KeyRevision.LONGS;
-        }
-
-        int heapBytes() {
-            return CHUNK_BYTES + revisions.length * Long.BYTES;
-        }
-
-        long firstMain() {
-            return revisions[0];
-        }
     }
 
     /** The heap that this history takes. */
     long heapBytes() {
-        long bytes = 0;
-        for (Chunk chunk = tail; chunk != null; chunk = chunk.previous) bytes += chunk.heapBytes();
+        return heapBytesAfter(null);
+    }
+
+    /** What {@link #append} has added to {@link #heapBytes} when it made this history from another. */
+    int grownBytes(@Nullable KeyHistory before) {
+        if (before == null) return (int) heapBytes();
+        return (int) (heapBytesAfter(before.chunks) - before.heapBytesAfter(before.chunks));
+    }
+
+    private long heapBytesAfter(@Nullable Chunk last) {
+        long bytes = HISTORY_BYTES + heapBytes(recent);
+        for (Chunk chunk = chunks; chunk != null && chunk != last; chunk = chunk.previous) {
+            bytes += CHUNK_BYTES + heapBytes(chunk.deltas);
+        }
         return bytes;
     }
 
-    /** What {@link #append} has added to {@link #heapBytes} when it made this history. */
-    int appendedBytes() {
-        return used == 1 ? tail.heapBytes() : 0;
+    private static int heapBytes(byte[] array) {
+        return array.length == 0 ? 0 : (ARRAY_HEADER_BYTES + array.length + 7) & -8;
     }
 
-    /** Appends one revision, copied from a slot of a packed array. */
-    static KeyHistory append(@Nullable KeyHistory before, long[] from, int slot) {
-        Chunk chunk;
-        int at;
-        if (before == null) {
-            chunk = new Chunk(new long[FIRST_CAPACITY * KeyRevision.LONGS], null);
-            at = 0;
-        } else if (before.used < before.tail.capacity()) {
-            chunk = before.tail;
-            at = before.used;
-        } else {
-            int capacity = Math.min(CAPACITY_MAX, Math.max(FIRST_CAPACITY, before.tail.capacity() * 2));
-            chunk = new Chunk(new long[capacity * KeyRevision.LONGS], before.tail);
-            at = 0;
-        }
-        System.arraycopy(from, slot * KeyRevision.LONGS, chunk.revisions, at * KeyRevision.LONGS, KeyRevision.LONGS);
-        return new KeyHistory(chunk, at + 1);
+    /** Returns the history with one more revision: the key's newest so far, which {@code newest} has replaced. */
+    static KeyHistory append(@Nullable KeyHistory before, KeyRevision replaced, KeyRevision newest) {
+        byte[] recent = before == null ? NONE : before.recent;
+        Chunk chunks = before == null ? null : before.chunks;
+        if (recent.length < RECENT_BYTES_MAX) return new KeyHistory(Deltas.prepend(newest, replaced, recent), chunks);
+        return new KeyHistory(NONE, Chunk.of(Deltas.prepend(new KeyRevision(), replaced, recent), chunks));
     }
 
     /**
-     * Reads the newest revision at or below {@code at}, which may be a tombstone; returns false if the key was created
-     * later.
+     * Moves from the key's newest revision to the newest older one at or below {@code at}, which may be a tombstone.
+     * Returns false if the key was created later; {@code revision} is then undefined.
      */
-    boolean read(long at, KeyRevision into) {
+    boolean read(long at, KeyRevision revision) {
+        if (new Deltas(recent).seek(at, revision)) return true;
         Chunk chunk = chunkOf(at);
-        if (chunk == null) return false;
-        into.read(chunk.revisions, placeIn(chunk, at));
-        return true;
+        return chunk != null && new Deltas(chunk.deltas).seek(at, revision.blank());
     }
 
-    /** The last chunk that begins at or below the revision. */
+    /** The newest chunk that reaches back to the revision. */
     private @Nullable Chunk chunkOf(long at) {
-        Chunk chunk = tail;
-        while (chunk != null && chunk.firstMain() > at) {
-            chunk = chunk.jump != null && chunk.jump.firstMain() > at ? chunk.jump : chunk.previous;
+        Chunk chunk = chunks;
+        while (chunk != null && chunk.oldestMain > at) {
+            chunk = chunk.jump != null && chunk.jump.oldestMain > at ? chunk.jump : chunk.previous;
         }
         return chunk;
-    }
-
-    /** The last slot in the chunk whose revision is at or below {@code at}. The first slot is known to qualify. */
-    private int placeIn(Chunk chunk, long at) {
-        int low = 0;
-        int high = chunk == tail ? used : chunk.capacity();
-        while (high - low > 1) {
-            int middle = (low + high) >>> 1;
-            if (KeyRevision.main(chunk.revisions, middle) <= at) {
-                low = middle;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
     }
 
     /**
      * Returns the history after a compaction: the newest revision at or below the compact revision (unless it is a
      * tombstone below it) and all later ones. Returns this history if nothing is removed, or null if nothing remains.
-     * Costs a copy of the chunk that is cut plus one link per later chunk; older versions keep their own.
+     * Costs a copy of the array that is cut plus one link per later chunk; older versions keep their own.
+     *
+     * @param revision the key's newest revision, which is above the compact revision; it is overwritten
      */
     @Nullable
-    KeyHistory trimmed(long compactRevision) {
+    KeyHistory trimmed(long compactRevision, KeyRevision revision) {
+        Deltas deltas = new Deltas(recent);
+        if (deltas.seek(compactRevision, revision)) {
+            byte[] kept = kept(recent, deltas, revision, compactRevision);
+            return kept == recent && chunks == null ? this : of(kept, null);
+        }
         Chunk cut = chunkOf(compactRevision);
         if (cut == null) return this;
-        int from = placeIn(cut, compactRevision);
-        if (KeyRevision.tombstone(cut.revisions, from) && KeyRevision.main(cut.revisions, from) < compactRevision) {
-            from++;
-        }
-        if (from == 0 && cut.previous == null) return this;
+        deltas = new Deltas(cut.deltas);
+        deltas.seek(compactRevision, revision.blank());
+        byte[] kept = kept(cut.deltas, deltas, revision, compactRevision);
+        if (kept == cut.deltas && cut.previous == null) return this;
         Deque<Chunk> later = new ArrayDeque<>();
-        for (Chunk chunk = tail; chunk != null && chunk != cut; chunk = chunk.previous) later.push(chunk);
-        int size = cut == tail ? used : cut.capacity();
-        Chunk last = null;
-        if (from < size) {
-            last = new Chunk(
-                    Arrays.copyOfRange(cut.revisions, from * KeyRevision.LONGS, size * KeyRevision.LONGS), null);
-        }
-        for (Chunk chunk : later) last = new Chunk(chunk.revisions, last);
-        if (last == null) return null;
-        return new KeyHistory(last, later.isEmpty() ? last.capacity() : used);
+        for (Chunk chunk = chunks; chunk != null && chunk != cut; chunk = chunk.previous) later.push(chunk);
+        Chunk last = kept.length == 0 ? null : Chunk.of(kept, null);
+        for (Chunk chunk : later) last = new Chunk(chunk.deltas, chunk.oldestMain, last);
+        return of(recent, last);
+    }
+
+    /** The part of an array that a compaction keeps, once {@code sought} has found the revision that it reaches. */
+    private static byte[] kept(byte[] array, Deltas sought, KeyRevision found, long compactRevision) {
+        int length = found.tombstone() && found.main() < compactRevision ? sought.start() : sought.end();
+        return length == array.length ? array : length == 0 ? NONE : Arrays.copyOf(array, length);
+    }
+
+    private static @Nullable KeyHistory of(byte[] recent, @Nullable Chunk chunks) {
+        return recent.length == 0 && chunks == null ? null : new KeyHistory(recent, chunks);
     }
 }

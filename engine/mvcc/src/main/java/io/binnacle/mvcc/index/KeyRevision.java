@@ -78,12 +78,18 @@ public final class KeyRevision {
         return copy;
     }
 
-    void read(long[] from, int slot) {
+    /** Sets every field to zero. */
+    KeyRevision blank() {
+        return put(0, 0, 0, 0, 0, false);
+    }
+
+    KeyRevision read(long[] from, int slot) {
         int at = slot * LONGS;
         main = from[at];
         create = from[at + 1];
         version = from[at + 2];
         tail = from[at + 3];
+        return this;
     }
 
     /** Whether the packed revision deleted the key. */

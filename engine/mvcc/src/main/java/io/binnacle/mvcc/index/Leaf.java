@@ -117,12 +117,9 @@ final class Leaf extends Node {
         return found;
     }
 
-    /** Reads the key's newest revision at or below {@code at}, which may be a tombstone. */
+    /** Reads the key's newest revision at or below {@code at}, which may be a tombstone; without one, any other. */
     boolean read(int slot, long at, KeyRevision into) {
-        if (KeyRevision.main(newest, slot) <= at) {
-            into.read(newest, slot);
-            return true;
-        }
+        if (into.read(newest, slot).main() <= at) return true;
         KeyHistory history = older == null ? null : older[slot];
         return history != null && history.read(at, into);
     }
@@ -161,12 +158,13 @@ final class Leaf extends Node {
     int replace(int slot, KeyRevision revision) {
         int before = heapBytes(slot);
         if (older == null) older = new KeyHistory[newest.length / KeyRevision.LONGS];
-        KeyHistory history = KeyHistory.append(older[slot], newest, slot);
+        KeyHistory shorter = older[slot];
+        KeyHistory history = KeyHistory.append(shorter, new KeyRevision().read(newest, slot), revision);
         older[slot] = history;
         if (live(slot)) live--;
         revision.write(newest, slot);
         if (!revision.tombstone()) live++;
-        return heapBytes(slot) - before + history.appendedBytes();
+        return heapBytes(slot) - before + history.grownBytes(shorter);
     }
 
     /** Inserts a new key. */
@@ -326,6 +324,7 @@ final class Leaf extends Node {
     }
 
     private @Nullable KeyHistory trimmed(int slot, KeyHistory history, long compactRevision) {
-        return KeyRevision.main(newest, slot) <= compactRevision ? null : history.trimmed(compactRevision);
+        if (KeyRevision.main(newest, slot) <= compactRevision) return null;
+        return history.trimmed(compactRevision, new KeyRevision().read(newest, slot));
     }
 }

@@ -25,7 +25,7 @@ class IndexBytesTest {
                     cell.put(++revision, 0, 2, 1, 10, random.nextBoolean()));
             if (revision % 3_000 == 0) index.trim(Bytes.EMPTY, revision - random.nextInt(3_000), Integer.MAX_VALUE);
         }
-        assertThat(index.view().heapBytes()).isGreaterThan(2_000L * KeyRevision.LONGS * Long.BYTES);
+        assertThat(index.view().heapBytes()).isGreaterThan(KEYS * 50 + 2_000 * 2);
 
         for (int number = 0; number < KEYS; number++) index.add(key(number), cell.tombstone(++revision, 0));
         index.trim(Bytes.EMPTY, revision + 1, Integer.MAX_VALUE);

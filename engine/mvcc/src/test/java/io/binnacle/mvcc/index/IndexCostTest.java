@@ -1,6 +1,7 @@
 package io.binnacle.mvcc.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.binnacle.base.Bytes;
 import java.lang.management.ManagementFactory;
@@ -25,6 +26,22 @@ class IndexCostTest {
         System.out.println("index: " + KEYS + " keys, bytes a key " + perKey);
         assertThat(index.keys()).isEqualTo(KEYS);
         assertThat(perKey).isLessThanOrEqualTo(120);
+    }
+
+    @Test
+    void anOldRevisionTakesAtMostSixBytesWhichAreCounted() {
+        int revisions = 1_000_000;
+        KeyRevision cell = new KeyRevision();
+        long before = used();
+        KeyIndex index = new KeyIndex();
+        for (int at = 0; at < revisions; at++) {
+            index.add(key(at % 1000), cell.put(at + 2, 0, at % 1000 + 2, at / 1000 + 1, 40, false));
+        }
+        long bytes = used() - before;
+        System.out.println("index: " + revisions + " revisions take " + bytes + ", counted "
+                + index.view().heapBytes());
+        // The count assumes the server's compact headers, which save an eighth.
+        assertThat(index.view().heapBytes()).isLessThan(6L * revisions).isCloseTo(bytes, withinPercentage(20));
     }
 
     @Test
