@@ -23,6 +23,14 @@ public interface Backend extends AutoCloseable {
      */
     void put(Bucket bucket, Bytes key, Bytes value);
 
+    /**
+     * Sets a key of {@link Bucket#KEY} like {@link #put}, for an entry with very many of them. Neither the buffer nor
+     * the commit keeps the value's bytes.
+     */
+    default void putLazily(Bytes revisionKey, LazyValue value) {
+        put(Bucket.KEY, revisionKey, value.bytes());
+    }
+
     /** Removes a key. A missing key is not an error. */
     void delete(Bucket bucket, Bytes key);
 

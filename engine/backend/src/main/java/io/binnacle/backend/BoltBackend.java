@@ -166,6 +166,11 @@ public final class BoltBackend implements Backend {
     }
 
     @Override
+    public void putLazily(Bytes revisionKey, LazyValue value) {
+        queue.write(revisionKey, value, clock);
+    }
+
+    @Override
     public void delete(Bucket bucket, Bytes key) {
         queue.write(bucket, key, OverlayMap.TOMBSTONE, clock);
     }

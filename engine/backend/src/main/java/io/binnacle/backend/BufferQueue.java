@@ -95,6 +95,11 @@ final class BufferQueue {
         writtenBytes.setRelease(writtenBytes.getPlain() + active.write(bucket, key, value));
     }
 
+    void write(Bytes revisionKey, LazyValue value, Clock clock) {
+        if (!entryOpen) openEntry(clock.nanoTime());
+        writtenBytes.setRelease(writtenBytes.getPlain() + active.write(revisionKey, value));
+    }
+
     private synchronized void openEntry(long nowNanos) {
         Check.that(!ended, "write to a closed or failed backend");
         entryOpen = true;
@@ -180,9 +185,9 @@ final class BufferQueue {
     // Called by the committer.
 
     /**
-     * Takes the oldest buffers for one transaction, up to the size limit, the commit limit or the next checkpoint. If
-     * any are returned, the caller must finish with {@link #committed} or {@link #idle()}. Returns an empty list if
-     * another thread has claimed the file.
+     * Takes the oldest buffers for one transaction, up to the size limit, the commit limit, the next checkpoint or the
+     * next lazy buffer. If any are returned, the caller must finish with {@link #committed} or {@link #idle()}. Returns
+     * an empty list if another thread has claimed the file.
      */
     synchronized List<WriteBuffer> take(long nowNanos, boolean all) {
         if (ended || busy) return List.of();
@@ -193,7 +198,7 @@ final class BufferQueue {
             if (!mayCommit(next) || (!batch.isEmpty() && bytes + next.bytes() > config.commitBytesMax())) break;
             batch.add(next);
             bytes += next.bytes();
-            if (!next.checkpoints().isEmpty()) break;
+            if (!next.checkpoints().isEmpty() || next.isLazy()) break;
         }
         busy = !batch.isEmpty();
         return Collections.unmodifiableList(batch);

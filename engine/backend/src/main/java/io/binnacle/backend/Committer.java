@@ -120,7 +120,7 @@ final class Committer implements Agent {
         try {
             writer.fillPercent(Bucket.KEY.bucketName(), KEY_FILL_PERCENT);
             writer.shortenLastLeaf(Bucket.KEY.bucketName());
-            for (WriteBuffer buffer : batch) write(writer, buffer.capture());
+            for (WriteBuffer buffer : batch) write(writer, buffer);
             WriteBuffer last = batch.getLast();
             saveCounter(writer, MetaKeys.CONSISTENT_INDEX, last.lastIndex());
             if (last.lastIndex() != 0) saveCounter(writer, MetaKeys.TERM, last.lastTerm());
@@ -136,14 +136,23 @@ final class Committer implements Agent {
         }
     }
 
-    private static void write(BoltWriter writer, WriteBuffer.Layer layer) {
+    private static void write(BoltWriter writer, WriteBuffer buffer) {
+        WriteBuffer.Layer layer = buffer.capture();
         Bytes keyBucket = Bucket.KEY.bucketName();
         RevisionRun.Captured run = layer.run();
-        for (int at = 0; at < run.count(); at++) writer.put(keyBucket, run.key(at), run.value(at));
+        int appendFrom = buffer.isLazy() ? afterOverlay(layer) : run.count();
+        for (int at = 0; at < appendFrom; at++) writer.put(keyBucket, run.key(at), run.value(at));
         for (Bucket bucket : Bucket.values()) {
             OverlayMap.Node root = layer.overlay(bucket);
             if (root != null) write(writer, bucket, new PairSource.OfOverlay(root, Bytes.EMPTY));
         }
+        writer.append(keyBucket, run, appendFrom);
+    }
+
+    /** The place in the run from which the overlay overrides nothing. */
+    private static int afterOverlay(WriteBuffer.Layer layer) {
+        OverlayMap.Node overlay = layer.overlay(Bucket.KEY);
+        return overlay == null ? 0 : layer.run().lowerBound(overlay.lastKey().append((byte) 0));
     }
 
     private static void write(BoltWriter writer, Bucket bucket, PairSource pairs) {

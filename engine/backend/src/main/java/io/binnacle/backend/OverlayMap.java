@@ -71,6 +71,11 @@ final class OverlayMap {
             return (Node) slots[index];
         }
 
+        /** The greatest key in this subtree. */
+        Bytes lastKey() {
+            return leaf ? keys[count - 1] : child(count - 1).lastKey();
+        }
+
         Bytes value(int index) {
             return (Bytes) slots[index];
         }

@@ -1,6 +1,7 @@
 package io.binnacle.backend;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.bolt.SortedPairs;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +20,8 @@ final class RevisionRun {
         final long[] mains = new long[CHUNK];
         /** Twice the sub number, plus one for a tombstone, which sorts in key order. */
         final long[] marks = new long[CHUNK];
-
-        final @Nullable Bytes[] values = new @Nullable Bytes[CHUNK];
+        /** Each is a {@link Bytes} or a {@link LazyValue}. */
+        final @Nullable Object[] values = new @Nullable Object[CHUNK];
     }
 
     private Chunk[] chunks = new Chunk[4];
@@ -39,6 +40,14 @@ final class RevisionRun {
 
     /** Appends a pair. The key must be one that the run accepts. */
     void append(Bytes key, Bytes value) {
+        add(key, value);
+    }
+
+    void append(Bytes key, LazyValue value) {
+        add(key, value);
+    }
+
+    private void add(Bytes key, Object value) {
         int chunk = count >> CHUNK_BITS;
         if (chunk == chunks.length) chunks = Arrays.copyOf(chunks, chunk * 2);
         int at = count & (CHUNK - 1);
@@ -62,7 +71,7 @@ final class RevisionRun {
     }
 
     /** The first {@code count} revisions of a run. Immutable. */
-    static final class Captured {
+    static final class Captured implements SortedPairs {
         private final Chunk[] chunks;
         private final int count;
 
@@ -71,11 +80,13 @@ final class RevisionRun {
             this.count = count;
         }
 
-        int count() {
+        @Override
+        public int count() {
             return count;
         }
 
-        Bytes key(int at) {
+        @Override
+        public Bytes key(int at) {
             Chunk chunk = chunks[at >> CHUNK_BITS];
             int slot = at & (CHUNK - 1);
             long sub = chunk.marks[slot] >>> 1;
@@ -83,8 +94,20 @@ final class RevisionRun {
             return tombstone ? RevisionKey.tombstone(chunk.mains[slot], sub) : RevisionKey.put(chunk.mains[slot], sub);
         }
 
-        Bytes value(int at) {
-            Bytes value = chunks[at >> CHUNK_BITS].values[at & (CHUNK - 1)];
+        @Override
+        public Bytes value(int at) {
+            Object value = slot(at);
+            return value instanceof Bytes bytes ? bytes : ((LazyValue) value).bytes();
+        }
+
+        @Override
+        public int valueLength(int at) {
+            Object value = slot(at);
+            return value instanceof Bytes bytes ? bytes.length() : ((LazyValue) value).length();
+        }
+
+        private Object slot(int at) {
+            Object value = chunks[at >> CHUNK_BITS].values[at & (CHUNK - 1)];
             if (value == null) throw new IllegalStateException("a captured slot is empty");
             return value;
         }
@@ -113,7 +136,7 @@ final class RevisionRun {
             if (at == count) return null;
             Chunk chunk = chunks[at >> CHUNK_BITS];
             int slot = at & (CHUNK - 1);
-            return chunk.mains[slot] == main && chunk.marks[slot] == mark ? chunk.values[slot] : null;
+            return chunk.mains[slot] == main && chunk.marks[slot] == mark ? value(at) : null;
         }
 
         /** Index of the first key greater than or equal to the given key, which need not be a revision key. */

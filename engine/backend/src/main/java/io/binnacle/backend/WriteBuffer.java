@@ -27,6 +27,7 @@ final class WriteBuffer {
     private @Nullable Layer captured;
     private long bytes;
     private int writes;
+    private boolean lazy;
     private long lastIndex;
     private long lastTerm;
     private long dirtySinceNanos;
@@ -41,11 +42,7 @@ final class WriteBuffer {
     long write(Bucket bucket, Bytes key, Bytes value) {
         Check.that(!key.isEmpty(), "an empty key cannot be stored");
         OverlayMap overlay = overlays[bucket.slot()];
-        boolean toRun = bucket == Bucket.KEY
-                && !OverlayMap.isTombstone(value)
-                && run.accepts(key)
-                && (overlay == null || overlay.get(key) == null);
-        if (toRun) {
+        if (bucket == Bucket.KEY && !OverlayMap.isTombstone(value) && fitsRun(key)) {
             run.append(key, value);
         } else {
             if (overlay == null) {
@@ -54,9 +51,26 @@ final class WriteBuffer {
             }
             overlay.put(key, value);
         }
+        return wrote(key, value.length());
+    }
+
+    /** Sets a key of {@link Bucket#KEY}. It costs as much as any other, since the cost counts towards the quota. */
+    long write(Bytes key, LazyValue value) {
+        if (!fitsRun(key)) return write(Bucket.KEY, key, value.bytes());
+        run.append(key, value);
+        lazy = true;
+        return wrote(key, value.length());
+    }
+
+    private boolean fitsRun(Bytes key) {
+        OverlayMap overlay = overlays[Bucket.KEY.slot()];
+        return run.accepts(key) && (overlay == null || overlay.get(key) == null);
+    }
+
+    private long wrote(Bytes key, int valueLength) {
         captured = null;
         writes++;
-        long cost = key.length() + value.length() + (long) WRITE_COST_BYTES;
+        long cost = key.length() + valueLength + (long) WRITE_COST_BYTES;
         bytes += cost;
         return cost;
     }
@@ -83,6 +97,11 @@ final class WriteBuffer {
 
     boolean isEmpty() {
         return writes == 0;
+    }
+
+    /** Whether the run has a {@link LazyValue}. */
+    boolean isLazy() {
+        return lazy;
     }
 
     int writes() {

@@ -38,7 +38,11 @@ final class History {
         for (int sub = 0; sub < puts; sub++) {
             boolean tombstone = choice.nextInt(8) == 0;
             Bytes key = tombstone ? RevisionKey.tombstone(main + 1, sub) : RevisionKey.put(main + 1, sub);
-            backend.put(Bucket.KEY, key, value(choice));
+            if (tombstone && choice.nextBoolean()) {
+                backend.putLazily(key, new Lazy(value(choice)));
+            } else {
+                backend.put(Bucket.KEY, key, value(choice));
+            }
         }
         for (int deletes = choice.nextInt(4); deletes > 0; deletes--) {
             long old = 2 + choice.nextLong(main + 1);
@@ -57,6 +61,13 @@ final class History {
             } else {
                 backend.put(bucket, key, value(choice));
             }
+        }
+    }
+
+    private record Lazy(Bytes bytes) implements LazyValue {
+        @Override
+        public int length() {
+            return bytes.length();
         }
     }
 

@@ -98,6 +98,21 @@ public final class BoltWriter {
     }
 
     /**
+     * Sets the keys of the pairs from an index on. Those that follow the bucket's last key take almost no memory: they
+     * are read as their pages are written. This transaction must not use the bucket afterwards.
+     */
+    public void append(Bytes bucket, SortedPairs pairs, int from) {
+        for (int at = from; at < pairs.count(); at++) {
+            Bytes key = pairs.key(at);
+            put(bucket, key, pairs.value(at));
+            if (at + 1 < pairs.count() && existing(bucket).endsWith(key)) {
+                existing(bucket).append(new Appendix(pairs, at + 1));
+                return;
+            }
+        }
+    }
+
+    /**
      * Removes a key.
      *
      * @return whether the key existed
@@ -221,7 +236,7 @@ public final class BoltWriter {
     }
 
     /** Allocates pages for a spilled part of a node. */
-    NodePage place(Node node, int from, int to, long size) {
+    NodePage place(Elements node, int from, int to, long size) {
         int span = (int) ((size + pageSize() - 1) / pageSize());
         NodePage page = new NodePage(node, from, to, allocate(span), span);
         placed.add(page);

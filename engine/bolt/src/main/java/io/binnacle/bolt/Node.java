@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A leaf with large values is not copied, since a transaction may delete more bytes than the heap holds. Its values
  * stay in the old page, which cannot be reused before the transaction has ended.
  */
-final class Node {
+final class Node implements Elements {
 
     private static final int CAPACITY_MIN = 8;
     /** A leaf is copied if its average element is no larger. */
@@ -104,7 +104,8 @@ final class Node {
         }
     }
 
-    int count() {
+    @Override
+    public int count() {
         return count;
     }
 
@@ -133,7 +134,8 @@ final class Node {
         return (flags[index] & Page.BUCKET_ELEMENT) != 0;
     }
 
-    Bytes key(int index) {
+    @Override
+    public Bytes key(int index) {
         return Bytes.of(keyArrays[index], (int) (keyRefs[index] >>> 32), (int) keyRefs[index]);
     }
 
@@ -144,8 +146,8 @@ final class Node {
                 : Bytes.of((byte[]) valueSources[index], at, valueLength(index));
     }
 
-    /** Size of one element with its key and value. */
-    long elementBytes(int index) {
+    @Override
+    public long elementBytes(int index) {
         return Page.ELEMENT_BYTES + (long) keyLength(index) + valueLength(index);
     }
 
@@ -264,8 +266,9 @@ final class Node {
         bytes -= elementBytes(index);
         open(index + 1, pages.size() - 1);
         for (NodePage page : pages) {
-            keyArrays[index] = page.node().keyArrays[page.from()];
-            keyRefs[index] = page.node().keyRefs[page.from()];
+            Bytes key = page.node().key(page.from());
+            keyArrays[index] = key.array();
+            keyRefs[index] = ref(key.offset(), key.length());
             valueRefs[index] = page.id();
             children[index] = null;
             bytes += elementBytes(index);
@@ -283,15 +286,8 @@ final class Node {
         return root;
     }
 
-    /** The serialized size of a page holding the elements [from, to). */
-    long sizeOf(int from, int to) {
-        long size = Page.HEADER_BYTES;
-        for (int index = from; index < to; index++) size += elementBytes(index);
-        return size;
-    }
-
-    /** Writes page header, elements and data of [from, to); the caller pads. */
-    void write(PageSink sink, int from, int to, long id, int span) {
+    @Override
+    public void write(PageSink sink, int from, int to, long id, int span) {
         sink.header(id, leaf ? Page.LEAF : Page.BRANCH, to - from, span - 1);
         long data = (long) Page.ELEMENT_BYTES * (to - from); // offset from the current element to its key
         for (int index = from; index < to; index++) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A bucket within the open transaction: its committed pages, and the nodes loaded for modification. Owned by the
  * writer's thread. Everything that affects page numbers follows bbolt: which nodes are loaded, merged and split, and in
- * what order. The one exception is {@link #shortenLastLeaf}.
+ * what order. The exceptions are {@link #shortenLastLeaf} and {@link #append}.
  */
 final class TxBucket {
 
@@ -32,6 +32,7 @@ final class TxBucket {
     private @Nullable Page inline;
 
     private @Nullable Node rootNode;
+    private @Nullable Appendix appendix;
 
     // The result of locate(), in either a node or a page.
     private @Nullable Node foundNode;
@@ -111,6 +112,18 @@ final class TxBucket {
             }
             leaf.set(index, value, flag);
         }
+    }
+
+    /** Whether a key that was just put is the last one. */
+    boolean endsWith(Bytes key) {
+        Node node = rootNode;
+        while (node != null && !node.leaf) node = node.child(node.count() - 1);
+        return node != null && node.search(key) == node.count() - 1 && node.count() > 0;
+    }
+
+    /** Adds leaves after the last one, whose last key was just put. Nothing can be read or changed afterwards. */
+    void append(Appendix pairs) {
+        appendix = pairs;
     }
 
     /** Removes a key. If it is absent, nothing is loaded or changed. */
@@ -222,7 +235,7 @@ final class TxBucket {
     /** Whether the bucket can be stored inline in the root bucket. */
     boolean inlineable() {
         Node node = rootNode;
-        if (node == null || !node.leaf || node.bytes() > tx.pageSize() / 4) return false;
+        if (node == null || appendix != null || !node.leaf || node.bytes() > tx.pageSize() / 4) return false;
         for (int index = 0; index < node.count(); index++) {
             if (node.isBucket(index)) return false;
         }
@@ -255,10 +268,10 @@ final class TxBucket {
     /** Allocates new pages for every loaded node, children first; afterwards {@link #root()} is the new root page. */
     void spill() {
         if (rootNode == null) return;
-        List<NodePage> pages = spill(rootNode, shortLastLeaf);
+        List<NodePage> pages = spill(rootNode, true);
         while (pages.size() > 1) {
             rootNode = Node.above(pages);
-            pages = spill(rootNode, shortLastLeaf);
+            pages = spill(rootNode, true);
         }
         root = pages.getFirst().id();
     }
@@ -279,6 +292,7 @@ final class TxBucket {
 
     /** Finds a key without loading new nodes, descending through loaded nodes first and then through pages. */
     private boolean locate(Bytes key) {
+        Check.that(appendix == null, "a bucket is used after an append");
         foundNode = null;
         foundPage = null;
         Page page = inline;
@@ -312,6 +326,7 @@ final class TxBucket {
     }
 
     private Node leafFor(Bytes key) {
+        Check.that(appendix == null, "a bucket is used after an append");
         Node node = rootNode();
         for (int depth = 0; !node.leaf; depth++) {
             checkDepth(depth, node.pageId);
@@ -393,22 +408,29 @@ final class TxBucket {
         tx.free(node);
     }
 
-    /** With {@code shorten}, the last leaf below this node may be left with a single key. */
-    private List<NodePage> spill(Node node, boolean shorten) {
+    /** {@code last} tells whether the bucket ends with this node. */
+    private List<NodePage> spill(Node node, boolean last) {
         if (!node.leaf) {
             for (int index = 0; index < node.count(); index++) {
                 Node child = node.child(index);
                 if (child == null) continue;
-                List<NodePage> pages = spill(child, shorten && index == node.count() - 1);
+                List<NodePage> pages = spill(child, last && index == node.count() - 1);
                 node.replace(index, pages);
                 index += pages.size() - 1;
             }
         }
         tx.free(node);
         List<NodePage> pages = new ArrayList<>(1);
+        boolean lastLeaf = last && node.leaf;
+        int lastKeysMin = lastLeaf && shortLastLeaf ? LEAF_KEYS_MIN : SPLIT_KEYS_MIN + 1;
+        split(node, node.bytes(), lastKeysMin, pages);
+        if (lastLeaf && appendix != null) split(appendix, appendix.sizeOf(0, appendix.count()), lastKeysMin, pages);
+        return pages;
+    }
+
+    private void split(Elements node, long bytes, int lastKeysMin, List<NodePage> pages) {
         int from = 0;
-        long rest = node.bytes();
-        int lastKeysMin = shorten && node.leaf ? LEAF_KEYS_MIN : SPLIT_KEYS_MIN + 1;
+        long rest = bytes;
         while (node.count() - from >= SPLIT_KEYS_MIN + lastKeysMin && rest >= tx.pageSize()) {
             int to = splitAt(node, from, node.count() - lastKeysMin);
             long size = node.sizeOf(from, to);
@@ -417,10 +439,9 @@ final class TxBucket {
             from = to;
         }
         pages.add(tx.place(node, from, node.count(), rest));
-        return pages;
     }
 
-    private int splitAt(Node node, int from, int atMax) {
+    private int splitAt(Elements node, int from, int atMax) {
         int threshold = (int) (tx.pageSize() * Math.clamp(fillPercent, 0.1, 1.0));
         long size = Page.HEADER_BYTES;
         int at = from;

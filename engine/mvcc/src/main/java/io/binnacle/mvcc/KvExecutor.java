@@ -48,9 +48,10 @@ public final class KvExecutor {
         return done(txn, execution.body());
     }
 
-    public Outcome deleteRange(DeleteRange request) {
+    /** Executes a deletion. Unless it is {@code answered}, as in {@link #txn}, no previous values are read. */
+    public Outcome deleteRange(DeleteRange request, boolean answered) {
         WriteTxn txn = store.write(leases);
-        OpExecution execution = new OpExecution(txn, true, store.answerBytesMax());
+        OpExecution execution = new OpExecution(txn, answered, store.answerBytesMax());
         execution.deleteRange(request);
         return done(txn, execution.body());
     }

@@ -8,7 +8,7 @@ import io.binnacle.mvcc.index.KeyIndex;
  *
  * @param leafKeys keys per index leaf
  * @param turnChanges changes an entry makes before yielding to other work, a few milliseconds' worth; also the number
- *     of keys a range deletion collects before deleting them
+ *     of keys a range deletion collects before deleting them, and from which a deletion copies no key
  * @param turnKeys keys an entry reads before yielding
  * @param wholeBytes read responses up to this size are built immediately; larger ones are built as the client consumes
  *     them

@@ -27,6 +27,8 @@ public final class WriteTxn implements ReadState {
     private static final int SUB_MAX = Integer.MAX_VALUE - 8;
     /** Value bytes read between yields. */
     private static final int TURN_BYTES = 4 << 20;
+    /** The bytes of deleted keys from which a deletion is large, however few they are. */
+    private static final int COPIED_KEY_BYTES_MAX = 256 << 10;
 
     private final MvccStore store;
     private final KeyIndex index;
@@ -45,6 +47,7 @@ public final class WriteTxn implements ReadState {
     private int puts;
     private int deletes;
     private long putBytes;
+    private long deletedBytes;
 
     WriteTxn(MvccStore store, KeyIndex index, Backend backend, LeaseBook leases, long main) {
         this.store = store;
@@ -120,7 +123,7 @@ public final class WriteTxn implements ReadState {
         Bytes record = new KeyValue(key, create, main, version, value, lease).encoded();
         backend.put(Bucket.KEY, RevisionKey.put(main, sub), record);
         index.add(key, cell.put(main, sub, create, version, record.length(), lease != 0));
-        events.add(new Event(true, key, record, create == main));
+        events.add(new Event.Stored(true, key, record, create == main));
         puts++;
         putBytes += key.length() + value.length();
 
@@ -144,13 +147,28 @@ public final class WriteTxn implements ReadState {
         long oldLease = cell.leased() ? KeyValue.lease(load(cell)) : 0;
 
         int sub = nextSub();
-        Bytes record = new KeyValue(key, 0, 0, 0, Bytes.EMPTY, 0).encoded();
-        backend.put(Bucket.KEY, RevisionKey.tombstone(main, sub), record);
+        events.add(storeTombstone(key, sub));
         index.add(key, cell.tombstone(main, sub));
-        events.add(new Event(false, record.slice(record.length() - key.length(), record.length()), record, false));
 
         if (oldLease != 0) leases.detach(oldLease, key);
         return true;
+    }
+
+    /**
+     * A small deletion copies its keys, or each would keep its neighbours or its request in memory. A large one may
+     * have been admitted by a member with more memory, so it copies nothing.
+     */
+    private Event storeTombstone(Bytes key, int sub) {
+        Bytes revisionKey = RevisionKey.tombstone(main, sub);
+        deletedBytes += key.length();
+        if (sub >= limits.turnChanges() || deletedBytes > COPIED_KEY_BYTES_MAX) {
+            Tombstone tombstone = new Tombstone(key);
+            backend.putLazily(revisionKey, tombstone);
+            return tombstone;
+        }
+        Bytes record = Tombstone.record(key).encoded();
+        backend.put(Bucket.KEY, revisionKey, record);
+        return new Event.Stored(false, record.slice(record.length() - key.length(), record.length()), record, false);
     }
 
     /** Deletes all keys in a range in ascending order and returns how many were deleted. */

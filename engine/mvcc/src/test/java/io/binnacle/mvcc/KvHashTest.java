@@ -45,8 +45,8 @@ class KvHashTest {
             Bytes key = Bytes.utf8("k" + random.nextInt(3));
             switch (random.nextInt(8)) {
                 case 0, 1 -> executor.put(new Put(key, Bytes.utf8("v" + step), 0, false, false, false));
-                case 2 -> executor.deleteRange(new DeleteRange(key, Bytes.EMPTY, false));
-                case 3 -> executor.deleteRange(new DeleteRange(Bytes.utf8("k"), Bytes.utf8("l"), false));
+                case 2 -> executor.deleteRange(new DeleteRange(key, Bytes.EMPTY, false), true);
+                case 3 -> executor.deleteRange(new DeleteRange(Bytes.utf8("k"), Bytes.utf8("l"), false), true);
                 case 4 -> store.compact(1 + random.nextLong(store.revision()));
                 default -> {
                     store.view();

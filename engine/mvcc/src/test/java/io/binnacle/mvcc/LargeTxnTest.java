@@ -27,7 +27,7 @@ class LargeTxnTest {
         List<Bytes> seen = new ArrayList<>();
         store.betweenChanges(() -> seen.add(KvExecutor.get(before, Bytes.utf8("k0"), before.revision())));
 
-        executor.deleteRange(new DeleteRange(Bytes.utf8("k"), Bytes.utf8("l"), false));
+        executor.deleteRange(new DeleteRange(Bytes.utf8("k"), Bytes.utf8("l"), false), true);
 
         assertThat(seen).hasSize((KEYS - 1) / 512).doesNotContainNull();
         MvccView after = store.view();

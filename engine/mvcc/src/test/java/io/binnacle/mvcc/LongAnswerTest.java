@@ -155,10 +155,10 @@ class LongAnswerTest {
                 .extracting(pair -> pair.value().toUtf8())
                 .isEqualTo("new");
 
-        Outcome.Done few = (Outcome.Done) executor.deleteRange(new DeleteRange(key(10), key(20), true));
+        Outcome.Done few = (Outcome.Done) executor.deleteRange(new DeleteRange(key(10), key(20), true), true);
         assertThat(DeleteRangeResponse.parseFrom(rest(few.body())).getPrevKvsCount())
                 .isEqualTo(10);
-        Outcome.Done rest = (Outcome.Done) executor.deleteRange(new DeleteRange(ALL, ALL, true));
+        Outcome.Done rest = (Outcome.Done) executor.deleteRange(new DeleteRange(ALL, ALL, true), true);
         assertThat(rest.body()).isInstanceOf(ResponseBody.TooLong.class);
         assertThat(rest.events().events()).hasSize(KEYS - 10);
     }

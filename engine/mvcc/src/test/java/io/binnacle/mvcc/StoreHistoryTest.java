@@ -131,7 +131,7 @@ class StoreHistoryTest {
                 }
                 case 6, 7 -> {
                     var delete = requests.deleteRange();
-                    check(executor.deleteRange(delete), naive.deleteRange(delete), DeleteRangeResponse.parser());
+                    check(executor.deleteRange(delete, true), naive.deleteRange(delete), DeleteRangeResponse.parser());
                 }
                 case 8, 9, 10 -> writeTxn();
                 case 11 -> {

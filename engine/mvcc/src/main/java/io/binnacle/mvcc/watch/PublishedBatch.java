@@ -18,7 +18,7 @@ record PublishedBatch(EventBatch batch, long bytes) {
         List<Event> events = batch.events();
         long bytes = 0;
         for (int at = 0; at < events.size(); at++) {
-            bytes += EVENT_BYTES + events.get(at).keyValue().length();
+            bytes += EVENT_BYTES + events.get(at).length();
         }
         return new PublishedBatch(batch, bytes);
     }

@@ -24,7 +24,10 @@ final class RecentBatch {
 
     final long revision;
     private final List<Event> changes;
-    private final @Nullable WatchEvent[] events; // created lazily
+    /** The first events, each created when it is needed. Further ones are rare, and every shard has such an array. */
+    private final @Nullable WatchEvent[] events;
+
+    private @Nullable Map<Integer, WatchEvent> furtherEvents;
     private final Bytes header;
     private final WatchSource source;
     private final WatchLimits limits;
@@ -69,7 +72,7 @@ final class RecentBatch {
     RecentBatch(PublishedBatch published, Bytes header, WatchSource source, WatchLimits limits) {
         this.revision = published.batch().revision();
         this.changes = published.batch().events();
-        this.events = new WatchEvent[changes.size()];
+        this.events = new WatchEvent[Math.min(changes.size(), limits.turnSteps())];
         this.header = header;
         this.recordBytes = published.bytes();
         this.source = source;
@@ -159,12 +162,20 @@ final class RecentBatch {
     }
 
     private WatchEvent event(int place) {
+        if (place >= events.length) {
+            if (furtherEvents == null) furtherEvents = new HashMap<>();
+            return furtherEvents.computeIfAbsent(place, this::newEvent);
+        }
         WatchEvent event = events[place];
         if (event == null) {
-            Event change = changes.get(place);
-            event = new WatchEvent(revision, place, change.put(), change.key(), change.keyValue(), change.create());
+            event = newEvent(place);
             events[place] = event;
         }
         return event;
+    }
+
+    private WatchEvent newEvent(int place) {
+        Event change = changes.get(place);
+        return new WatchEvent(revision, place, change.put(), change.key(), change.keyValue(), change.create());
     }
 }

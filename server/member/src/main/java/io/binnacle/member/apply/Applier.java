@@ -115,7 +115,7 @@ public final class Applier {
         return switch (kind) {
             case PUT -> put(Put.decode(request), who);
             case TXN -> txn(Txn.decode(request), who, answered);
-            case DELETE_RANGE -> deleteRange(DeleteRange.decode(request), who);
+            case DELETE_RANGE -> deleteRange(DeleteRange.decode(request), who, answered);
             case COMPACTION -> compact(Compaction.decode(request));
             case LEASE_GRANT -> leaseGrant(OddText.parse(request, LeaseGrantRequest.parser()), nowNanos);
             case LEASE_REVOKE ->
@@ -147,10 +147,10 @@ public final class Applier {
         return afterWrite(changed(kv.txn(txn, answered)), room);
     }
 
-    private Applied deleteRange(DeleteRange delete, Identity who) {
+    private Applied deleteRange(DeleteRange delete, Identity who, boolean answered) {
         Refusal refusal = alarms.active().refusal(false);
         if (refusal == null) refusal = permissions().deleteRange(who, delete);
-        return refusal != null ? refused(refusal) : new Applied(changed(kv.deleteRange(delete)));
+        return refusal != null ? refused(refusal) : new Applied(changed(kv.deleteRange(delete, answered)));
     }
 
     private Applied compact(Compaction compaction) {
