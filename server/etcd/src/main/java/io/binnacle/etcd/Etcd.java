@@ -331,7 +331,8 @@ public final class Etcd {
                     () -> {
                         // an agent cannot wait for itself to stop
                         Threads.platform("removed", Etcd::crashed).start(() -> System.exit(0));
-                    });
+                    },
+                    unused -> {});
             ending.closing(signal -> {
                 signal.ifPresent(which -> LOG.atInfo()
                         .addKeyValue("signal", which.name().toLowerCase(Locale.ROOT))

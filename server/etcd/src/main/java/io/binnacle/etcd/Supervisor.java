@@ -26,41 +26,50 @@ final class Supervisor {
     private final List<String> commandLine;
     private final Consumer<String> fatal;
     private final Runnable afterRemoval;
+    private final Consumer<LocalMember> opened;
     private final boolean daemon = Thread.currentThread().isDaemon();
     private final CompletableFuture<Void> served = new CompletableFuture<>();
 
-    /** Null between two servers, and after the last. Guarded by this. */
-    private @Nullable Run run;
+    /**
+     * Null between two servers, and after the last. Written under this monitor. Nothing else here may refer to a
+     * member: the next one may need the heap that its index took.
+     */
+    private volatile @Nullable Run run;
 
-    private volatile LocalMember member;
     private volatile @Nullable Thread reopener;
     private volatile boolean ended;
 
     /** A server, and the thread that lets its clients in once it is ready. */
     private record Run(Server server, Thread clientOpener) {}
 
-    /** Starts the first server. The parameters and exceptions are those of {@link Server#Server}. */
+    /**
+     * Starts the first server. The other parameters and the exceptions are those of {@link Server#Server}.
+     *
+     * @param opened is given each member once it is open
+     */
     Supervisor(
             ServerConfig config,
             Machine machine,
             List<String> commandLine,
             Consumer<String> fatal,
-            Runnable afterRemoval)
+            Runnable afterRemoval,
+            Consumer<LocalMember> opened)
             throws StartError, IOException, InterruptedException {
         this.config = config;
         this.machine = machine;
         this.commandLine = commandLine;
         this.fatal = fatal;
         this.afterRemoval = afterRemoval;
+        this.opened = opened;
         synchronized (this) {
-            this.member = open();
+            open();
         }
     }
 
-    private LocalMember open() throws StartError, IOException, InterruptedException {
+    private void open() throws StartError, IOException, InterruptedException {
         Server server = new Server(config, machine, commandLine, fatal, afterRemoval, this::reopenSoon);
+        opened.accept(server.member());
         run = new Run(server, Threads.platform("usher", this::failed).daemon().start(() -> admitClients(server)));
-        return server.member();
     }
 
     private void admitClients(Server server) {
@@ -85,7 +94,7 @@ final class Supervisor {
         if (ended) return;
         try {
             stop(Server::closeAfterFailure);
-            member = open();
+            open();
         } catch (StartError | IOException | InterruptedException failed) {
             failed("the member cannot be opened again", failed);
         }
@@ -113,18 +122,16 @@ final class Supervisor {
 
     /** Waits while the member has rejoined and does not vote yet. Whoever replaces hosts in turn must not go on. */
     void awaitPromotion() throws InterruptedException {
-        while (!ended && isRejoining(member))
-            TimeUnit.NANOSECONDS.sleep(member.setup().timing().tickNanos());
+        while (!ended && mayBeRejoining())
+            TimeUnit.MILLISECONDS.sleep(config.raft().heartbeatMillis());
     }
 
-    private static boolean isRejoining(LocalMember member) {
+    private boolean mayBeRejoining() {
+        Run now = run;
+        if (now == null) return true;
+        LocalMember member = now.server().member();
         Member self = member.membership().member(member.id());
         return self != null && self.learner() && member.membership().isSuccessor(self);
-    }
-
-    /** The member as it was last opened. */
-    LocalMember member() {
-        return member;
     }
 
     /** Ends the server in the given way, and starts no other. */
