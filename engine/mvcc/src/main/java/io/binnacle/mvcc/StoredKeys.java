@@ -10,6 +10,7 @@ import io.binnacle.mvcc.index.KeyIndex;
 import io.binnacle.mvcc.index.KeyRevision;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,8 @@ public final class StoredKeys {
 
     /** Below this in-use size, a read-ahead thread costs more than it saves. */
     private static final long ALONE_BYTES_MAX = 32 << 20;
+    /** An entry of {@link #leased}. The index counts its key. */
+    private static final int LEASED_BYTES = 56;
 
     /**
      * The store's persisted revision and compaction state.
@@ -42,13 +45,16 @@ public final class StoredKeys {
     private final Progress progress;
     private final StoreLimits limits;
 
-    private StoredKeys(Backend backend, ReadAhead ahead, StoreLimits limits) {
+    private StoredKeys(Backend backend, ReadAhead ahead, StoreLimits limits, LongConsumer grown) {
         this.limits = limits;
         index = new KeyIndex(limits.leafKeys());
         BackendView view = backend.view();
         try {
             boolean small = backend.sizeInUseBytes() < ALONE_BYTES_MAX;
-            (small ? ReadAhead.BY_TURNS : ahead).run(new RestoreScan(view), this::add);
+            (small ? ReadAhead.BY_TURNS : ahead).run(new RestoreScan(view), batch -> {
+                add(batch);
+                grown.accept(index.peek().heapBytes() + (long) leased.size() * LEASED_BYTES);
+            });
             backend.restored();
             long scheduled = compaction(view.get(Bucket.META, SCHEDULED));
             long finished = compaction(view.get(Bucket.META, FINISHED));
@@ -68,7 +74,12 @@ public final class StoredKeys {
      * @throws IllegalStateException if bucket {@code key} contains something that is not a revision
      */
     public static StoredKeys read(Backend backend, ReadAhead ahead, StoreLimits limits) {
-        return new StoredKeys(backend, ahead, limits);
+        return read(backend, ahead, limits, unused -> {});
+    }
+
+    /** The same, but tells {@code grown} again and again how much heap the keys take. It may throw to end the read. */
+    public static StoredKeys read(Backend backend, ReadAhead ahead, StoreLimits limits, LongConsumer grown) {
+        return new StoredKeys(backend, ahead, limits, grown);
     }
 
     /** The limits these keys were indexed with, which their store should use too. */

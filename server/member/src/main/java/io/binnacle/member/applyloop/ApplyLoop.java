@@ -107,7 +107,13 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         this.listener = listener;
         this.clock = clock;
         this.machine = new StateMachine(backend, replica, from, rules, replies, this, clock, owner::turnWithinEntry);
-        this.published = machine.capture();
+        this.published = capture();
+    }
+
+    private Published capture() {
+        Published state = machine.capture();
+        install.held(state.kv().index().heapBytes());
+        return state;
     }
 
     /** The latest state. Thread-safe; acquire its key-value view before reading it. */
@@ -253,7 +259,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
         dirty = false;
         fileStates = backend.fileStates(); // read before taking the view; the next cycle picks up a missed commit
         Published before = published;
-        published = machine.capture();
+        published = capture();
         boolean begun = before.kv().compactRevision() < published.kv().compactRevision();
         before.kv().release();
         // it reads the view that was just published

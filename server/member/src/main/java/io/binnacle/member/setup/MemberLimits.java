@@ -13,22 +13,29 @@ import io.binnacle.mvcc.StoreLimits;
  * @param applyLag maximum entries by which apply may trail commit before new requests are rejected, as in etcd
  * @param catchupBytes the log retained for a member receiving a snapshot is limited to this plus twice the database
  *     size; beyond that, another snapshot is faster and the transfer is aborted
+ * @param indexBytes the most that the member's key index and that of a received database may take together
  */
-public record MemberLimits(StoreLimits store, int logBatches, long logBytes, long applyLag, long catchupBytes) {
+public record MemberLimits(
+        StoreLimits store, int logBatches, long logBytes, long applyLag, long catchupBytes, long indexBytes) {
 
     private static final long CATCHUP_BYTES = 1L << 30;
 
     /** The production limits. */
-    public static final MemberLimits DEFAULT =
-            new MemberLimits(StoreLimits.DEFAULT, 4096, HeapShares.PROCESS.appendBytes(), 5000, CATCHUP_BYTES);
+    public static final MemberLimits DEFAULT = new MemberLimits(
+            StoreLimits.DEFAULT,
+            4096,
+            HeapShares.PROCESS.appendBytes(),
+            5000,
+            CATCHUP_BYTES,
+            HeapShares.PROCESS.indexBytes());
 
     /** Checks that the limits allow progress. */
     public MemberLimits {
         Check.that(logBatches >= 4 && logBytes > 0 && applyLag > 0 && catchupBytes >= 0, "invalid member limits");
     }
 
-    /** Allows 4 KiB a batch on average, and uses the production limit for catching up. */
+    /** Allows 4 KiB a batch on average, and uses the production limits for snapshots. */
     public MemberLimits(StoreLimits store, int logBatches, long applyLag) {
-        this(store, logBatches, logBatches * 4096L, applyLag, CATCHUP_BYTES);
+        this(store, logBatches, logBatches * 4096L, applyLag, CATCHUP_BYTES, HeapShares.PROCESS.indexBytes());
     }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -16,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Reads the keys of a received database while it is still being synced to disk, which takes about as long. This is only
  * an optimization: the database is installed once it is durable and Raft accepts it, whether or not it was read early.
- * Handles one database at a time. Thread-safe.
+ * Handles one database at a time, and gives up if its index does not fit. Thread-safe.
  */
 final class EarlyReading {
 
@@ -33,6 +34,8 @@ final class EarlyReading {
     private static final class Course {
         final long index;
         boolean ended;
+        /** The heap that its keys take. */
+        long bytes;
 
         @Nullable
         Database read;
@@ -46,14 +49,16 @@ final class EarlyReading {
     }
 
     private final MemberWorld world;
+    private final IndexRoom room;
     private @Nullable Course course;
     /** Superseded reads that are still running. Their files cannot be reopened until they finish. */
     private final List<Course> overtaken = new ArrayList<>();
 
     private long reached; // databases up to this index are obsolete
 
-    EarlyReading(MemberWorld world) {
+    EarlyReading(MemberWorld world, IndexRoom room) {
         this.world = world;
+        this.room = room;
     }
 
     /**
@@ -71,8 +76,8 @@ final class EarlyReading {
     private void run(Course begun, Path file) {
         Database read = null;
         try {
-            read = read(file);
-        } catch (IOException | RuntimeException unreadable) { // the install will hit the same error and report it
+            read = read(begun, file);
+        } catch (IOException | RuntimeException unreadable) { // the install reads it again
             LOG.atInfo()
                     .addKeyValue("path", file.toString())
                     .addKeyValue("error", String.valueOf(unreadable.getMessage()))
@@ -82,6 +87,7 @@ final class EarlyReading {
         synchronized (this) {
             begun.ended = true;
             begun.read = read;
+            if (read == null) begun.bytes = 0;
             taker = begun.taker;
             overtaken.remove(begun);
             if (course == begun) return;
@@ -93,7 +99,7 @@ final class EarlyReading {
         }
     }
 
-    private @Nullable Database read(Path file) throws IOException {
+    private @Nullable Database read(Course begun, Path file) throws IOException {
         if (!world.disk().exists(file)) return null; // already durable and renamed
         Backend backend = BoltBackend.openReceived(world.disk(), file, world.backend(), world.clock());
         boolean done = false;
@@ -103,12 +109,23 @@ final class EarlyReading {
             Database read = new Database(
                     fileKey,
                     backend,
-                    StoredKeys.read(backend, world.readAhead(), world.limits().store()));
+                    StoredKeys.read(backend, world.readAhead(), world.limits().store(), bytes -> grew(begun, bytes)));
             done = true;
             return read;
         } finally {
             if (!done) backend.close();
         }
+    }
+
+    private synchronized void grew(Course reading, long bytes) {
+        reading.bytes = bytes;
+        if (course != reading && reading.taker == null) throw new CancellationException("it is no longer needed");
+        if (!room.fits(bytes, course == reading ? 0 : bytes())) throw new CancellationException(room.lack());
+    }
+
+    /** The heap that the keys take that nobody has asked for yet. */
+    synchronized long bytes() {
+        return course == null ? 0 : course.bytes;
     }
 
     /**

@@ -26,6 +26,9 @@ import org.slf4j.LoggerFactory;
  * Installs a received database: swaps in the file, then loads all replicated state from it. Part of the apply agent,
  * but runs off its thread because it reads the whole database. In the meantime the apply agent touches neither the
  * backend nor the state, and readers keep their views.
+ *
+ * <p>Those views hold the old index. If the new one outgrows the room beside it, the install ends and the member is
+ * opened again. The snapshot is durable by then, so the start continues from it, with one index.
  */
 public final class SnapshotInstall {
 
@@ -51,6 +54,7 @@ public final class SnapshotInstall {
     private final Offload offload;
     private final ReadAhead readAhead;
     private final StoreLimits limits;
+    private final IndexRoom room;
     private final EarlyReading early;
     private final Clock clock;
     private final Waker waker;
@@ -73,7 +77,8 @@ public final class SnapshotInstall {
         this.offload = world.offload();
         this.readAhead = world.readAhead();
         this.limits = world.limits().store();
-        this.early = new EarlyReading(world);
+        this.room = new IndexRoom(world.limits().indexBytes());
+        this.early = new EarlyReading(world, room);
         this.clock = world.clock();
         this.waker = world.coreWaker();
     }
@@ -85,12 +90,17 @@ public final class SnapshotInstall {
 
     /** Called when a snapshot's database has arrived. It is not durable yet and may never be. Thread-safe. */
     public void arrived(long index, Path file) {
-        if (!standsIn) early.begin(index, file);
+        if (!standsIn && !underWay) early.begin(index, file);
     }
 
     /** Records that entries up to this index were applied without a snapshot. */
     public void reached(long index) {
         early.reached(index);
+    }
+
+    /** Records the heap that the member's present state takes. */
+    public void held(long bytes) {
+        room.held(bytes);
     }
 
     /** Starts installing the database of a stored snapshot. */
@@ -126,7 +136,7 @@ public final class SnapshotInstall {
                     .addKeyValue("took", TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - began) / 1000.0 + "s")
                     .log("applied snapshot");
             return new Result(batch, replica, null);
-        } catch (IOException | RuntimeException failed) { // the apply agent rethrows it, stopping the member
+        } catch (IOException | RuntimeException failed) { // the apply agent rethrows it, closing the member
             return new Result(batch, null, failed);
         }
     }
@@ -138,7 +148,9 @@ public final class SnapshotInstall {
         } else if (backend.replace(file, read.backend(), read.fileKey())) {
             return read.keys();
         }
-        return StoredKeys.read(backend, readAhead, limits);
+        return StoredKeys.read(backend, readAhead, limits, bytes -> {
+            if (!room.fits(bytes, early.bytes())) throw new Reopening(room.lack());
+        });
     }
 
     /** Returns the outcome and ends the install, or returns null if it is still running. */

@@ -2,9 +2,11 @@ package io.binnacle.member.snapshots;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.binnacle.api.kv.KeyValue;
 import io.binnacle.backend.BackendConfig;
 import io.binnacle.backend.BoltBackend;
 import io.binnacle.backend.Bucket;
+import io.binnacle.backend.RevisionKey;
 import io.binnacle.base.Bytes;
 import io.binnacle.io.Disk;
 import io.binnacle.io.DiskFile;
@@ -41,7 +43,8 @@ class EarlyReadingTest {
             BackendConfig.defaults(() -> {}, () -> {}, why -> {}),
             WalConfig.DEFAULT,
             work::add);
-    private final EarlyReading early = new EarlyReading(world);
+    private final IndexRoom room = new IndexRoom(1000);
+    private final EarlyReading early = new EarlyReading(world, room);
 
     EarlyReadingTest(@TempDir Path folder) {
         this.folder = folder;
@@ -136,6 +139,41 @@ class EarlyReadingTest {
             assertThat(backend.consistentIndex()).isEqualTo(7);
         }
         early.reached(8);
+    }
+
+    @Test
+    void anIndexThatDoesNotFitBesideTheMembersOwnIsNotKept() throws Exception {
+        room.held(900);
+        early.begin(7, databaseOfKeys("tmp1", 1));
+        work();
+        assertThat(early.bytes()).isBetween(1L, 100L);
+
+        Path larger = databaseOfKeys("tmp2", 2);
+        early.begin(8, larger);
+        work();
+        assertThat(early.bytes()).isZero();
+        assertThat(free(larger)).isTrue();
+    }
+
+    @Test
+    void aMemberWithoutKeysReadsAnIndexOfAnySize() throws Exception {
+        early.begin(7, databaseOfKeys("tmp1", 100));
+        work();
+        assertThat(early.bytes()).isGreaterThan(1000);
+        early.reached(7);
+    }
+
+    private Path databaseOfKeys(String name, int keys) throws Exception {
+        Path file = folder.resolve(name);
+        try (BoltBackend made = open(file)) {
+            for (int sub = 0; sub < keys; sub++) {
+                KeyValue pair = new KeyValue(Bytes.utf8("k" + sub), 2, 2, 1, Bytes.EMPTY, 0);
+                made.put(Bucket.KEY, RevisionKey.put(2, sub), pair.encoded());
+            }
+            made.entryApplied(7, 1);
+            made.committer().onClose();
+        }
+        return file;
     }
 
     @Test
