@@ -218,6 +218,8 @@ class CheckupTest {
     void theFileThatARepairHasKeptIsWorthANote() {
         m2.keptBytes = MB;
 
-        assertThat(findings()).containsExactly("HEALTHY damage [binnacle leftovers --data-dir=DIRECTORY --delete=member/snap/db.damaged]");
+        assertThat(findings())
+                .containsExactly(
+                        "HEALTHY damage [binnacle leftovers --data-dir=DIRECTORY --delete=member/snap/db.damaged]");
     }
 }

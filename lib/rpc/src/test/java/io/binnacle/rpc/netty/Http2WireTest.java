@@ -112,7 +112,11 @@ class Http2WireTest {
             client.send(RawClient.PING, 0, 0, new byte[8]);
             client.next(RawClient.PING);
             CompletableFuture<Void> gone = server.server.shutdownGracefully(TimeUnit.MINUTES.toNanos(10));
-            client.send(RawClient.PING, RawClient.ACK, 0, client.next(RawClient.PING).payload());
+            client.send(
+                    RawClient.PING,
+                    RawClient.ACK,
+                    0,
+                    client.next(RawClient.PING).payload());
             client.next(RawClient.GOAWAY);
 
             client.send(RawClient.PING, 0, 0, new byte[8]);

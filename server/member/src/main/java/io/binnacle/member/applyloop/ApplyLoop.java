@@ -112,7 +112,7 @@ public final class ApplyLoop implements Agent, ApplyEvents {
 
     private Published capture() {
         Published state = machine.capture();
-        install.held(state.kv().index().heapBytes());
+        install.held(state.kv().index().heapBytes() + state.leases().heapBytes());
         return state;
     }
 

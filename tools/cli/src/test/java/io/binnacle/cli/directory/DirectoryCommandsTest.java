@@ -212,7 +212,9 @@ class DirectoryCommandsTest {
         assertThat(paste(0, leftovers)).contains("There are no leftovers");
         paste(0, DataPart.memberCommand(data, wal));
         makeMember();
-        List<Path> living = tree().stream().filter(path -> !path.startsWith(data) || !path.toString().contains("quarantine")).toList();
+        List<Path> living = tree().stream()
+                .filter(path -> !path.startsWith(data) || !path.toString().contains("quarantine"))
+                .toList();
         write(data.resolve(DataLayout.DAMAGED));
         paste(0, DataPart.GUARD.command(data));
         write(data.resolve(DataLayout.GUARD));

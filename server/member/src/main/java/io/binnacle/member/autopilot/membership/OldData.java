@@ -37,6 +37,8 @@ final class OldData {
     void putAside() throws IOException {
         Path kept = files.setAside(Instant.ofEpochMilli(clock.wallMillis()));
         if (kept == null) return;
-        LOG.atWarn().addKeyValue("path", kept.toString()).log("put the old data aside; binnacle leftovers can delete it");
+        LOG.atWarn()
+                .addKeyValue("path", kept.toString())
+                .log("put the old data aside; binnacle leftovers can delete it");
     }
 }
