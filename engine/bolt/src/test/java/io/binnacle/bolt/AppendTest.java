@@ -9,6 +9,7 @@ import io.binnacle.base.Seed;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -59,7 +60,7 @@ class AppendTest {
         return BoltFile.open(new MemoryDisk(), Path.of("/model/db"), BoltOptions.defaults());
     }
 
-    private static void assertHolds(BoltFile file, TreeMap<Bytes, Bytes> model) {
+    private static void assertHolds(BoltFile file, NavigableMap<Bytes, Bytes> model) {
         assertThat(file.checkFreelist()).isEmpty();
         try (BoltSnapshot snapshot = file.snapshot()) {
             assertThat(file.check(snapshot)).isEmpty();

@@ -123,7 +123,7 @@ class GuardWaitTest {
 
             assertThat(lines.list.getFirst().getKeyValuePairs().toString()).contains("waits no longer");
         }
-        script.run(2 * electionSeconds * SECOND);
+        script.run(2L * electionSeconds * SECOND);
         awaitService(b);
     }
 

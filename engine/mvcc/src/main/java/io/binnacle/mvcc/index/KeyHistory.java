@@ -76,7 +76,7 @@ final class KeyHistory {
     }
 
     private long heapBytesAfter(@Nullable Chunk last) {
-        long bytes = HISTORY_BYTES + heapBytes(recent);
+        long bytes = (long) HISTORY_BYTES + heapBytes(recent);
         for (Chunk chunk = chunks; chunk != null && chunk != last; chunk = chunk.previous) {
             bytes += CHUNK_BYTES + heapBytes(chunk.deltas);
         }
@@ -126,14 +126,14 @@ final class KeyHistory {
         Deltas deltas = new Deltas(recent);
         if (deltas.seek(compactRevision, revision)) {
             byte[] kept = kept(recent, deltas, revision, compactRevision);
-            return kept == recent && chunks == null ? this : of(kept, null);
+            return kept.length == recent.length && chunks == null ? this : of(kept, null);
         }
         Chunk cut = chunkOf(compactRevision);
         if (cut == null) return this;
         deltas = new Deltas(cut.deltas);
         deltas.seek(compactRevision, revision.blank());
         byte[] kept = kept(cut.deltas, deltas, revision, compactRevision);
-        if (kept == cut.deltas && cut.previous == null) return this;
+        if (kept.length == cut.deltas.length && cut.previous == null) return this;
         Deque<Chunk> later = new ArrayDeque<>();
         for (Chunk chunk = chunks; chunk != null && chunk != cut; chunk = chunk.previous) later.push(chunk);
         Chunk last = kept.length == 0 ? null : Chunk.of(kept, null);

@@ -88,7 +88,7 @@ final class ManyLoopsIT {
             assertThat(memberPorts.stream()
                             .mapToLong(port -> metric(port, "grpc_server_handled_total", "\"OK\"", "\"LeaseGrant\""))
                             .sum())
-                    .isEqualTo(CLIENTS * ROUNDS);
+                    .isEqualTo((long) CLIENTS * ROUNDS);
             for (int port : ports) {
                 assertThat(metric(port, "binnacle_unexpected_errors_total")).isZero();
                 assertThat(Http1.text(port, "/debug/pprof/goroutine").lines())

@@ -63,7 +63,10 @@ public final class SetAsideCommand {
     }
 
     private void run() throws CommandFailure {
-        DataPart part = DataPart.values()[WORDS.indexOf(call.arguments().getFirst())];
+        DataPart part = Stream.of(DataPart.values())
+                .filter(each -> each.word().equals(call.arguments().getFirst()))
+                .findFirst()
+                .orElseThrow();
         try {
             Path path = part.in(DISK, dataDir);
             if (part != DataPart.MEMBER && Files.notExists(path)) throw Directories.missing(path);
