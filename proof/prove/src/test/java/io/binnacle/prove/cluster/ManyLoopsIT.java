@@ -7,6 +7,7 @@ import static io.binnacle.prove.cluster.MixedLoad.SWAPPED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.mvccpb.Event;
+import io.binnacle.base.LongTest;
 import io.binnacle.base.Seed;
 import io.binnacle.prove.Needs;
 import io.binnacle.prove.client.EtcdClient;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three members and a gRPC proxy, with eight event loops each, serve every kind of request at once. */
+@LongTest
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 final class ManyLoopsIT {
 
