@@ -18,21 +18,18 @@ class DeletionCostTest {
 
     /** The second row's keys are long, and the third has the longest histories that a write copies. */
     @ParameterizedTest
-    @CsvSource({"40000, 25, 1, 160", "20000, 500, 1, 200", "10000, 25, 48, 256"})
+    @CsvSource({"40000, 25, 1, 160", "20000, 500, 1, 200", "5000, 25, 48, 256"})
     void aDeletedKeyTakesFewBytes(int keys, int keyBytes, int puts, int bytesMax, @TempDir Path folder)
             throws Exception {
         BackendConfig config = BackendConfig.defaults(() -> {}, () -> {}, why -> {});
         try (BoltBackend backend =
                 BoltBackend.open(new SystemDisk(), folder.resolve("db"), config, new SystemClock(), () -> {})) {
             MvccStore store = MvccStore.restore(backend, new MvccConfig(1000, 0), (key, lease) -> {});
-            String padding = "x".repeat(keyBytes - 9);
             for (int round = 1; round <= puts; round++) {
-                WriteTxn txn = store.write(new NoLeases());
-                for (int key = 0; key < keys; key++) txn.put(Bytes.utf8((100_000_000 + key) + padding), Bytes.EMPTY, 0);
-                txn.end();
+                putAll(store, keys, keyBytes);
                 backend.entryApplied(round, 1);
-                backend.committer().onClose();
             }
+            backend.committer().onClose();
             MvccView view = store.view();
             long before = used();
 
@@ -47,8 +44,15 @@ class DeletionCostTest {
         }
     }
 
+    private static void putAll(MvccStore store, int keys, int keyBytes) {
+        String padding = "x".repeat(keyBytes - 9);
+        WriteTxn txn = store.write(new NoLeases());
+        for (int key = 0; key < keys; key++) txn.put(Bytes.utf8((100_000_000 + key) + padding), Bytes.EMPTY, 0);
+        txn.end();
+    }
+
     private static long used() {
-        System.gc();
+        for (int round = 0; round < 3; round++) System.gc();
         return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 }

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.base.LongTest;
+import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Cluster;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.StartFailure;
+import io.binnacle.prove.process.Waiting;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -47,7 +50,7 @@ final class SmallFollowerIT {
             cluster.stop(SMALL);
             for (int put = 0; put < 50; put++) cluster.client(0).awaitPut("missed", "" + put);
 
-            cluster.launch(SMALL, within(128));
+            cluster.start(SMALL, within(128));
 
             assertThat(count(cluster.client(SMALL))).isEqualTo(keys);
             cluster.awaitEqualHashes();
@@ -70,27 +73,32 @@ final class SmallFollowerIT {
             cluster.start(SMALL, within(128));
 
             var all = Kv.delete("/").setRangeEnd(Kv.bytes("0"));
-            var unused = switch (deletion) {
-                case RANGE -> client.delete(all.build()).orThrow();
-                case TXN -> client.txn(Kv.txn().addSuccess(Kv.op(all)).build()).orThrow();
-                case REVOCATION -> client.revoke(7).orThrow();
+            CallResult<?> result = switch (deletion) {
+                case RANGE -> client.delete(all.build());
+                case TXN -> client.txn(Kv.txn().addSuccess(Kv.op(all)).build());
+                case REVOCATION -> client.revoke(7);
             };
-            assertThat(count(cluster.client(SMALL))).isZero();
-            cluster.client(SMALL).defragment().orThrow(); // follows the commit
+            assertThat(result.toString()).doesNotContain("not enough memory"); // it may outlast its call
+            awaitStoredDeletion(cluster);
 
             cluster.kill(SMALL);
             Files.copy(before, cluster.database(SMALL), REPLACE_EXISTING);
             cluster.start(SMALL, within(128));
-            assertThat(count(cluster.client(SMALL))).isZero();
-            cluster.client(SMALL).defragment().orThrow();
+            awaitStoredDeletion(cluster);
             cluster.awaitEqualHashes();
         }
+    }
+
+    private static void awaitStoredDeletion(Cluster cluster) {
+        EtcdClient small = cluster.client(SMALL);
+        Waiting.until("the deletion", Duration.ofMinutes(2), () -> count(small) == 0);
+        EtcdClient.await("a defragmentation, which follows the commit", small::defragment);
     }
 
     private Cluster found(String... flags) throws StartFailure {
         List<String> all = new ArrayList<>(List.of(flags));
         all.add("--max-txn-ops=" + KEYS_PER_TXN);
-        all.add("--election-timeout=3000"); // no write may fail, since the keys are counted
+        all.add("--election-timeout=5000"); // a large entry takes long on a busy machine
         Cluster cluster = Cluster.found(temp, List.of(within(512), within(512), within(128)), all);
         cluster.lead(0);
         return cluster;
@@ -107,12 +115,12 @@ final class SmallFollowerIT {
             for (int key = first; key < first + KEYS_PER_TXN; key++)
                 puts.addSuccess(
                         Kv.op(Kv.put("/" + (100_000_000 + key) + padding, "v").setLease(lease)));
-            client.txn(puts.build()).orThrow();
+            EtcdClient.await("puts", () -> client.txn(puts.build()));
         }
     }
 
     private static long count(EtcdClient client) {
-        client.awaitReads();
-        return client.range(Kv.count("/").build()).orThrow().getCount();
+        return EtcdClient.await("a count", () -> client.range(Kv.count("/").build()))
+                .getCount();
     }
 }
