@@ -4,7 +4,7 @@
 PYTHONPATH=$(dirname "$(readlink -f "$0")") exec python3 -B - <<'P'
 from case import *
 
-start('--max-txn-ops=1000', before=('env', 'BINNACLE_JAVA_OPTS=-XX:MaxRAM=128m', 'BINNACLE_AOT=off'))
+start('--max-txn-ops=1000', before=('env', 'BINNACLE_JAVA_OPTS=-XX:MaxRAM=128m'))
 update = {'success': [{'request_put': {'key': base64.b64encode(b'/k/%d' % k).decode()}} for k in range(1000)]}
 for done in range(700):
     code, answer = post('/v3/kv/txn', update)

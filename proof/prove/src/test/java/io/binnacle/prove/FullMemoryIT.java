@@ -13,6 +13,7 @@ import io.binnacle.prove.cases.InProcessTool;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.process.Hardware;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
 import io.binnacle.prove.process.ToolRun;
@@ -118,7 +119,7 @@ final class FullMemoryIT {
                             .setLease(brief)
                             .build())
                     .orThrow();
-            assertThat(anonymousMiB(member)).isLessThan(LIMIT_MIB);
+            assertThat(member.anonymousMiB()).isLessThan(LIMIT_MIB);
 
             for (long id = 1; id <= 4 * CLIENTS; id++) client.revoke(id).orThrow();
             client.compact(client.awaitHeader().getRevision(), true).orThrow();
@@ -128,7 +129,7 @@ final class FullMemoryIT {
 
     private ServerProcess start() throws Exception {
         ServerProcess member = ServerProcess.start(
-                Needs.ourServer().under("env", "JAVA_TOOL_OPTIONS=-XX:MaxRAM=" + LIMIT_MIB + "m"), setup);
+                new Hardware(64, LIMIT_MIB).runs(Needs.ourServer()), setup);
         client.awaitReads();
         return member;
     }
@@ -208,10 +209,5 @@ final class FullMemoryIT {
                 .filter(row -> Long.parseLong(row.group(1)) >= instances)
                 .mapToLong(row -> Long.parseLong(row.group(2)))
                 .sum();
-    }
-
-    private static long anonymousMiB(ServerProcess member) throws Exception {
-        String status = Files.readString(Path.of("/proc/" + member.pid() + "/status"));
-        return Long.parseLong(status.replaceAll("(?s).*RssAnon:\\s*(\\d+).*", "$1")) >> 10;
     }
 }

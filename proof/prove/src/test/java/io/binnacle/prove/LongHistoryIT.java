@@ -6,6 +6,7 @@ import io.binnacle.api.etcdserverpb.TxnRequest;
 import io.binnacle.base.FullTest;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.process.Hardware;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -26,7 +27,7 @@ final class LongHistoryIT {
     @ParameterizedTest
     @CsvSource({"128, 4000", "512, 16000"})
     void aMemberTakesMoreUpdatesThanEtcdAndStartsAgain(int limitMiB, int rounds, @TempDir Path temp) throws Exception {
-        ServerCommand command = Needs.ourServer().under("env", "JAVA_TOOL_OPTIONS=-XX:MaxRAM=" + limitMiB + "m");
+        ServerCommand command = new Hardware(64, limitMiB).runs(Needs.ourServer());
         ServerSetup setup = ServerSetup.recorded(temp, List.of("--max-txn-ops=" + KEYS));
         TxnRequest.Builder puts = Kv.txn();
         for (int key = 0; key < KEYS; key++) puts.addSuccess(Kv.op(Kv.put("/k/" + key, "12345678")));

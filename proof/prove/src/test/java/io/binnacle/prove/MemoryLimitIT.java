@@ -12,6 +12,7 @@ import io.binnacle.prove.RawRequests.Read;
 import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
+import io.binnacle.prove.process.Hardware;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.ServerProcess;
 import io.binnacle.prove.process.ServerSetup;
@@ -19,7 +20,6 @@ import io.binnacle.prove.process.Waiting;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ final class MemoryLimitIT {
         try (ServerProcess member = ServerProcess.start(within(96), setup)) {
             client.awaitReads();
             assertThat(fill(0, 10_000, 0)).isEqualTo(10_000);
-            assertThat(anonymousMiB(member)).isLessThan(96);
+            assertThat(member.anonymousMiB()).isLessThan(96);
         }
     }
 
@@ -79,14 +79,14 @@ final class MemoryLimitIT {
             assertThat(RawRequests.get(setup.clientPort(), "/metrics")).contains("mvcc_watcher_total 2000");
             assertThat(delete(keys).toString()).contains(NO_MEMORY, "Delete fewer keys at a time");
             while (deleted > 0 && delete(deleted).toString().contains(NO_MEMORY)) deleted -= 10_000;
-            assertThat(deleted).isGreaterThan(keys / 4);
-            assertThat(anonymousMiB(member)).isLessThan(512 - 32);
+            assertThat(deleted).isGreaterThan(keys / 3);
+            assertThat(member.anonymousMiB()).isLessThan(512 - 32);
             member.kill(); // the deletion is most likely not in the database yet
         }
         try (ServerProcess member = ServerProcess.start(within(512), setup)) {
             assertThat(count()).isEqualTo(keys - deleted);
             client.defragment().orThrow();
-            assertThat(anonymousMiB(member)).isLessThan(512 - 32);
+            assertThat(member.anonymousMiB()).isLessThan(512 - 32);
         }
     }
 
@@ -98,7 +98,7 @@ final class MemoryLimitIT {
             client.awaitReads();
             keys = fill(0, 5_000_000, 0);
             assertThat(keys).isGreaterThan(limitMiB * 2_000);
-            assertThat(anonymousMiB(member)).isLessThan(limitMiB);
+            assertThat(member.anonymousMiB()).isLessThan(limitMiB);
             awaitLine(member, "the key index has no room");
             member.kill();
         }
@@ -232,7 +232,7 @@ final class MemoryLimitIT {
     }
 
     private static ServerCommand within(int limitMiB) {
-        return Needs.ourServer().under("env", "JAVA_TOOL_OPTIONS=-XX:MaxRAM=" + limitMiB + "m");
+        return new Hardware(64, limitMiB).runs(Needs.ourServer());
     }
 
     /** A member queues its log lines, so an answer can overtake one. */
@@ -308,12 +308,5 @@ final class MemoryLimitIT {
         watches.add(RawRequests.connect(setup.clientPort()));
         watches.getLast().getOutputStream().write(RawRequests.http2(Read.grpc("watch", "Watch/Watch", create), 1));
         RawRequests.awaitHeaders(new DataInputStream(watches.getLast().getInputStream()), 1);
-    }
-
-    private static long anonymousMiB(ServerProcess member) throws IOException {
-        String status = Files.readString(Path.of("/proc/" + member.pid() + "/status"));
-        long mib = Long.parseLong(status.replaceAll("(?s).*RssAnon:\\s*(\\d+).*", "$1")) >> 10;
-        System.out.println("the member holds " + mib + " MiB");
-        return mib;
     }
 }

@@ -9,6 +9,7 @@ import io.binnacle.prove.client.CallResult;
 import io.binnacle.prove.client.EtcdClient;
 import io.binnacle.prove.client.Kv;
 import io.binnacle.prove.cluster.Cluster;
+import io.binnacle.prove.process.Hardware;
 import io.binnacle.prove.process.ServerCommand;
 import io.binnacle.prove.process.StartFailure;
 import io.binnacle.prove.process.Waiting;
@@ -105,7 +106,7 @@ final class SmallFollowerIT {
     }
 
     private static ServerCommand within(int limitMiB) {
-        return Needs.ourServer().under("env", "JAVA_TOOL_OPTIONS=-XX:MaxRAM=" + limitMiB + "m");
+        return new Hardware(64, limitMiB).runs(Needs.ourServer());
     }
 
     private static void fill(EtcdClient client, int keys, int keyBytes, long lease) {

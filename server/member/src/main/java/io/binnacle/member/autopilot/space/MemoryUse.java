@@ -13,7 +13,7 @@ import io.binnacle.member.applyloop.Published;
 public record MemoryUse(long indexBytes, long leaseBytes, long expiryBytes, long maxBytes) {
 
     /** What a deleted key takes beside its bytes, in the index, its event, the write buffer and the file's commit. */
-    public static final int DELETION_BYTES = 400;
+    public static final int DELETION_BYTES = 280;
 
     /** Puts leave this part of the limit to deletions and to vital keys, so that there is a way out. */
     private static final int RESERVE_PARTS = 8;
