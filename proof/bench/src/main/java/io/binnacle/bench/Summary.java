@@ -21,7 +21,7 @@ final class Summary {
             new Row("everyday", "100 writes and 100 reads a second", "young: CPU % of a core"),
             new Row("everyday", "100 writes and 100 reads a second", "warm: CPU % of a core"),
             new Row("everyday", "100 writes and 100 reads a second", "warm: anonymous MB"),
-            new Row("everyday", "500 writes a second", "restarts: writes failed"),
+            new Row("restarts", "30 restarts at 500 writes a second", "writes failed"),
             new Row("tool-put", "etcd's tool, 1,000 clients, puts to random keys", "requests/s"),
             new Row("tool-range", "etcd's tool, 1,000 clients, gets of one key", "requests/s"),
             new Row("put-random", "1,000 in flight, puts to random keys", "requests/s"),

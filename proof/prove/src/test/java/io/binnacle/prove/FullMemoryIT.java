@@ -21,7 +21,6 @@ import io.binnacle.prove.process.Waiting;
 import io.binnacle.prove.wire.Http1;
 import io.binnacle.prove.wire.OpenCall;
 import io.binnacle.prove.wire.Outcome;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -128,8 +127,7 @@ final class FullMemoryIT {
     }
 
     private ServerProcess start() throws Exception {
-        ServerProcess member = ServerProcess.start(
-                new Hardware(64, LIMIT_MIB).runs(Needs.ourServer()), setup);
+        ServerProcess member = ServerProcess.start(new Hardware(64, LIMIT_MIB).runs(Needs.ourServer()), setup);
         client.awaitReads();
         return member;
     }

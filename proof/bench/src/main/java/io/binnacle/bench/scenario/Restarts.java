@@ -42,7 +42,7 @@ final class Restarts implements Scenario {
     }
 
     /** Restarts the members, and replaces each one's watch. */
-    static Figures measure(Scale scale, SlowDisks cluster, List<WatchCrowd> watches)
+    private static Figures measure(Scale scale, SlowDisks cluster, List<WatchCrowd> watches)
             throws IOException, InterruptedException {
         try (PacedLoop writes =
                 PacedLoop.balanced(cluster.ports(), Everyday.PUT, Everyday.KEYS, scale.rate(PER_SECOND))) {
