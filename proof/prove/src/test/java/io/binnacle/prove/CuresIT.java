@@ -210,6 +210,6 @@ final class CuresIT {
         assertThatThrownBy(() -> EmbeddedServer.launch(ServerSetup.recorded(temp, List.of()))
                         .close())
                 .isInstanceOf(StartFailure.class)
-                .hasMessageContaining("run binnacle recover");
+                .hasMessageContaining("run: binnacle recover --data-dir=" + temp);
     }
 }
