@@ -106,6 +106,11 @@ enum Proof {
         return !EnumSet.of(SIM, SOAK, MUTATIONS, PACKAGES, KUBERNETES, NODE).contains(this);
     }
 
+    /** The transcripts compare where a watch's history is split into responses, which a small heap does sooner. */
+    int memoryMiBMin() {
+        return this == TRANSCRIPTS ? 2048 : 0;
+    }
+
     String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -79,10 +79,11 @@ public final class Prove {
         }
 
         /** The server on the hardware of the part with this seed. */
-        ServerCommand placed(ServerCommand command, long partSeed) {
-            if (command.isEtcd()) return command;
+        ServerCommand placed(Proof proof, ServerCommand command, long partSeed) {
+            if (command.isEtcd() || !proof.startsOurLauncher()) return command;
             Hardware drawn = Hardware.drawn(partSeed);
-            Hardware hardware = new Hardware(processors.orElse(drawn.processors()), drawn.memoryMiB());
+            Hardware hardware = new Hardware(
+                    processors.orElse(drawn.processors()), Math.max(drawn.memoryMiB(), proof.memoryMiBMin()));
             System.out.println("seed " + partSeed + ": " + hardware);
             return hardware.runs(command);
         }
@@ -156,7 +157,7 @@ public final class Prove {
             }
             boolean chosen = !options.server.isEmpty() || !options.rows.equals(IncidentsProof.rows());
             proved &= (proof == Proof.INCIDENTS && chosen)
-                    ? playSome(options.placed(server.orElseThrow(), options.seed), options)
+                    ? playSome(options.placed(proof, server.orElseThrow(), options.seed), options)
                     : run(proof, server.orElseThrow(), options);
         }
         System.exit(proved ? 0 : 1);
@@ -227,7 +228,7 @@ public final class Prove {
                 for (; running < options.parallel && !parts.isEmpty(); running++) {
                     ProofProgress.Part part = parts.pop();
                     long seed = options.seed + part.from();
-                    ServerCommand placed = proof.startsOurLauncher() ? options.placed(server, seed) : server;
+                    ServerCommand placed = options.placed(proof, server, seed);
                     var _ = verdicts.submit(() -> new Verdict(part, proof.run(placed, temp, seed, part.count())));
                 }
                 Verdict verdict = verdicts.take().get();
