@@ -19,8 +19,9 @@ public final class RoomWait {
     private final Runnable resume;
     private long wantedBytes;
     private boolean waiting;
-    private long sinceNanos;
     private boolean scheduled;
+    /** Grows only during a wait, so a message that is never offered again does not use up the next one's time. */
+    private long waitedNanos;
 
     /** {@code resume} runs after {@link #admits} has refused, once it is worth asking again. */
     public RoomWait(Call call, Runnable resume) {
@@ -34,26 +35,28 @@ public final class RoomWait {
         wantedBytes = bytes;
         if (isDue()) {
             waiting = false;
+            waitedNanos = 0;
             return true;
         }
-        if (!waiting) sinceNanos = call.loop().nanoTime();
         waiting = true;
         if (!scheduled) lookLater();
         return false;
     }
 
     private boolean isDue() {
-        return call.loop().hasRoomFor(wantedBytes) || (waiting && call.loop().nanoTime() - sinceNanos > WAIT_NANOS_MAX);
+        return call.loop().hasRoomFor(wantedBytes) || waitedNanos > WAIT_NANOS_MAX;
     }
 
     private void lookLater() {
         scheduled = true;
-        var unused = call.loop().schedule(this::look, LOOK_NANOS);
+        long sinceNanos = call.loop().nanoTime();
+        var unused = call.loop().schedule(() -> look(sinceNanos), LOOK_NANOS);
     }
 
-    private void look() {
+    private void look(long sinceNanos) {
         scheduled = false;
         if (call.ended()) return;
+        if (waiting) waitedNanos += call.loop().nanoTime() - sinceNanos;
         if (!waiting || isDue()) {
             resume.run();
         } else {
