@@ -32,7 +32,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,7 +42,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class FullMemoryIT {
 
     private static final int LIMIT_MIB = 128;
-    private static final int CONNECTIONS = 16;
     private static final int CLIENTS = 100;
     private static final long HOUR = 3_600;
     private static final Duration WAIT_MAX = Duration.ofMinutes(1);
@@ -134,30 +132,20 @@ final class FullMemoryIT {
         return member;
     }
 
-    /**
-     * Uses several connections. Our client ends a request in a frame of its own, and a stream whose answer overtakes
-     * that is reset. A member allows each connection 200 resets in 30 s.
-     */
     private void fillWithLeases(int keysEach) throws Exception {
-        List<EtcdClient> connections = Stream.generate(() -> new EtcdClient(setup.clientAddress(), ""))
-                .limit(CONNECTIONS)
-                .toList();
         AtomicLong ids = new AtomicLong();
         Callable<Long> filler = () -> {
             long id = ids.incrementAndGet();
-            while (id < 1_000_000 && grantWithKeys(connections.get((int) (id % CONNECTIONS)), id, keysEach))
-                id = ids.incrementAndGet();
+            while (id < 1_000_000 && grantWithKeys(id, keysEach)) id = ids.incrementAndGet();
             return id;
         };
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (Future<Long> last : threads.invokeAll(Collections.nCopies(CLIENTS, filler)))
                 assertThat(last.get()).isLessThan(1_000_000);
-        } finally {
-            connections.forEach(EtcdClient::close);
         }
     }
 
-    private static boolean grantWithKeys(EtcdClient client, long id, int keys) {
+    private boolean grantWithKeys(long id, int keys) {
         if (!fits(client.grant(id, HOUR))) return false;
         TxnRequest.Builder puts = Kv.txn();
         for (int key = 0; key < keys; key++)

@@ -44,8 +44,8 @@ record Http2Codec(
         CallLimits limits = new CallLimits(config);
         FrameBatch batch = new FrameBatch();
         Http2HeadersEncoder fields = new DefaultHttp2HeadersEncoder(Http2HeadersEncoder.NEVER_SENSITIVE, false);
-        Http2ConnectionEncoder encoder =
-                new DefaultHttp2ConnectionEncoder(connection, new ServerFrames(fields, batch, keepAlive, limits));
+        Http2ConnectionEncoder encoder = new DefaultHttp2ConnectionEncoder(
+                connection, new ServerFrames(fields, batch, keepAlive, limits, connection));
         // Validate names but not values: Go accepts leading and trailing whitespace in values, which HTTP/2 forbids.
         DefaultHttp2HeadersDecoder headers = new DefaultHttp2HeadersDecoder(true, false, config.headerBytesMax());
         Http2ConnectionDecoder decoder = new DefaultHttp2ConnectionDecoder(

@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http2.DefaultHttp2FrameWriter;
 import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Flags;
@@ -42,20 +43,31 @@ final class ServerFrames extends DefaultHttp2FrameWriter {
     private final FrameBatch batch;
     private final KeepAlive keepAlive;
     private final CallLimits limits;
+    private final Http2Connection connection;
 
-    ServerFrames(Http2HeadersEncoder fields, FrameBatch batch, KeepAlive keepAlive, CallLimits limits) {
+    ServerFrames(
+            Http2HeadersEncoder fields,
+            FrameBatch batch,
+            KeepAlive keepAlive,
+            CallLimits limits,
+            Http2Connection connection) {
         super(fields);
         this.fields = fields;
         this.batch = batch;
         this.keepAlive = keepAlive;
         this.limits = limits;
+        this.connection = connection;
     }
 
-    /** Resets that a client provokes with protocol errors count against the same limit as resets it sends. */
+    /**
+     * Resets that a client provokes with protocol errors count against the same limit as resets it sends. A frame for a
+     * stream that is gone is no such error: it may have crossed our response, and it cancels no work.
+     */
     @Override
     public ChannelFuture writeRstStream(
             ChannelHandlerContext ctx, int streamId, long errorCode, ChannelPromise promise) {
-        if (MISTAKES.contains(errorCode)) limits.reset(System.nanoTime());
+        boolean late = errorCode == Http2Error.STREAM_CLOSED.code() && connection.stream(streamId) == null;
+        if (MISTAKES.contains(errorCode) && !late) limits.reset(System.nanoTime());
         return super.writeRstStream(ctx, streamId, errorCode, promise);
     }
 

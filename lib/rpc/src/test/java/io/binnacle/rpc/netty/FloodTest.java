@@ -32,9 +32,7 @@ class FloodTest {
                 client.call(3 + 2 * at, "/test.Test/Never", 3);
                 client.cancel(3 + 2 * at);
             }
-            RawClient.Frame away = client.next(RawClient.GOAWAY);
-            assertThat(new String(away.payload(), 8, away.payload().length - 8, StandardCharsets.US_ASCII))
-                    .isEqualTo("too_many_resets");
+            assertSentAway(client);
 
             client.send(RawClient.DATA, RawClient.END_STREAM, 1, RawClient.message(new byte[3]));
             assertThat(client.answer(1).trailers()).containsEntry("grpc-status", "0");
@@ -50,10 +48,39 @@ class FloodTest {
                 client.call(1 + 2 * at, "/test.Test/Never", 3);
                 client.widen(1 + 2 * at, Integer.MAX_VALUE); // too large
             }
-            RawClient.Frame away = client.next(RawClient.GOAWAY);
-            assertThat(new String(away.payload(), 8, away.payload().length - 8, StandardCharsets.US_ASCII))
-                    .isEqualTo("too_many_resets");
+            assertSentAway(client);
         }
+    }
+
+    @Test
+    void aHalfCloseThatCrossesTheResponseIsNoMistake() throws IOException {
+        try (TestServer server = new TestServer(ECHO);
+                RawClient client = RawClient.open(server.port())) {
+            for (int stream = 1; stream < 1000; stream += 2) {
+                client.begin(stream, "/test.Test/Echo");
+                client.send(RawClient.DATA, 0, stream, RawClient.message(new byte[3]));
+                assertThat(client.answer(stream).trailers()).containsEntry("grpc-status", "0");
+                client.send(RawClient.DATA, RawClient.END_STREAM, stream, new byte[0]);
+            }
+        }
+    }
+
+    @Test
+    void dataAfterAHalfCloseIsAMistake() throws IOException {
+        try (TestServer server = new TestServer(NEVER);
+                RawClient client = RawClient.open(server.port())) {
+            for (int at = 0; at <= 200; at++) {
+                client.call(1 + 2 * at, "/test.Test/Never", 3);
+                client.send(RawClient.DATA, 0, 1 + 2 * at, new byte[1]);
+            }
+            assertSentAway(client);
+        }
+    }
+
+    private static void assertSentAway(RawClient client) throws IOException {
+        byte[] away = client.next(RawClient.GOAWAY).payload();
+        assertThat(new String(away, 8, away.length - 8, StandardCharsets.US_ASCII))
+                .isEqualTo("too_many_resets");
     }
 
     @Test

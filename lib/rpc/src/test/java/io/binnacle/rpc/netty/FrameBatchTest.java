@@ -10,6 +10,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http2.DefaultHttp2Connection;
 import io.netty.handler.codec.http2.DefaultHttp2FrameWriter;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersEncoder;
@@ -39,7 +40,12 @@ class FrameBatchTest {
             CallLimits limits = new CallLimits(RpcConfig.defaults());
             return of(
                     new EmbeddedChannel(batch),
-                    new ServerFrames(new DefaultHttp2HeadersEncoder(), batch, KeepAlive.patient(), limits));
+                    new ServerFrames(
+                            new DefaultHttp2HeadersEncoder(),
+                            batch,
+                            KeepAlive.patient(),
+                            limits,
+                            new DefaultHttp2Connection(true)));
         }
 
         private static Wire of(EmbeddedChannel channel, Http2FrameWriter writer) {
