@@ -13,6 +13,7 @@ export type About = {
   reveals: boolean;
   decrypts: boolean;
   kubernetesPrefix: Key;
+  kubernetesPrefixes: Key[];
   visiblePrefix: Key;
 };
 export type Access = {

@@ -33,12 +33,13 @@ export function timeColumn<T extends Dated>(rows: T[]): Column<T>[] {
 
 /** Rows that move cannot be clicked, so the list stands still while the pointer is on it. */
 export function ChangeTable({ changes: newest, timeline }: { changes: Revision[]; timeline: Timeline }) {
-  const { source, kubernetesPrefix } = useAbout();
+  const { source, kubernetesPrefix, kubernetesPrefixes } = useAbout();
   const undo = ({ key, kind, revision }: Revision) => {
+    const isObject = kubernetesPrefixes.some((prefix) => key.startsWith(prefix));
     // Deleting an object behind the API server's back would skip its finalizers.
-    if (kind === "created" && key.startsWith(kubernetesPrefix)) return null;
+    if (kind === "created" && isObject) return null;
     // An object's deletion began with its mark, which the server finds.
-    const marked = kind === "terminating" || (kind === "deleted" && key.startsWith(kubernetesPrefix));
+    const marked = kind === "terminating" || (kind === "deleted" && isObject);
     const subject = marked
       ? { ...lostWith(key, kubernetesPrefix), at: null, until: revision }
       : { key, at: shownBy(timeline, revision - 1), deleteNewer: kind === "created" ? 1 : null };

@@ -21,7 +21,7 @@ interface Props {
 
 /** How a key differs between two moments. */
 export function DiffPane({ name, from, to, bulk, title, children }: Props) {
-  const { kubernetes, kubernetesPrefix } = useAbout();
+  const { kubernetes, kubernetesPrefixes } = useAbout();
   // Secrets are revealed for one diff, and masked again in the next.
   const subject = `${from} ${to} ${name}`;
   const [revealedFor, setRevealedFor] = useState<string>();
@@ -39,7 +39,7 @@ export function DiffPane({ name, from, to, bulk, title, children }: Props) {
           {(diff.data?.masked || reveal) && (
             <RevealButton revealed={reveal} onChange={(on) => setRevealedFor(on ? subject : undefined)} />
           )}
-          {kubernetes && name.startsWith(kubernetesPrefix) && <ManagedFieldsButton />}
+          {kubernetes && kubernetesPrefixes.some((prefix) => name.startsWith(prefix)) && <ManagedFieldsButton />}
           {children}
         </div>
       </header>

@@ -14,15 +14,16 @@ import { Working } from "../ui/Working";
 import { ExportButton } from "./Export";
 
 export function FolderPane({ prefix, version }: { prefix: Key; version: number }) {
-  const { writable, kubernetes, kubernetesPrefix } = useAbout();
+  const { writable, kubernetes, kubernetesPrefixes } = useAbout();
   const live = useLive();
   const from = param("start");
   const again = ({ counting }: Folder) => counting !== null && 1000;
   const folder = useApi("GET /api/tree", { prefix, from, at: moment() }, { version, again });
   const children = folder.data?.children ?? [];
-  const ofKubernetes = kubernetes && prefix.startsWith(kubernetesPrefix);
+  const registries = kubernetes ? kubernetesPrefixes : [];
+  const ofKubernetes = registries.some((registry) => prefix.startsWith(registry));
   const ofObjects =
-    ofKubernetes && prefix !== kubernetesPrefix && children.length > 0 && children.every((child) => !child.folder);
+    ofKubernetes && !registries.includes(prefix) && children.length > 0 && children.every((child) => !child.folder);
   if (!prefix && children[0]?.keys === folder.data?.keys && children.length === 1 && children[0]?.folder)
     return <FolderPane prefix={children[0].key} version={version} />;
   return (
@@ -56,7 +57,7 @@ export function FolderPane({ prefix, version }: { prefix: Key; version: number }
         {!ofKubernetes && (
           <div class="actions">
             <ExportButton prefix={prefix} at={moment()} />
-            {writable && live && prefix && !(kubernetes && kubernetesPrefix.startsWith(prefix)) && (
+            {writable && live && prefix && !registries.some((registry) => registry.startsWith(prefix)) && (
               <>
                 <Button icon="copy" href={link("/keys", { copy: prefix })}>
                   Copy all

@@ -2,47 +2,40 @@ package io.binnacle.kubernetes;
 
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.Bytes;
-import io.binnacle.base.text.RawText;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes any value, in bounded time and memory. Thread-safe. */
 public final class Decoder {
-    private final String prefix;
+    private final KubernetesPrefixes prefixes;
     private final EncryptionConfig keyring;
     private final Predicate<Bytes> masked;
 
-    /** Takes the API server's {@code --etcd-prefix} with a slash at its end, and the keys that open values. */
-    public Decoder(String prefix, EncryptionConfig keyring) {
-        this(prefix, keyring, unused -> false);
+    /** Takes where the objects are, and the keys that open values. */
+    public Decoder(KubernetesPrefixes prefixes, EncryptionConfig keyring) {
+        this(prefixes, keyring, unused -> false);
     }
 
-    private Decoder(String prefix, EncryptionConfig keyring, Predicate<Bytes> masked) {
-        this.prefix = prefix;
+    private Decoder(KubernetesPrefixes prefixes, EncryptionConfig keyring, Predicate<Bytes> masked) {
+        this.prefixes = prefixes;
         this.keyring = keyring;
         this.masked = masked;
     }
 
     /** A decoder that also masks the values of the keys in which the pattern is found. */
     public Decoder masking(Pattern keys) {
-        return new Decoder(prefix, keyring, key -> keys.matcher(key.toUtf8()).find());
+        return new Decoder(prefixes, keyring, key -> keys.matcher(key.toUtf8()).find());
     }
 
     /** What the keys of Kubernetes begin with. */
-    public String prefix() {
-        return prefix;
+    public KubernetesPrefixes prefixes() {
+        return prefixes;
     }
 
     /** The parts of a key, or null if it is not the key of a Kubernetes object. */
     public @Nullable KubernetesKey key(Bytes key) {
-        return KubernetesKey.parse(key, prefix);
-    }
-
-    /** The key that has these parts. */
-    public Bytes key(KubernetesKey parts) {
-        String namespace = parts.isNamespace() || parts.namespace().isEmpty() ? "" : parts.namespace() + "/";
-        return Bytes.of(RawText.bytes(prefix + parts.kind() + "/" + namespace + parts.name()));
+        return prefixes.parse(key);
     }
 
     public Decoded decode(KeyValue pair) {

@@ -6,16 +6,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What the key of a Kubernetes object says: {@code PREFIX/KIND/[NAMESPACE/]NAME}.
  *
+ * @param prefix the API server's, ending in a slash
  * @param kind such as {@code pods}, {@code services/specs} or {@code example.com/widgets}
  * @param namespace empty for an object outside namespaces; a Namespace object belongs to itself
  */
-public record KubernetesKey(String kind, String namespace, String name) {
+public record KubernetesKey(String prefix, String kind, String namespace, String name) {
     /** The API server's default, with a slash at its end. */
     public static final String USUAL_PREFIX = "/registry/";
 
@@ -47,14 +47,14 @@ public record KubernetesKey(String kind, String namespace, String name) {
         if (parts.size() <= kindParts) return null;
         String kind = String.join("/", parts.subList(0, kindParts));
         boolean namespaced = parts.size() > kindParts + 1 || kind.equals(NAMESPACES);
-        return new KubernetesKey(kind, namespaced ? parts.get(kindParts) : "", parts.getLast());
+        return new KubernetesKey(prefix, kind, namespaced ? parts.get(kindParts) : "", parts.getLast());
     }
 
     /**
      * Where an owner may be stored, the likeliest first. A reference tells neither the plural of its kind, nor whether
      * that is built in and has namespaces.
      */
-    public static List<KubernetesKey> guesses(Metadata.Owner owner, String namespace) {
+    public static List<KubernetesKey> guesses(Metadata.Owner owner, String namespace, KubernetesPrefixes prefixes) {
         String singular = owner.kind().toLowerCase(Locale.ROOT);
         String plural = singular.replaceFirst("(?<=[^aeiou])y$", "ie").replaceFirst("(s|x|ch|sh)$", "$1e") + "s";
         List<String> kinds = new ArrayList<>(List.of(plural));
@@ -63,9 +63,23 @@ public record KubernetesKey(String kind, String namespace, String name) {
         });
         int slash = owner.apiVersion().indexOf('/');
         if (owner.apiVersion().contains(".")) kinds.addFirst(owner.apiVersion().substring(0, slash + 1) + plural);
-        return Stream.of(namespace, "")
-                .flatMap(place -> kinds.stream().map(kind -> new KubernetesKey(kind, place, owner.name())))
-                .toList();
+        List<KubernetesKey> keys = new ArrayList<>();
+        for (String prefix : prefixes.all()) {
+            for (String place : List.of(namespace, ""))
+                kinds.forEach(kind -> keys.add(new KubernetesKey(prefix, kind, place, owner.name())));
+        }
+        return keys;
+    }
+
+    /** The key that has these parts. */
+    public Bytes bytes() {
+        String folder = isNamespace() || namespace.isEmpty() ? "" : namespace + "/";
+        return Bytes.of(RawText.bytes(kindPrefix() + folder + name));
+    }
+
+    /** What all keys of this kind begin with. */
+    public String kindPrefix() {
+        return prefix + kind + "/";
     }
 
     /** The API group if the key has one. The keys of most built-in resources do not. */

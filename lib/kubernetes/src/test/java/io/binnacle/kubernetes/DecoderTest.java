@@ -142,7 +142,7 @@ final class DecoderTest {
         KubernetesKey parts = Check.present(Values.DECODER.key(Bytes.utf8(key)));
         assertThat(List.of(parts.group(), parts.resource(), parts.namespace(), parts.name()))
                 .containsExactly(group, resource, namespace, name);
-        assertThat(Values.DECODER.key(parts)).isEqualTo(Bytes.utf8(key));
+        assertThat(parts.bytes()).isEqualTo(Bytes.utf8(key));
     }
 
     @ParameterizedTest
@@ -154,8 +154,9 @@ final class DecoderTest {
         "storage.k8s.io/v1, StorageClass, storageclasses, ''"
     })
     void anOwnersKeyIsAmongTheGuesses(String apiVersion, String kind, String stored, String namespace) {
-        assertThat(KubernetesKey.guesses(new Metadata.Owner(apiVersion, kind, "a", "u", true), "shop"))
-                .contains(new KubernetesKey(stored, namespace, "a"));
+        assertThat(KubernetesKey.guesses(
+                        new Metadata.Owner(apiVersion, kind, "a", "u", true), "shop", KubernetesPrefixes.USUAL))
+                .contains(new KubernetesKey("/registry/", stored, namespace, "a"));
     }
 
     @Test

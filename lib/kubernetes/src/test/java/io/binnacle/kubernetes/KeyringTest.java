@@ -68,7 +68,7 @@ final class KeyringTest {
         StringBuilder text = new StringBuilder("kind: EncryptionConfiguration\nresources:\n- providers:\n");
         for (String secret : secrets)
             text.append("  - %s: {keys: [{name: k, secret: %s}]}\n".formatted(provider, secret));
-        return new Decoder(KubernetesKey.USUAL_PREFIX, EncryptionConfig.read(Files.writeString(file, text)));
+        return new Decoder(KubernetesPrefixes.USUAL, EncryptionConfig.read(Files.writeString(file, text)));
     }
 
     private static Bytes seal(String provider) throws GeneralSecurityException {

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 
 /** Makes stored values. */
 final class Values {
-    static final Decoder DECODER = new Decoder(KubernetesKey.USUAL_PREFIX, EncryptionConfig.EMPTY);
+    static final Decoder DECODER = new Decoder(KubernetesPrefixes.USUAL, EncryptionConfig.EMPTY);
 
     static final String POD = """
         {"apiVersion":"v1","kind":"Pod","metadata":{"name":"web","namespace":"shop","uid":"u1",

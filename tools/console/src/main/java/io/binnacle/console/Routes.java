@@ -1,6 +1,5 @@
 package io.binnacle.console;
 
-import io.binnacle.base.Bytes;
 import io.binnacle.base.Release;
 import io.binnacle.base.Threads;
 import io.binnacle.command.Invocation;
@@ -64,7 +63,8 @@ final class Routes implements Closeable {
                 writable,
                 reveals,
                 call.flags().given("encryption-config"),
-                Bytes.utf8(source.decoder().prefix()),
+                source.decoder().prefixes().bytes().getFirst(),
+                source.decoder().prefixes().bytes(),
                 source.prefix());
         this.log = log;
         monitor = new ClusterMonitor(source, log);

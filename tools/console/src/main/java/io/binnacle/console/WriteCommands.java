@@ -109,7 +109,8 @@ final class WriteCommands {
 
     /** What all keys of a plan begin with. */
     private static Bytes subject(Invocation call, Query query) throws Problem {
-        if (query.has("namespace")) return Bytes.utf8(KeySelection.kubernetesPrefix(call.flags()));
+        if (query.has("namespace"))
+            return Bytes.utf8(KeySelection.kubernetes(call.flags()).main());
         return query.prefix(query.has("key") ? "key" : "prefix");
     }
 

@@ -38,7 +38,6 @@ public final class Bursts {
 
     private record Subject(ChangeLogEntry.Kind kind, Burst.Group group) {}
 
-    private final String kubernetesPrefix;
     private final Map<Subject, BurstDetector> series = new HashMap<>();
     private final Map<Burst.Group, Long> podsGone = new HashMap<>();
     private final PriorityQueue<Burst> found = new PriorityQueue<>(BY_WEIGHT);
@@ -47,10 +46,6 @@ public final class Bursts {
     private final Map<Bytes, RevisionTime> marks = new LinkedHashMap<>();
 
     private long marksBytes;
-
-    public Bursts(Scope scope) {
-        kubernetesPrefix = scope.kubernetesPrefix();
-    }
 
     public void add(ChangeLogEntry.Edit edit) {
         KubernetesKey object = edit.object();
@@ -108,7 +103,7 @@ public final class Bursts {
             return slash < 0 ? null : new Burst.Group(Burst.Type.PREFIX, text.substring(0, slash + 1));
         }
         return object.namespace().isEmpty()
-                ? new Burst.Group(Burst.Type.PREFIX, kubernetesPrefix + object.kind() + "/")
+                ? new Burst.Group(Burst.Type.PREFIX, object.kindPrefix())
                 : new Burst.Group(Burst.Type.NAMESPACE, object.namespace());
     }
 

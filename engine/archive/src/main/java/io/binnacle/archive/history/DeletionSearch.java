@@ -47,7 +47,7 @@ public final class DeletionSearch {
 
     private DeletionSearch(Scope scope) {
         this.scope = scope;
-        bursts = new Bursts(scope);
+        bursts = new Bursts();
     }
 
     /**

@@ -48,7 +48,7 @@ final class EntryEmitter {
         if (undated != null && !dated) visitor.accept(undated);
         undated = null;
         if (!scope.keys().test(pair.key())) return;
-        KubernetesKey object = KubernetesKey.parse(pair.key(), scope.kubernetesPrefix());
+        KubernetesKey object = scope.kubernetes().parse(pair.key());
         visitor.accept(new ChangeLogEntry.Edit(last, kind(delete, pair, object), pair, object));
     }
 

@@ -1,6 +1,7 @@
 package io.binnacle.archive.history;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.kubernetes.KubernetesPrefixes;
 import java.util.function.Predicate;
 
 /**
@@ -8,9 +9,9 @@ import java.util.function.Predicate;
  *
  * @param keys picks them
  * @param shape how they were named
- * @param kubernetesPrefix the API server's prefix, ending in a slash
+ * @param kubernetes where its objects are
  */
-public record Scope(Predicate<Bytes> keys, Shape shape, String kubernetesPrefix) {
+public record Scope(Predicate<Bytes> keys, Shape shape, KubernetesPrefixes kubernetes) {
 
     /** How keys are named. */
     public enum Shape {

@@ -2,6 +2,7 @@ package io.binnacle.archive.history;
 
 import io.binnacle.base.Bytes;
 import io.binnacle.kubernetes.KubernetesKey;
+import io.binnacle.kubernetes.KubernetesPrefixes;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -66,7 +67,7 @@ public final class WriteOrder implements Closeable {
         boolean wants(long uid, Node node);
     }
 
-    private final String kubernetesPrefix;
+    private final KubernetesPrefixes kubernetes;
     private final Path file;
     private final DataOutputStream spool;
     /** Everything that is named as an owner; null until it is found among the writes. */
@@ -76,15 +77,15 @@ public final class WriteOrder implements Closeable {
     private long count;
 
     /** Takes the API server's prefix, ending in a slash, and a directory for the file. */
-    public WriteOrder(String kubernetesPrefix, Path scratch) throws IOException {
-        this.kubernetesPrefix = kubernetesPrefix;
+    public WriteOrder(KubernetesPrefixes kubernetes, Path scratch) throws IOException {
+        this.kubernetes = kubernetes;
         file = Files.createTempFile(scratch, "writes-", "");
         spool = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)));
     }
 
     /** Adds a write, in any encoding, that gives a key this value, or deletes it if the value is null. */
     public void add(Bytes key, @Nullable Bytes value, byte[] write) throws IOException {
-        KubernetesKey object = KubernetesKey.parse(key, kubernetesPrefix);
+        KubernetesKey object = kubernetes.parse(key);
         ObjectMeta meta = object == null || value == null ? null : ObjectMeta.read(value);
         List<String> named = meta == null ? List.of() : meta.owners();
         named = named.subList(0, Math.min(named.size(), OWNERS_EACH_MAX));

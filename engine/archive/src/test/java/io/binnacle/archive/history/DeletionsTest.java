@@ -33,7 +33,7 @@ final class DeletionsTest {
     }
 
     private List<Burst> bursts() throws IOException {
-        Bursts bursts = new Bursts(Story.ALL);
+        Bursts bursts = new Bursts();
         ChangeLog log = story.log();
         ChangeLog.Extent extent = log.read(log.span(null, new Target.Latest()), Story.ALL, entry -> {
             if (entry instanceof ChangeLogEntry.Edit edit) bursts.add(edit);

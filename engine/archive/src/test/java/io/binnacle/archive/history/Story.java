@@ -10,6 +10,7 @@ import io.binnacle.archive.journal.Item;
 import io.binnacle.archive.journal.Observation;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.Check;
+import io.binnacle.kubernetes.KubernetesPrefixes;
 import io.binnacle.objects.MemoryStore;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ import java.util.Map;
 
 /** A made-up cluster's changes, one a revision, and their backup. */
 final class Story {
-    static final Scope ALL = new Scope(unused -> true, Scope.Shape.RANGE, "/registry/");
+    static final Scope ALL = new Scope(unused -> true, Scope.Shape.RANGE, KubernetesPrefixes.USUAL);
 
     final MemoryStore store = new MemoryStore();
     final History clock;
@@ -43,7 +44,7 @@ final class Story {
     }
 
     static Scope of(Scope.Shape shape, String part) {
-        return new Scope(key -> key.toUtf8().contains(part), shape, "/registry/");
+        return new Scope(key -> key.toUtf8().contains(part), shape, KubernetesPrefixes.USUAL);
     }
 
     long revision() {

@@ -3,6 +3,7 @@ package io.binnacle.archive.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.binnacle.base.Bytes;
+import io.binnacle.kubernetes.KubernetesPrefixes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ final class WriteOrderTest {
     private final WriteOrder order;
 
     WriteOrderTest(@TempDir Path temp) throws IOException {
-        order = new WriteOrder("/registry/", temp);
+        order = new WriteOrder(KubernetesPrefixes.USUAL, temp);
     }
 
     private void add(String kind, String name, @Nullable String value) throws IOException {

@@ -60,8 +60,9 @@ public record BulkRoutes(Source source, Plans plans) {
         Bytes target = query.key(query.has("remove") ? "remove" : "to");
         KeySelection keys = new KeySelection(Keys.under(target), _ -> true, Scope.Shape.RANGE);
         if (query.has("remove")) {
-            for (Bytes name :
-                    live.names(Keys.under(target, Bytes.utf8(source.decoder().prefix())), 1)) checkPlain(name);
+            for (Bytes registry : source.decoder().prefixes().bytes()) {
+                for (Bytes name : live.names(Keys.under(target, registry), 1)) checkPlain(name);
+            }
             return new Plans.Draft("delete prefix " + Keys.text(target), keys, true, live, () -> pairs(Map.of()));
         }
         Bytes from = query.key("copy");
@@ -83,7 +84,7 @@ public record BulkRoutes(Source source, Plans plans) {
     }
 
     private void checkPlain(Bytes key) throws Problem {
-        if (key.startsWith(Bytes.utf8(source.decoder().prefix()))) {
+        if (source.decoder().prefixes().covers(key)) {
             throw new Problem(
                     Problem.Kind.FORBIDDEN,
                     Keys.text(key) + " is the API server's: change it with kubectl. In a store without Kubernetes, give"

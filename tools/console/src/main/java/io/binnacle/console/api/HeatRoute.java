@@ -72,8 +72,12 @@ public record HeatRoute(Source source) implements Route.Answer {
 
     /** The folder below the prefix, but at least a Kubernetes kind, and more than a leading slash. */
     private Bytes row(Bytes key, Bytes prefix) {
-        Bytes registry = Bytes.utf8(source.decoder().prefix());
-        return Keys.child(key, Math.max(prefix.length(), key.startsWith(registry) ? registry.length() : 1));
+        int registry = source.decoder().prefixes().bytes().stream()
+                .filter(key::startsWith)
+                .mapToInt(Bytes::length)
+                .findAny()
+                .orElse(1);
+        return Keys.child(key, Math.max(prefix.length(), registry));
     }
 
     private static List<Long> boxed(long[] writes) {

@@ -84,7 +84,7 @@ public record KeyRoutes(Source source, Log log) {
     }
 
     private boolean isKubernetes(Bytes key) {
-        return key.startsWith(Bytes.utf8(source.decoder().prefix()));
+        return source.decoder().prefixes().covers(key);
     }
 
     /** Creates a key or gives it a new value. It keeps its lease. */

@@ -110,7 +110,7 @@ public final class Plans implements Closeable {
         long clusterId = clusterId();
         List<String> warnings = new ArrayList<>(draft.warnings);
         Scope scope = new Scope(
-                draft.keys::contains, draft.keys.shape(), source.decoder().prefix());
+                draft.keys::contains, draft.keys.shape(), source.decoder().prefixes());
         Scratch directory = Scratch.in(source.scratch());
         PutBack writes = new PutBack(scope, draft.deletes, false, directory.path(), warnings::add);
         Plan plan = new Plan(writes, directory, new HashMap<>(), clusterId, draft.subject);

@@ -6,7 +6,6 @@ import io.binnacle.archive.history.Bursts;
 import io.binnacle.archive.history.ChangeLog;
 import io.binnacle.archive.history.ChangeLogEntry;
 import io.binnacle.archive.history.RevisionTime;
-import io.binnacle.archive.history.Scope;
 import io.binnacle.base.Bytes;
 import io.binnacle.base.text.RawText;
 import io.binnacle.console.contract.Contract;
@@ -114,7 +113,7 @@ public record TimelineRoutes(Source source) {
     /** By the rules of {@code etcdbrctl log}. */
     private List<Burst> bursts(List<Edit> edits) {
         Decoder decoder = source.decoder();
-        Bursts bursts = new Bursts(new Scope(_ -> true, Scope.Shape.RANGE, decoder.prefix()));
+        Bursts bursts = new Bursts();
         RevisionTime first = null;
         RevisionTime last = null;
         for (Edit edit : edits) {

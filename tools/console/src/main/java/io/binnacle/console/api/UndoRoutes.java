@@ -15,7 +15,6 @@ import io.binnacle.console.source.SnapshotHash;
 import io.binnacle.console.source.Snapshots;
 import io.binnacle.console.source.Source;
 import io.binnacle.console.web.Query;
-import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.kubernetes.Node;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.restore.OrderedPairs;
@@ -89,17 +88,19 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
     }
 
     private boolean hasAllObjects(Bytes prefix, RevisionView live) throws IOException {
-        Bytes registry = Bytes.utf8(source.decoder().prefix());
-        return registry.startsWith(prefix)
-                && !live.names(Keys.under(registry), 1).isEmpty();
+        for (Bytes registry : source.decoder().prefixes().bytes()) {
+            if (registry.startsWith(prefix)
+                    && !live.names(Keys.under(registry), 1).isEmpty()) return true;
+        }
+        return false;
     }
 
     /** Warns of the objects that belonged to a namespace without being in it, and are gone. */
     private List<String> missingOutside(String namespace, RevisionView live, RevisionView past) throws IOException {
         List<String> gone = new ArrayList<>();
-        for (String kind : List.of("persistentvolumes/", "ipaddresses/")) {
+        for (String kind : List.of("persistentvolumes", "ipaddresses")) {
             try (OrderedPairs pairs =
-                    past.pairs(Keys.under(Bytes.utf8(source.decoder().prefix() + kind)), _ -> true)) {
+                    past.pairs(Keys.under(source.decoder().prefixes().key(kind, "", "")), _ -> true)) {
                 for (KeyValue pair; gone.size() < Plans.KEYS_MAX && (pair = pairs.next()) != null; ) {
                     Node spec = source.decoder().decode(pair).tree().get("spec");
                     boolean belonged = Stream.of("claimRef", "parentRef")
@@ -133,8 +134,7 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
     private long revision(Query query) throws IOException {
         if (!query.text("at").isEmpty()) return source.revision(query.text("at"));
         KeyRange range = query.has("namespace")
-                ? KeyRange.point(
-                        source.decoder().key(new KubernetesKey("namespaces", "", RawText.of(query.key("namespace")))))
+                ? KeyRange.point(source.decoder().prefixes().key("namespaces", "", RawText.of(query.key("namespace"))))
                 : selection(query).range();
         long until = source.revision(query.text("until"));
         long whole = query.has("prefix") || query.flag("fromSnapshot") ? 0 : beforeDeletion(range.from(), until);
@@ -152,7 +152,7 @@ public record UndoRoutes(Source source, Plans plans, Commands commands) {
         if (query.has("key")) return new KeySelection(KeyRange.point(query.key("key")), _ -> true, Scope.Shape.KEY);
         if (query.has("prefix")) return new KeySelection(Keys.under(query.key("prefix")), _ -> true, Scope.Shape.RANGE);
         return KeySelection.namespace(
-                RawText.of(query.key("namespace")), source.decoder().prefix());
+                RawText.of(query.key("namespace")), source.decoder().prefixes());
     }
 
     /** A Kubernetes object's deletion begins when it is marked, and a namespace's when its own object is. */

@@ -54,7 +54,8 @@ public interface Contract {
      * @param name the endpoints, or the file's name
      * @param backups where they are; null without a store
      * @param decrypts whether {@code --encryption-config} was given
-     * @param kubernetesPrefix ends in a slash
+     * @param kubernetesPrefix that of the built-in kinds; it ends in a slash
+     * @param kubernetesPrefixes that one, and those of the cluster's other API servers
      */
     record About(
             String version,
@@ -65,6 +66,7 @@ public interface Contract {
             boolean reveals,
             boolean decrypts,
             Bytes kubernetesPrefix,
+            List<Bytes> kubernetesPrefixes,
             Bytes visiblePrefix) {}
 
     /**

@@ -14,7 +14,7 @@ import io.binnacle.embedded.EtcdCluster;
 import io.binnacle.etcdbrctl.Etcdbrctl;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.EncryptionConfig;
-import io.binnacle.kubernetes.KubernetesKey;
+import io.binnacle.kubernetes.KubernetesPrefixes;
 import io.binnacle.objects.FolderStore;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.store.Scratch;
@@ -97,7 +97,7 @@ public final class Demo implements Closeable {
                 new FolderStore(scratch.path().resolve("backups")),
                 new Archive.Settings(
                         Codec.GZIP, () -> io.binnacle.archive.format.Keyring.NONE, "demo", InstantSource.system()));
-        Decoder decoder = new Decoder(KubernetesKey.USUAL_PREFIX, EncryptionConfig.EMPTY);
+        Decoder decoder = new Decoder(KubernetesPrefixes.USUAL, EncryptionConfig.EMPTY);
         return Source.of(
                 connect(FailoverClient.AGENT), Bytes.EMPTY, null, archive, decoder, Scratch.in(scratch.path()), log);
     }

@@ -22,6 +22,7 @@ import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.Encoder;
 import io.binnacle.kubernetes.EncryptionConfig;
 import io.binnacle.kubernetes.KubernetesKey;
+import io.binnacle.kubernetes.KubernetesPrefixes;
 import io.binnacle.kubernetes.Node;
 import io.binnacle.toolkit.restore.LiveCluster;
 import java.io.IOException;
@@ -40,7 +41,7 @@ import java.util.UUID;
  * without the prefix, and written as JSON with single quotes. Confined to one thread.
  */
 final class DemoApiServer {
-    private static final Decoder DECODER = new Decoder(KubernetesKey.USUAL_PREFIX, EncryptionConfig.EMPTY);
+    private static final Decoder DECODER = new Decoder(KubernetesPrefixes.USUAL, EncryptionConfig.EMPTY);
     private static final long EVENT_TTL_SECONDS = 3600;
     private static final long EVENT_LEASE_REUSE_SECONDS = 60;
     private static final int ATTEMPTS_MAX = 5;

@@ -106,19 +106,19 @@ public final class Export {
 
     /** The namespace comes first and pods come last, since the API server refuses one without its account. */
     private void namespace(String name) throws IOException {
-        KeyValue own = moment.get(decoder.key(new KubernetesKey("namespaces", name, name)));
+        KeyValue own = moment.get(decoder.prefixes().key("namespaces", name, name));
         if (own == null || ObjectMeta.isTerminating(own.value())) {
             throw Problem.missing("the namespace is absent or being deleted at revision " + moment.revision()
                     + ": check its name, or choose an earlier moment");
         }
-        moment.each(Keys.under(decoder.key(new KubernetesKey("services/specs", name, ""))), _ -> true, pair -> {
+        moment.each(Keys.under(decoder.prefixes().key("services/specs", name, "")), _ -> true, pair -> {
             Node service = decoder.decode(pair).revealed().tree();
             if (service.get("spec", "selector").exists())
                 selecting.add(Metadata.of(service).name());
         });
         object(own);
-        KeySelection all = KeySelection.namespace(name, decoder.prefix());
-        KeyRange pods = Keys.under(decoder.key(new KubernetesKey("pods", name, "")));
+        KeySelection all = KeySelection.namespace(name, decoder.prefixes());
+        KeyRange pods = Keys.under(decoder.prefixes().key("pods", name, ""));
         moment.each(
                 all.range(), key -> all.contains(key) && !pods.contains(key) && !key.equals(own.key()), this::object);
         moment.each(pods, _ -> true, this::object);

@@ -17,6 +17,7 @@ import io.binnacle.kubernetes.Decoded;
 import io.binnacle.kubernetes.KubernetesKey;
 import io.binnacle.kubernetes.Metadata;
 import io.binnacle.kubernetes.Node;
+import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.restore.OrderedPairs;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Kubernetes' objects by namespace, kind and name. */
 public record ObjectRoutes(Source source) {
@@ -36,26 +38,25 @@ public record ObjectRoutes(Source source) {
     /** All namespaces, and the kinds in the chosen {@code namespace} or in any. It reads no values. */
     public ObjectContract.Kinds kinds(Query query) throws IOException {
         PackedIndex index = source.at(query.text("at")).index();
-        Bytes registry = Bytes.utf8(source.decoder().prefix());
         String chosen = RawText.of(query.prefix("namespace"));
         Set<Bytes> namespaces = new TreeSet<>();
         Map<Bytes, ObjectContract.Kind> kinds = new TreeMap<>();
-        Stat stat = index.first(Keys.under(registry));
+        Stat stat = firstObject(index, Bytes.EMPTY);
         for (int groups = 0; stat != null && groups < GROUPS_MAX; groups++) {
             KubernetesKey key = source.decoder().key(stat.key());
             Bytes next = Keys.after(stat.key());
             if (key != null) {
-                Bytes prefix = source.decoder().key(new KubernetesKey(key.kind(), key.isNamespace() ? "" : chosen, ""));
+                Bytes prefix = new KubernetesKey(key.prefix(), key.kind(), chosen, "").bytes();
                 long count = index.total(Keys.under(prefix)).keys();
                 if (count > 0 && (chosen.isEmpty() || !key.isNamespace()))
                     kinds.put(prefix, new ObjectContract.Kind(bytes(key.resource()), key.group(), prefix, count));
                 if (key.isNamespace()) {
                     namespaces.add(bytes(key.name()));
                 } else {
-                    next = Range.prefixEnd(source.decoder().key(new KubernetesKey(key.kind(), "", "")));
+                    next = Range.prefixEnd(bytes(key.kindPrefix()));
                 }
             }
-            stat = index.first(Keys.under(registry, next));
+            stat = firstObject(index, next);
         }
         return new ObjectContract.Kinds(
                 List.copyOf(namespaces),
@@ -63,6 +64,15 @@ public record ObjectRoutes(Source source) {
                         .sorted(Comparator.comparing(ObjectContract.Kind::resource))
                         .toList(),
                 stat != null);
+    }
+
+    private @Nullable Stat firstObject(PackedIndex index, Bytes from) {
+        for (Bytes registry : new TreeSet<>(source.decoder().prefixes().bytes())) {
+            KeyRange rest = Keys.under(registry, from);
+            Stat stat = rest.isEmpty() ? null : index.first(rest);
+            if (stat != null) return stat;
+        }
+        return null;
     }
 
     /** One page of the objects with a {@code prefix}, or only of the {@code troubled} ones. */

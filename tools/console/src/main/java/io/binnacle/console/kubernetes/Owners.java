@@ -45,8 +45,9 @@ record Owners(Source source, long written, long at) {
 
     private @Nullable KeyValue find(Metadata.Owner owner, String namespace) throws IOException {
         for (long revision : written == at ? List.of(at) : List.of(written, at)) {
-            for (KubernetesKey guess : KubernetesKey.guesses(owner, namespace)) {
-                Bytes key = source.decoder().key(guess);
+            for (KubernetesKey guess :
+                    KubernetesKey.guesses(owner, namespace, source.decoder().prefixes())) {
+                Bytes key = guess.bytes();
                 for (Change change : new ChangeReader(source).history(key, revision, 2)) {
                     if (!change.deleted() && metadata(change.pair()).uid().equals(owner.uid())) return change.pair();
                 }

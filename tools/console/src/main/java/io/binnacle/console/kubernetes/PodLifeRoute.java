@@ -118,7 +118,7 @@ public record PodLifeRoute(Source source) {
 
     /** An event's name begins with its object's. Events outlive the history, so old ones are read from the moment. */
     private List<Change> events(KubernetesKey pod, long first, long last) throws IOException {
-        Bytes prefix = source.decoder().key(new KubernetesKey("events", pod.namespace(), pod.name() + "."));
+        Bytes prefix = new KubernetesKey(pod.prefix(), "events", pod.namespace(), pod.name() + ".").bytes();
         List<Change> events = new ArrayList<>(
                 new ChangeReader(source).changes(key -> key.startsWith(prefix), first, last, CHANGES_MAX));
         events.removeIf(Change::deleted);

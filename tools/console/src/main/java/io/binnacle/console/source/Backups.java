@@ -168,7 +168,7 @@ public final class Backups implements Closeable {
             ChangeLog changes = ArchiveHistory.log(archive, timeline, directory.path());
             changes.read(
                     changes.span(new Target.Revision(first), new Target.Revision(last)),
-                    new Scope(keys, Scope.Shape.RANGE, decoder.prefix()),
+                    new Scope(keys, Scope.Shape.RANGE, decoder.prefixes()),
                     entry -> {
                         if (!(entry instanceof ChangeLogEntry.Edit edit)) return;
                         RevisionTime at = edit.at();

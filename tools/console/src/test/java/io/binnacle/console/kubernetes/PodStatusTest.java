@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.binnacle.base.Bytes;
 import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.EncryptionConfig;
-import io.binnacle.kubernetes.KubernetesKey;
+import io.binnacle.kubernetes.KubernetesPrefixes;
 import io.binnacle.kubernetes.Node;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,7 +22,7 @@ final class PodStatusTest {
                                                   {"name": "sidecar", "restartCount": 10}],
                         "containerStatuses": [{"name": "app", "restartCount": 1}]}}
             """.formatted(initialized);
-        Node pod = new Decoder(KubernetesKey.USUAL_PREFIX, EncryptionConfig.EMPTY)
+        Node pod = new Decoder(KubernetesPrefixes.USUAL, EncryptionConfig.EMPTY)
                 .decode(Bytes.utf8("/registry/pods/a/b"), Bytes.utf8(json), 1)
                 .tree();
 

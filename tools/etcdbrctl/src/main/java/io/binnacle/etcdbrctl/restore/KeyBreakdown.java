@@ -4,6 +4,7 @@ import io.binnacle.api.kv.KeyValue;
 import io.binnacle.base.json.JsonObject;
 import io.binnacle.base.text.RawText;
 import io.binnacle.kubernetes.KubernetesKey;
+import io.binnacle.kubernetes.KubernetesPrefixes;
 import io.binnacle.restore.OrderedPairs;
 import io.binnacle.toolkit.cli.Log;
 import io.binnacle.toolkit.restore.Difference;
@@ -23,32 +24,33 @@ final class KeyBreakdown {
     private static final int NAME_COLUMNS_MAX = 64;
     private static final String OTHER = "(other)";
 
-    private final String prefix;
+    private final KubernetesPrefixes prefixes;
     private final boolean compared;
     private final Difference.Counts total = new Difference.Counts();
     private final Map<String, Difference.Counts> kinds = new TreeMap<>();
     private final Map<String, Difference.Counts> namespaces = new TreeMap<>();
 
-    private KeyBreakdown(String prefix, boolean compared) {
-        this.prefix = prefix;
+    private KeyBreakdown(KubernetesPrefixes prefixes, boolean compared) {
+        this.prefixes = prefixes;
         this.compared = compared;
     }
 
-    static KeyBreakdown of(OrderedPairs restored, String prefix) throws IOException {
-        KeyBreakdown breakdown = new KeyBreakdown(prefix, false);
+    static KeyBreakdown of(OrderedPairs restored, KubernetesPrefixes prefixes) throws IOException {
+        KeyBreakdown breakdown = new KeyBreakdown(prefixes, false);
         for (KeyValue pair; (pair = restored.next()) != null; ) breakdown.count(new Difference(null, pair));
         return breakdown;
     }
 
-    static KeyBreakdown against(OrderedPairs live, OrderedPairs restored, String prefix) throws IOException {
-        KeyBreakdown breakdown = new KeyBreakdown(prefix, true);
+    static KeyBreakdown against(OrderedPairs live, OrderedPairs restored, KubernetesPrefixes prefixes)
+            throws IOException {
+        KeyBreakdown breakdown = new KeyBreakdown(prefixes, true);
         Difference.each(live, restored, breakdown::count);
         return breakdown;
     }
 
     private void count(Difference difference) {
         Difference.Kind kind = difference.kind();
-        KubernetesKey key = KubernetesKey.parse(difference.key(), prefix);
+        KubernetesKey key = prefixes.parse(difference.key());
         total.count(kind);
         group(kinds, key == null ? OTHER : key.kind()).count(kind);
         if (key != null && !key.namespace().isEmpty()) {

@@ -57,7 +57,7 @@ public final class LogCommand {
         flags = call.flags();
         json = OutputFormat.of(flags) == OutputFormat.JSON;
         scope = KeySelection.read(flags).scope(flags);
-        bursts = new Bursts(scope);
+        bursts = new Bursts();
     }
 
     public static Command command() {

@@ -180,7 +180,8 @@ public final class PutBackCommand {
 
     private void checkSelection(Replayed past, PutBack writes) throws IOException, CommandFailure {
         String others = scope.shape() == Scope.Shape.NAMESPACE
-                ? OtherPrefixes.flagsFor(past, flags.string("namespace"), scope.kubernetesPrefix())
+                ? OtherPrefixes.flagsFor(
+                        past, flags.string("namespace"), scope.kubernetes().main())
                 : "";
         if (writes.foundNothing()) {
             String advice = others.isEmpty() ? "check the name, or choose another moment" : "try " + others;

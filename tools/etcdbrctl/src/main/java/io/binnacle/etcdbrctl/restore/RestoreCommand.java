@@ -10,6 +10,7 @@ import io.binnacle.command.Flag;
 import io.binnacle.command.Invocation;
 import io.binnacle.etcdbrctl.cluster.ClusterFlags;
 import io.binnacle.io.DataLayout;
+import io.binnacle.kubernetes.KubernetesPrefixes;
 import io.binnacle.restore.DataDirectory;
 import io.binnacle.restore.InitialCluster;
 import io.binnacle.restore.Once;
@@ -157,17 +158,17 @@ public final class RestoreCommand {
 
     private KeyBreakdown breakdown(Replayed past, @Nullable ClusterConnection cluster, Path scratch)
             throws IOException {
-        String prefix = KeySelection.kubernetesPrefix(call.flags());
+        KubernetesPrefixes prefixes = KeySelection.kubernetes(call.flags());
         if (cluster != null) {
             try (LiveCluster live = new LiveCluster(cluster);
                     OrderedPairs restored = past.pairs(KeySelection.ALL, scratch)) {
-                return KeyBreakdown.against(new LivePairs(live, KeySelection.ALL), restored, prefix);
+                return KeyBreakdown.against(new LivePairs(live, KeySelection.ALL), restored, prefixes);
             } catch (LiveCluster.Failed e) {
                 log.warn("cannot compare with the live cluster: " + e.getMessage());
             }
         }
         try (OrderedPairs restored = past.pairs(KeySelection.ALL, scratch)) {
-            return KeyBreakdown.of(restored, prefix);
+            return KeyBreakdown.of(restored, prefixes);
         }
     }
 

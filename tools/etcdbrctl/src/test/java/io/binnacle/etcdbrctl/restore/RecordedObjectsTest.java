@@ -17,7 +17,7 @@ import io.binnacle.kubernetes.Decoder;
 import io.binnacle.kubernetes.Diff;
 import io.binnacle.kubernetes.Encoder;
 import io.binnacle.kubernetes.EncryptionConfig;
-import io.binnacle.kubernetes.KubernetesKey;
+import io.binnacle.kubernetes.KubernetesPrefixes;
 import io.binnacle.kubernetes.Node;
 import io.binnacle.kubernetes.Synopsis;
 import io.binnacle.kubernetes.ValueFormat;
@@ -59,7 +59,7 @@ final class RecordedObjectsTest {
             });
         }
         decoder = new Decoder(
-                KubernetesKey.USUAL_PREFIX,
+                KubernetesPrefixes.USUAL,
                 EncryptionConfig.read(SharedFolder.file("golden/kubernetes/encryption.yaml")));
     }
 

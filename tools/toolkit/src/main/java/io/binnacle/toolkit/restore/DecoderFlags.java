@@ -21,7 +21,7 @@ public final class DecoderFlags {
         String file = flags.string(ENCRYPTION_CONFIG.name());
         try {
             return new Decoder(
-                    KeySelection.kubernetesPrefix(flags),
+                    KeySelection.kubernetes(flags),
                     file.isEmpty() ? EncryptionConfig.EMPTY : EncryptionConfig.read(Path.of(file)));
         } catch (IOException e) {
             throw Options.invalid("--encryption-config: " + e.getMessage());

@@ -3,6 +3,7 @@ package io.binnacle.toolkit.restore;
 import io.binnacle.api.kv.KeyValue;
 import io.binnacle.kubernetes.EncryptionConfig;
 import io.binnacle.kubernetes.KubernetesKey;
+import io.binnacle.kubernetes.KubernetesPrefixes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,22 +19,22 @@ import java.util.TreeSet;
 final class EncryptionKeys {
     private static final int LABELS_MAX = 10_000;
 
-    private final String kubernetesPrefix;
+    private final KubernetesPrefixes kubernetes;
     /** The labels that are needed, by the prefix of a kind. Keys of another shape are under the empty prefix. */
     private final Map<String, Set<String>> needed = new TreeMap<>();
 
     private int labels;
 
-    EncryptionKeys(String kubernetesPrefix) {
-        this.kubernetesPrefix = kubernetesPrefix;
+    EncryptionKeys(KubernetesPrefixes kubernetes) {
+        this.kubernetes = kubernetes;
     }
 
     /** Notes a pair that is to be written. */
     void need(KeyValue pair) throws IOException {
         String label = EncryptionConfig.label(pair.value());
         if (label.isEmpty()) return;
-        KubernetesKey key = KubernetesKey.parse(pair.key(), kubernetesPrefix);
-        String prefix = key == null ? "" : kubernetesPrefix + key.kind() + "/";
+        KubernetesKey key = kubernetes.parse(pair.key());
+        String prefix = key == null ? "" : key.kindPrefix();
         if (needed.computeIfAbsent(prefix, _ -> new TreeSet<>()).add(label)) labels++;
         if (labels > LABELS_MAX) {
             throw new IOException("the values name more than " + LABELS_MAX + " encryption keys: select fewer");

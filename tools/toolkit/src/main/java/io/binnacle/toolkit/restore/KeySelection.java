@@ -9,8 +9,10 @@ import io.binnacle.command.Flag;
 import io.binnacle.command.FlagType;
 import io.binnacle.command.FlagValues;
 import io.binnacle.kubernetes.KubernetesKey;
+import io.binnacle.kubernetes.KubernetesPrefixes;
 import io.binnacle.mvcc.index.KeyRange;
 import io.binnacle.toolkit.cli.Options;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -51,17 +53,17 @@ public record KeySelection(KeyRange range, Predicate<Bytes> filter, Scope.Shape 
         // An unset shell variable must not select everything.
         if (value.isEmpty()) throw Options.invalid("--" + given.getFirst() + " is empty");
         if (flags.given("prefix")) return prefix(value);
-        if (flags.given("namespace")) return namespace(value, kubernetesPrefix(flags));
+        if (flags.given("namespace")) return namespace(value, kubernetes(flags));
         KeyRange range = KeyRange.of(bytes(value), bytes(flags.string("range-end")));
         if (range.isEmpty()) throw Options.invalid("--range-end must come after --etcd-key");
         return new KeySelection(
                 range, _ -> true, flags.string("range-end").isEmpty() ? Scope.Shape.KEY : Scope.Shape.RANGE);
     }
 
-    /** The flag's value, ending in a slash. */
-    public static String kubernetesPrefix(FlagValues flags) {
+    /** The flag's value. */
+    public static KubernetesPrefixes kubernetes(FlagValues flags) {
         String prefix = flags.string(KUBERNETES_PREFIX.name());
-        return prefix.endsWith("/") ? prefix : prefix + "/";
+        return KubernetesPrefixes.of(prefix.endsWith("/") ? prefix : prefix + "/");
     }
 
     static KeySelection prefix(String prefix) {
@@ -69,13 +71,15 @@ public record KeySelection(KeyRange range, Predicate<Bytes> filter, Scope.Shape 
                 KeyRange.of(bytes(prefix), Range.prefixEnd(bytes(prefix))), _ -> true, Scope.Shape.RANGE);
     }
 
-    /** A Kubernetes namespace and its objects. The API server's prefix ends in a slash. */
-    public static KeySelection namespace(String name, String prefix) {
+    /** A Kubernetes namespace and its objects. */
+    public static KeySelection namespace(String name, KubernetesPrefixes prefixes) {
         Predicate<Bytes> inside = key -> {
-            KubernetesKey parsed = KubernetesKey.parse(key, prefix);
+            KubernetesKey parsed = prefixes.parse(key);
             return parsed != null && parsed.namespace().equals(name);
         };
-        return new KeySelection(prefix(prefix).range(), inside, Scope.Shape.NAMESPACE);
+        List<Bytes> starts = prefixes.bytes();
+        KeyRange range = KeyRange.of(Collections.min(starts), Range.prefixEnd(Collections.max(starts)));
+        return new KeySelection(range, inside, Scope.Shape.NAMESPACE);
     }
 
     private static Bytes bytes(String text) {
@@ -83,7 +87,7 @@ public record KeySelection(KeyRange range, Predicate<Bytes> filter, Scope.Shape 
     }
 
     public Scope scope(FlagValues flags) {
-        return new Scope(this::contains, shape, kubernetesPrefix(flags));
+        return new Scope(this::contains, shape, kubernetes(flags));
     }
 
     public boolean contains(Bytes key) {

@@ -75,8 +75,8 @@ public final class PutBack implements Closeable {
         this.deleteNewer = deleteNewer;
         this.dropLeased = dropLeased;
         this.warnings = warnings;
-        writes = new WriteOrder(scope.kubernetesPrefix(), scratch);
-        encryption = new EncryptionKeys(scope.kubernetesPrefix());
+        writes = new WriteOrder(scope.kubernetes(), scratch);
+        encryption = new EncryptionKeys(scope.kubernetes());
     }
 
     /** Compares the scope's keys now and then, and shows each write that {@code wanted} does not decline. */
@@ -108,7 +108,7 @@ public final class PutBack implements Closeable {
      * Looks for objects with a {@code deletionTimestamp}, which Kubernetes would delete again once they are written.
      */
     private void checkMarks(Difference difference) throws IOException {
-        KubernetesKey object = KubernetesKey.parse(difference.key(), scope.kubernetesPrefix());
+        KubernetesKey object = scope.kubernetes().parse(difference.key());
         if (object == null) return;
         String name = "namespace " + Log.printable(object.namespace());
         if (isTerminating(difference.to())) {
@@ -126,7 +126,7 @@ public final class PutBack implements Closeable {
 
     private boolean hasOwners(Difference difference) {
         KeyValue past = difference.to();
-        if (past == null || KubernetesKey.parse(past.key(), scope.kubernetesPrefix()) == null) return false;
+        if (past == null || scope.kubernetes().parse(past.key()) == null) return false;
         ObjectMeta meta = ObjectMeta.read(past.value());
         return meta != null && !meta.owners().isEmpty();
     }
